@@ -1,8 +1,6 @@
 //! How commands are typed: one [`Syntax`] a command, in the module of its family. Reading,
 //! completion, `help` and "did you mean" all follow from it.
 
-use sim::order;
-
 use crate::error::{Expected, ParseError, Problem};
 use crate::pd_config::wrong_option;
 use crate::request::Request;
@@ -180,7 +178,7 @@ fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<
             };
             let likely: Vec<&Syntax> = inside.iter().copied().filter(is_likely).collect();
             let mut next = next_words(&likely, 0);
-            order::sort_by(&mut next, Ord::cmp);
+            next.sort();
             unknown_command(word, "pd-ctl", &next)
         }
         // pd-ctl sends any option; it is PD that knows none of this name.

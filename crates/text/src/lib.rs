@@ -125,12 +125,8 @@ impl Texts {
     /// Reads a file. It stays in memory for as long as the program runs.
     fn read(file: String) -> Texts {
         let file: &'static str = file.leak();
-        let mut entries: Vec<(&str, &str)> = Vec::new();
-        for message in messages(file) {
-            // A sort of the standard library would add more to the page than it saves here.
-            let place = entries.partition_point(|(key, _)| *key < message.0);
-            entries.insert(place, message);
-        }
+        let mut entries: Vec<(&str, &str)> = messages(file).collect();
+        entries.sort_unstable();
         Texts { entries }
     }
 

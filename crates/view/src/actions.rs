@@ -2,7 +2,6 @@
 //! crate `commands`' to know; this says which part of a view is meant.
 
 use commands::menu::{self, Facts, Menu, MenuContext, RegionFacts, StoreFacts, TableFacts};
-use sim::order;
 use sim::{RegionId, StoreId};
 
 use crate::Lang;
@@ -35,7 +34,7 @@ pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec
         Some(EntityRef::Peer(region, store)) => of_peer(view, &ctx, region, store, lang),
     };
     let mut found = found.unwrap_or_default();
-    order::sort_by_key(&mut found, |action| action.group);
+    found.sort_by_key(|action| action.group);
     found
 }
 
@@ -55,7 +54,7 @@ pub fn actions_in(views: &[&ClusterView], entity: Option<EntityRef>, lang: Lang)
             }
         }
     }
-    order::sort_by_key(&mut all, |action| action.group);
+    all.sort_by_key(|action| action.group);
     all
 }
 

@@ -3,7 +3,6 @@
 
 use scenario::{Input, Outcome, Record, Request, RunInput};
 use sim::Millis;
-use sim::order;
 
 use super::advice::Search;
 use super::clock::Playing;
@@ -226,7 +225,7 @@ impl Model {
             return Vec::new();
         }
         runs.push((self.runs.shown.number, &shown));
-        order::sort_by_key(&mut runs, |(number, _)| *number);
+        runs.sort_by_key(|(number, _)| *number);
         let row = |(number, own): &(u32, &Record)| {
             let others = runs.iter().filter(|(other, _)| other != number).map(|(_, other)| *other);
             let nearest = others.max_by_key(|other| own.shared(other));

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use sim::order;
 use sim::{Event, EventId, EventKind, Millis};
 use view::Lang;
 use view::log::{self, Level, Repeats};
@@ -172,7 +171,7 @@ fn items(session: &Session, frame: &Frame, lang: Lang) -> Vec<Item> {
         }
     }
     let mut items: Vec<Item> = items.into_iter().map(|(_, item)| item).collect();
-    order::sort_by_key(&mut items, |item| std::cmp::Reverse(item.at));
+    items.sort_by_key(|item| std::cmp::Reverse(item.at));
     items.truncate(ITEMS);
     items
 }

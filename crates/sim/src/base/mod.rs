@@ -5,7 +5,7 @@ pub mod ids;
 pub mod region;
 pub mod store;
 pub mod release;
-pub mod order;
+pub(crate) mod order;
 pub mod sorted;
 pub(crate) mod fingerprint;
 pub mod prng;

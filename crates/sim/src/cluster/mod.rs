@@ -25,7 +25,6 @@ use advice::Origin;
 
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
-use crate::base::order;
 use crate::base::region::{Peer, Region};
 use crate::base::release::Knobs;
 use crate::base::store::StoreState;
@@ -264,7 +263,7 @@ impl Cluster {
                 dead.extend(self.dead_reason(region, peer).map(|why| (region, peer, why)));
             }
         }
-        order::sort_by_key(&mut dead, |(region, peer, _)| (*region, peer.id));
+        dead.sort_by_key(|(region, peer, _)| (*region, peer.id));
         dead
     }
 

@@ -6,7 +6,6 @@ use crate::base::sorted::SortedMap;
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
-use crate::base::order;
 use crate::base::region::Key;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::TableCommand;
@@ -177,7 +176,7 @@ impl Cluster {
             left.extend(keys);
         }
         if !left.is_empty() && self.ctx.now < until {
-            order::sort_by(&mut left, Ord::cmp);
+            left.sort();
             self.ctx.schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys: left, cause, until });
         }
         splits

@@ -10,7 +10,6 @@ use super::scheduling::Plan;
 use super::steps::OpStep;
 use super::{Pd, region_tree::RegionInfo};
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
-use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::{Engine, StoreState};
 use crate::proto::event::{EventLog, OperatorName, Subject};
@@ -90,8 +89,8 @@ impl Pd {
         let mut targets: Vec<(u64, StoreId)> =
             stores.map(|store| (self.leaders_soon_on(store), store)).collect();
         let mut sources = targets.clone();
-        order::sort_by_key(&mut sources, |(count, store)| (Reverse(*count), *store));
-        order::sort_by_key(&mut targets, |target| *target);
+        sources.sort_by_key(|(count, store)| (Reverse(*count), *store));
+        targets.sort_by_key(|target| *target);
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
         sources.iter().find_map(|(most, from)| {
             let mut worth_it =

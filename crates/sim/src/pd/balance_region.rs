@@ -17,7 +17,6 @@ use super::region_tree::RegionInfo;
 use super::scheduling::{Plan, brief};
 use super::steps::OpStep;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
-use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::StoreState;
 use crate::proto::command::Load;
@@ -132,7 +131,7 @@ impl Pd {
         };
         let stores = self.stores.keys().map(|store| self.held_on(now, *store));
         let mut stores: Vec<Held> = stores.filter(|held| has_room(held, Load::Remove)).collect();
-        order::sort_by_key(&mut stores, |held| (Reverse(held.score(held.moving)), held.store));
+        stores.sort_by_key(|held| (Reverse(held.score(held.moving)), held.store));
         let tolerated = self.tolerated_mib();
         let is_open = |held: &&Held| {
             let record = &self.stores[&held.store];

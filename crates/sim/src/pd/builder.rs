@@ -6,7 +6,6 @@ use super::region_tree::RegionInfo;
 use super::steps::OpStep;
 use super::strategy::ClusterInfo;
 use crate::base::ids::{PeerId, StoreId};
-use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::StoreState;
 
@@ -48,7 +47,7 @@ impl Difference {
 
 /// PD goes through peers by store.
 fn sort(peers: &mut [Peer]) {
-    order::sort_by_key(peers, |peer| peer.store);
+    peers.sort_by_key(|peer| peer.store);
 }
 
 /// The steps for a change; `new` is the id of a peer that is added. `None` if it cannot be done.

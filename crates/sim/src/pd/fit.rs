@@ -7,7 +7,6 @@ use super::region_tree::RegionInfo;
 use super::rules::RuleSet;
 use super::stores::StoreTable;
 use crate::base::ids::StoreId;
-use crate::base::order;
 use crate::base::region::Peer;
 use crate::base::store::StoreMeta;
 use crate::proto::placement::Rule;
@@ -105,7 +104,7 @@ pub(super) fn fit<'a>(
 ) -> Option<RegionFit<'a>> {
     let rules = rules.for_region(&info.region)?;
     let mut peers = info.region.peers.clone();
-    order::sort_by_key(&mut peers, |peer| (Reverse(health(info, peer)), peer.id));
+    peers.sort_by_key(|peer| (Reverse(health(info, peer)), peer.id));
     let members = peers.iter().map(|peer| {
         let store = stores.get(&peer.store).map(|record| &record.meta);
         (*peer, store, info.is_leader(peer.id))

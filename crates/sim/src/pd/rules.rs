@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use crate::base::ids::{EventId, TableId};
-use crate::base::order;
 use crate::base::region::{Key, Region};
 use crate::proto::placement::Rule;
 
@@ -103,15 +102,15 @@ impl RuleSet {
     /// Sorts the rules and finds the ranges in which the same ones hold.
     /// PD: `compareRule`, `buildRuleList`.
     fn arrange(&mut self) {
-        order::sort_by(&mut self.rules, |a, b| place(a).cmp(&place(b)));
+        self.rules.sort_by(|a, b| place(a).cmp(&place(b)));
         let rules = &self.rules;
         let first = Key::default();
         let edges = rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
         let mut edges: Vec<&Key> = edges.chain([&first]).collect();
-        order::sort_by(&mut edges, Ord::cmp);
+        edges.sort();
         edges.dedup();
         let mut opening: Vec<usize> = (0..rules.len()).collect();
-        order::sort_by_key(&mut opening, |at| &rules[*at].start);
+        opening.sort_by_key(|at| &rules[*at].start);
         let mut opening = opening.into_iter().peekable();
         let mut here: Vec<usize> = Vec::new();
         let mut ranges = Vec::new();

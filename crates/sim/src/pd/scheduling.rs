@@ -293,7 +293,7 @@ impl Pd {
         events: &mut EventLog,
     ) {
         // What is wrong with fitted members is the reason why orphans are kept.
-        order::sort_by_key(&mut blockages, |b| b.why == BlockedReason::OrphanKeptWhileUnhealthy);
+        blockages.sort_by_key(|b| b.why == BlockedReason::OrphanKeptWhileUnhealthy);
         let before = self.patrol.set_blockages(region, blockages.clone());
         if blockages.is_empty() {
             if !before.is_empty() {

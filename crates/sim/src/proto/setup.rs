@@ -4,7 +4,6 @@
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
-use crate::base::order;
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 
@@ -118,7 +117,7 @@ impl RegionSetup {
             });
             let writes = voters.map(|voter| self.ahead.get(&voter.store).copied().unwrap_or(0));
             let mut writes: Vec<u64> = writes.collect();
-            order::sort_by(&mut writes, |a, b| b.cmp(a));
+            writes.sort_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };
         of_half(PeerRole::DemotingVoter).min(of_half(PeerRole::IncomingVoter))
@@ -220,7 +219,7 @@ impl Setup {
 
     fn check_ranges(&self) -> Result<(), SetupError> {
         let mut regions: Vec<&Region> = self.regions.iter().map(|setup| &setup.region).collect();
-        order::sort_by(&mut regions, |a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
+        regions.sort_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
         match regions.windows(2).find(|pair| pair[0].overlaps(pair[1])) {
             Some(pair) => Err(SetupError::Overlap(pair[0].id, pair[1].id)),
             None => Ok(()),

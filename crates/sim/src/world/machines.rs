@@ -5,7 +5,6 @@
 use crate::base::sorted::SortedMap;
 
 use crate::base::ids::{Millis, StoreId};
-use crate::base::order;
 use crate::proto::fault::Fault;
 use crate::world::event_queue::Scheduled;
 
@@ -85,7 +84,7 @@ impl Machines {
         self.held_appliers.retain(|other| *other != store);
         if held {
             self.held_appliers.push(store);
-            order::sort_by(&mut self.held_appliers, Ord::cmp);
+            self.held_appliers.sort();
         }
     }
 

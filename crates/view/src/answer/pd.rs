@@ -9,7 +9,7 @@ use sim::placement::{LabelConstraint, Rule, RuleGroup};
 use sim::replication::DrState;
 use sim::sorted::SortedMap;
 use sim::store::StoreStatus;
-use sim::{Cluster, EventKind, Refusal, RegionId, order};
+use sim::{Cluster, EventKind, Refusal, RegionId};
 
 use crate::clock::WallClock;
 use crate::json::Json;
@@ -102,7 +102,7 @@ pub(crate) fn stage_json(stage: &StageOutput) -> Json {
         // Go sorts the keys as texts: `store 503` comes before `store 6`.
         let mut actions: Vec<(String, Json)> =
             stage.actions.iter().map(|(id, lines)| (format!("store {id}"), texts(lines))).collect();
-        order::sort_by(&mut actions, |(a, _), (b, _)| a.cmp(b));
+        actions.sort_by(|(a, _), (b, _)| a.cmp(b));
         fields.push(("actions", Json::Map(actions)));
     }
     if !stage.details.is_empty() {

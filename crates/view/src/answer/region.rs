@@ -5,7 +5,6 @@
 use std::cmp::Reverse;
 
 use commands::Top;
-use sim::order;
 use sim::pd::region_check::RegionCheck;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
@@ -35,7 +34,7 @@ pub fn regions_by_key(cluster: &Cluster) -> String {
 
 fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    order::sort_by(&mut regions, |a, b| a.region.start.cmp(&b.region.start));
+    regions.sort_by(|a, b| a.region.start.cmp(&b.region.start));
     regions
 }
 
@@ -61,7 +60,7 @@ pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
         Top::Version => info.epoch().version,
     };
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    order::sort_by_key(&mut regions, |info| Reverse(much(info)));
+    regions.sort_by_key(|info| Reverse(much(info)));
     list(regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
 }
 

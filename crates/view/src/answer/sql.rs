@@ -6,7 +6,6 @@ use std::cmp::Ordering;
 
 use commands::{Comparison, Select};
 use sim::clients::ReadFrom;
-use sim::order;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, PeerRole};
 use sim::store::StoreState;
@@ -66,7 +65,7 @@ pub fn select(cluster: &Cluster, select: &Select) -> Result<String, String> {
     }
     if let Some((column, is_descending)) = select.order {
         let is_number = columns[column].1;
-        order::sort_by(&mut rows, |a, b| {
+        rows.sort_by(|a, b| {
             let found = compare(&a[column], &b[column], is_number);
             if is_descending { found.reverse() } else { found }
         });

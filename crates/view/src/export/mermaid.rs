@@ -1,7 +1,6 @@
 //! A part of a run as a Mermaid sequence diagram of its notable events. For the syntax see
 //! Mermaid's documentation.
 
-use sim::order;
 use sim::{Event, Millis};
 use text::text;
 
@@ -47,7 +46,7 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
         last = text;
     }
     let mut out = String::from("sequenceDiagram\n");
-    order::sort_by(&mut participants, Ord::cmp);
+    participants.sort();
     for participant in &participants {
         out.push_str(&format!("    participant {} as {participant}\n", id(*participant)));
     }

@@ -5,7 +5,7 @@
 //! nothing moves while a run plays: what changes is which edges there are, and of what kind.
 
 use sim::sorted::SortedMap;
-use std::f64::consts::{FRAC_PI_2, PI, TAU};
+use std::f64::consts::{PI, TAU};
 use std::rc::Rc;
 
 use petgraph::graph::{DiGraph, NodeIndex};
@@ -41,7 +41,7 @@ pub struct Place {
 impl Place {
     /// The place at an angle and a distance.
     pub fn polar(angle: f64, radius: f64) -> Place {
-        let (x, y) = (radius * sine(angle), -radius * sine(angle + FRAC_PI_2));
+        let (x, y) = (radius * angle.sin(), -radius * angle.cos());
         Place { x, y, angle, radius }
     }
 
@@ -58,16 +58,6 @@ impl Place {
 /// The same angle, from half a turn to the left to half a turn to the right.
 fn short_way(angle: f64) -> f64 {
     angle - TAU * (angle / TAU).round_ties_even()
-}
-
-/// The sine, to a millionth. The standard library's is exact for angles of any size, which adds
-/// some kilobytes to the page's download.
-fn sine(angle: f64) -> f64 {
-    let angle = short_way(angle);
-    // A quarter turn at most, for which a few terms of the series do.
-    let x = if FRAC_PI_2 < angle.abs() { PI.copysign(angle) - angle } else { angle };
-    let s = x * x;
-    x * (1.0 - s / 6.0 * (1.0 - s / 20.0 * (1.0 - s / 42.0 * (1.0 - s / 72.0 * (1.0 - s / 110.0)))))
 }
 
 /// A node: what it is, where it stands, and what it counts.
@@ -363,14 +353,6 @@ mod tests {
 
     fn places(map: &Map) -> Vec<(EntityRef, Place)> {
         map.nodes().map(|node| (node.thing, node.place)).collect()
-    }
-
-    #[test]
-    fn the_sine_is_that_of_the_standard_library() {
-        for degrees in -720..=720 {
-            let angle = f64::from(degrees).to_radians();
-            assert!((super::sine(angle) - angle.sin()).abs() < 1e-6, "{degrees}");
-        }
     }
 
     #[test]

@@ -2,7 +2,6 @@
 
 use sim::StoreId;
 use sim::fault::{Fault, Links, Node};
-use sim::order;
 
 /// What people did to a store's machine or links, for as long as it lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,7 +25,7 @@ impl StoreMark {
     pub fn of(store: StoreId, faults: &[Fault]) -> Vec<StoreMark> {
         let mut marks: Vec<StoreMark> =
             faults.iter().filter_map(|fault| mark(store, fault)).collect();
-        order::sort_by(&mut marks, Ord::cmp);
+        marks.sort();
         marks.dedup();
         marks
     }

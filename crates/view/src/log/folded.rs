@@ -4,7 +4,6 @@ use sim::sorted::SortedMap;
 
 use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
-use sim::order;
 use sim::{Event, EventKind as E, Knobs, Millis, StoreId};
 
 use super::{Level, LogFile, lines};
@@ -129,9 +128,9 @@ impl FoldedLog {
                 found.push(group);
             }
         }
-        order::sort_by_key(&mut found, |group| std::cmp::Reverse(group.last));
+        found.sort_by_key(|group| std::cmp::Reverse(group.last));
         found.truncate(limit);
-        order::sort_by_key(&mut found, |group| group.first);
+        found.sort_by_key(|group| group.first);
         found
     }
 }

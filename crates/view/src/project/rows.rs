@@ -4,7 +4,6 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::rc::Rc;
 
 use sim::fault::Fault;
-use sim::order;
 use sim::pd::region_tree::RegionInfo;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
@@ -42,7 +41,7 @@ fn lanes(cluster: &Cluster) -> Vec<Lane> {
             zones.push(lane.zone.clone());
         }
     }
-    order::sort_by_key(&mut lanes, |lane| {
+    lanes.sort_by_key(|lane| {
         let zone = zones.iter().position(|zone| *zone == lane.zone);
         (zone, lane.engine, lane.store)
     });
@@ -176,7 +175,7 @@ impl Cache {
     /// By table, then by key; each row with its place in its table.
     fn sort(&mut self) -> Rc<[Rc<RegionRow>]> {
         let mut order: Vec<&mut Kept> = self.rows.values_mut().collect();
-        order::sort_by(&mut order, |a, b| {
+        order.sort_by(|a, b| {
             (a.row.hue, &a.start, a.row.region).cmp(&(b.row.hue, &b.start, b.row.region))
         });
         let mut last: Option<Rc<RegionRow>> = None;

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use super::safety::{holes, in_words, is_in_service};
 use super::{Broken, Invariant};
 use crate::base::ids::{MINUTE, RegionId};
-use crate::base::order;
 use crate::base::region::{Key, Region};
 use crate::base::store::{Engine, StoreState};
 use crate::cluster::{Cluster, DeadReason};
@@ -138,7 +137,7 @@ fn newest_over(
     let begins_before = |region: &Region| end.is_empty() || region.start < *end;
     let mut here: Vec<Arc<Region>> =
         regions.filter(|region| ends_after(region, start) && begins_before(region)).collect();
-    order::sort_by_key(&mut here, |region| (std::cmp::Reverse(region.epoch), region.id));
+    here.sort_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
     // A region is the newest somewhere in the stretch if it is where it begins, or where an other
     // ends or begins.
     let edges = here.iter().flat_map(|region| [&region.start, &region.end]);

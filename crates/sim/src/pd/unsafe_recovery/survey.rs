@@ -7,7 +7,6 @@ use std::ops::Bound;
 
 use super::lost::Lost;
 use crate::base::ids::{RegionId, StoreId};
-use crate::base::order;
 use crate::base::region::{Key, Peer, Region};
 use crate::proto::message::{PeerReport, StoreReport};
 
@@ -56,7 +55,7 @@ impl<'a> Survey<'a> {
             .map(|item| (item.region().id, orphans_of(item.region(), &peers, lost)))
             .filter(|(_, orphans)| !orphans.is_empty());
         let orphans = SortedMap::from_iter(orphans);
-        order::sort_by_key(&mut newest, |item| Reverse(item.region().epoch));
+        newest.sort_by_key(|item| Reverse(item.region().epoch));
         let mut tree = NewestTree::default();
         newest.into_iter().for_each(|item| tree.insert(item));
         Survey { peers, newest: tree, orphans }

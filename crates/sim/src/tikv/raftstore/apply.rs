@@ -10,7 +10,6 @@ use super::membership::{changed, is_proposable};
 use super::peer::{Outbox, PeerFsm};
 use super::proposal::{Proposal, conf_change, decode_changes, encode_changes};
 use crate::base::ids::EventId;
-use crate::base::order;
 use crate::base::region::{PeerRole, Region};
 use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{PeerChange, Schedule, ScheduleStep};
@@ -201,7 +200,7 @@ impl PeerFsm {
             .filter(|peer| matches!(peer.role, PeerRole::Voter | PeerRole::IncomingVoter))
             .map(|peer| self.node.raft.prs().get(peer.id.0).map_or(0, |p| p.matched))
             .collect();
-        order::sort_by(&mut matched, Ord::cmp);
+        matched.sort();
         let Some(middle) = matched.len().checked_sub(matched.len() / 2 + 1) else {
             return false;
         };

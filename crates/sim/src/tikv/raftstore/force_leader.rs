@@ -11,7 +11,6 @@ use raft::eraftpb::{Message, MessageType};
 use super::membership::has_quorum_without;
 use super::peer::{ELECTION_TICKS, Outbox, PeerFsm};
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, StoreId};
-use crate::base::order;
 use crate::base::region::PeerRole;
 use crate::base::release::ForcedCommit;
 use crate::proto::event::{EventKind, ForceLeaderRefusal, Subject, VoteFault};
@@ -183,7 +182,7 @@ impl PeerFsm {
             .collect();
         let mut votes: Vec<(PeerId, bool)> =
             raft.prs().votes().iter().map(|(id, granted)| (PeerId(*id), *granted)).collect();
-        order::sort_by(&mut votes, Ord::cmp);
+        votes.sort();
         // A vote from a store declared failed means that it is alive. The peer itself may be a
         // learner.
         let fault = |(id, granted): &(PeerId, bool)| match (expected.contains(id), *granted) {

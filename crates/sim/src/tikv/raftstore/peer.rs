@@ -22,7 +22,6 @@ use super::serve::Waiting;
 use super::split::SplitOff;
 use super::storage::PeerStorage;
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
-use crate::base::order;
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::SnapshotCancel;
 use crate::proto::event::{DestroyReason, EventKind, Subject};
@@ -580,7 +579,7 @@ impl PeerFsm {
     /// Addresses raft-rs's messages, sorted by receiver: raft-rs broadcasts in the order of a hash
     /// map, which differs between 32 and 64 bits; the order on one link stays as it was.
     fn send_messages(&mut self, mut messages: Vec<Message>, out: &mut Outbox) {
-        order::sort_by_key(&mut messages, |message| message.to);
+        messages.sort_by_key(|message| message.to);
         for message in messages {
             let to = PeerId(message.to);
             let Some(to) = self.find(to) else { continue };

@@ -9,7 +9,6 @@ use super::peer::PeerFsm;
 use super::proposal::Proposal;
 use super::storage::conf_state;
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
-use crate::base::order;
 use crate::base::region::Region;
 
 /// What a peer is to raft-rs.
@@ -161,7 +160,7 @@ impl PeerFsm {
             &mut raft.learners,
             &mut raft.learners_next,
         ] {
-            order::sort_by(ids, Ord::cmp);
+            ids.sort();
         }
         conf_state(self.region()) == ConfState { auto_leave: false, ..raft }
     }
@@ -220,7 +219,7 @@ impl PeerFsm {
                 paused: progress.is_paused(),
             })
             .collect();
-        order::sort_by_key(&mut all, |progress| progress.peer);
+        all.sort_by_key(|progress| progress.peer);
         all
     }
 }

@@ -12,7 +12,6 @@ use super::proposal::Proposal;
 use super::rows::Rows;
 use super::wire::owned;
 use crate::base::ids::{RegionId, TableId};
-use crate::base::order;
 use crate::base::region::{Key, PeerRole, Region, RegionEpoch};
 
 /// Index of the imaginary entry every new region's log begins after. TiKV: `RAFT_INIT_LOG_INDEX`;
@@ -185,7 +184,7 @@ pub(crate) fn conf_state(region: &Region) -> ConfState {
         &mut state.learners,
         &mut state.learners_next,
     ] {
-        order::sort_by(ids, Ord::cmp);
+        ids.sort();
     }
     state
 }
