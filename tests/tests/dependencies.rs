@@ -7,18 +7,16 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 17] = [
-    ("rand", &[]),
-    ("slog", &[]),
+const MAY_KNOW: [(&str, &[&str]); 15] = [
     ("jq", &[]),
     ("text", &[]),
-    ("sim", &["slog"]),
+    ("sim", &[]),
     ("commands", &["sim", "text"]),
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "sim", "text"]),
     ("figure", &["plan", "scenario", "sim", "text", "view"]),
     ("plan", &["sim", "text"]),
-    ("check", &["scenario", "sim", "slog"]),
+    ("check", &["scenario", "sim"]),
     ("cli", &["check", "figure", "jq", "plan", "scenario", "sim", "view"]),
     ("planner", &["figure", "plan", "sim", "text"]),
     ("web", &["figure", "scenario", "sim", "text", "view"]),
@@ -28,7 +26,7 @@ const MAY_KNOW: [(&str, &[&str]); 17] = [
 ];
 
 /// All that `sim` may use: raft-rs and what that forces upon it.
-const SIM_MAY_USE: [&str; 3] = ["protobuf", "raft", "slog"];
+const SIM_MAY_USE: [&str; 4] = ["getrandom", "protobuf", "raft", "slog"];
 
 /// Licences under which code may come along with ours.
 const LICENCES: [&str; 10] = [

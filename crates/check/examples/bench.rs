@@ -57,7 +57,7 @@ struct Group {
 
 impl Group {
     fn new(peers: u64) -> Group {
-        let logger = slog::Logger::default();
+        let logger = slog::Logger::root(slog::Discard, slog::o!());
         let voters: Vec<u64> = (1..=peers).collect();
         let node = |id: &u64| {
             let config =

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::{Config, RawNode};
-use slog::Logger;
+use slog::{Discard, Logger};
 
 use super::force_leader::ForceLeader;
 use super::hibernate::Hibernation;
@@ -132,8 +132,8 @@ impl PeerFsm {
             skip_bcast_commit: true,
             ..Default::default()
         };
-        let node =
-            RawNode::new(&config, storage, &Logger::default()).expect("the configuration is valid");
+        let node = RawNode::new(&config, storage, &Logger::root(Discard, slog::o!()))
+            .expect("the configuration is valid");
         let mut peer = PeerFsm {
             node,
             id,
@@ -215,8 +215,12 @@ impl PeerFsm {
         let state =
             |node: &RawNode<PeerStorage>| (node.raft.term, node.raft.state, node.raft.leader_id);
         let before = state(&self.node);
+        let timeout = self.node.raft.randomized_election_timeout();
         let result = f(&mut self.node);
-        if state(&self.node) != before {
+        if state(&self.node) == before {
+            // raft-rs also draws when a follower becomes a follower of the same leader again.
+            self.node.raft.set_randomized_election_timeout(timeout);
+        } else {
             self.draw_election_timeout(ctx);
         }
         result
