@@ -45,9 +45,8 @@ window.filterJson = async (json, filter) => {
 
 try {
   const { lang } = document.documentElement;
-  const module = init({ module_or_path: new URL("regionscope_bg.wasm", import.meta.url) });
-  const [texts] = await Promise.all([fetchText(lang), module]);
-  page.start(lang, texts);
+  await init({ module_or_path: new URL("regionscope_bg.wasm", import.meta.url) });
+  page.start(lang);
   // What the module exports, for the tests.
   window.regionscope = page;
   // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To

@@ -1,14 +1,10 @@
 // Reads files and plans beside the page, which stays quick meanwhile. Whatever it is sent stays here.
 let module;
-let texts;
 let files = [];
 let planner;
 let turn = Promise.resolve();
 
-const load = async (lang) => {
-  const response = await fetch(new URL(`plan/${lang}.txt`, import.meta.url));
-  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
-  texts = await response.text();
+const load = async () => {
   const loaded = await import(new URL("plan/planner.js", import.meta.url));
   await loaded.default();
   return loaded;
@@ -21,7 +17,7 @@ const take = async (added, again, lang) => {
   // What was saved again replaces what it was before. Pastes have no names of their own.
   const isOutdated = (file) => file.name !== "paste" && added.some(({ name }) => name === file.name);
   const kept = again ? [] : files.filter((file) => !isOutdated(file));
-  const next = new module.Planner(lang, texts);
+  const next = new module.Planner(lang);
   for (const { name, bytes } of kept) next.read(name, bytes);
   // A file may be gone or changed when the next one comes, so its bytes are kept.
   for (const file of added) {
@@ -34,7 +30,7 @@ const take = async (added, again, lang) => {
 };
 
 const carryOut = async ({ task, lang, added, again, failed }) => {
-  module ??= await load(lang);
+  module ??= await load();
   if (added) await take(added, again, lang);
   if (failed !== undefined) planner.set_failed(failed);
   return { html: () => planner.html(), live: () => planner.live(), ticket: () => planner.ticket() }[task]();

@@ -41,7 +41,7 @@ fn pd_ctl_is_answered_as_by_pd() {
         }
     }
     assert!(differences.is_empty(), "{differences}");
-    for printed in ["README.md", "crates/text/en.ftl", "crates/text/zh-CN.ftl"] {
+    for printed in ["README.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"] {
         let text =
             fs::read_to_string(project::root().join(printed)).expect("it is part of the project");
         let is_told = text.contains(&format!(" {answers} "));

@@ -235,16 +235,6 @@ impl App {
                 Effect::Focus(id) => self.focus = Some(id),
                 Effect::Remember(name, value) => effects::remember(name, &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
-                Effect::FetchTexts(lang) => {
-                    let send = self.send.clone();
-                    effects::fetch_texts(lang, move |texts| match texts {
-                        Some(texts) => {
-                            lang.install(texts);
-                            send.emit(Msg::Prefer(Preference::Lang(lang)));
-                        }
-                        None => send.emit(Msg::TextsMissing(lang)),
-                    });
-                }
                 Effect::FetchIncidents => {
                     let send = self.send.clone();
                     effects::fetch_incidents(move || send.emit(Msg::IncidentsFetched));

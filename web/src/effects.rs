@@ -138,11 +138,6 @@ extern "C" {
     fn promise_filtered(json: &str, filter: &str) -> js_sys::Object;
 }
 
-/// Fetches a language's texts, then calls back with them, or without if they cannot be fetched.
-pub(crate) fn fetch_texts(lang: Lang, callback: impl FnOnce(Option<String>) + 'static) {
-    when_settled(&promise_text(lang.tag()), move |texts| callback(texts.as_string()));
-}
-
 /// Fetches the incidents that are not part of the page, then calls back; where they cannot be
 /// fetched, the library is still without them.
 pub(crate) fn fetch_incidents(callback: impl FnOnce() + 'static) {

@@ -12,12 +12,9 @@ mod model;
 use text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Starts the page in the language of a tag such as `zh-CN`, with that language's texts. The loader
-/// calls it once the module and the texts are there.
+/// Starts the page in the language of a tag such as `zh-CN`.
 #[wasm_bindgen]
-pub fn start(tag: &str, texts: String) {
+pub fn start(tag: &str) {
     effects::report_panics();
-    let lang = Lang::from_tag(tag);
-    lang.install(texts);
-    app::begin(lang);
+    app::begin(Lang::from_tag(tag));
 }

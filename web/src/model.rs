@@ -124,8 +124,6 @@ pub(crate) enum Msg {
     Address(AddressMsg),
     /// Something about sharing.
     Share(ShareMsg),
-    /// The texts of a language cannot be fetched.
-    TextsMissing(Lang),
     /// The incidents were fetched, or cannot be.
     IncidentsFetched,
     /// The functions that are not part of the first module are needed.
@@ -254,8 +252,6 @@ pub(crate) enum Effect {
     Focus(String),
     /// Set the language of the document.
     SetLang(Lang),
-    /// Fetch the texts of a language, then prefer it.
-    FetchTexts(Lang),
     /// Fetch the incidents that are not part of the page.
     FetchIncidents,
     /// Set the colours of the document.
@@ -364,8 +360,6 @@ pub(crate) enum Notice {
     Skipped,
     /// Play has stopped: only what repeats has happened for long.
     Quiet,
-    /// The texts of a language cannot be fetched.
-    TextsMissing(Lang),
     /// The incidents cannot be fetched.
     IncidentsMissing,
     /// The functions that are not part of the first module cannot be fetched.

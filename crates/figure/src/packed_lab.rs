@@ -12,12 +12,10 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 /// What the lab's scripts import.
 const MODULES: [&str; 3] = ["regionscope.js", "lazy.js", "jq.js"];
 /// What they fetch, and as what.
-const FETCHED: [(&str, &str); 6] = [
+const FETCHED: [(&str, &str); 4] = [
     ("regionscope_bg.wasm", "application/wasm"),
     ("split_lazy.wasm", "application/wasm"),
     ("jq_bg.wasm", "application/wasm"),
-    ("en.txt", "text/plain"),
-    ("zh-CN.txt", "text/plain"),
     ("incidents.txt", "text/plain"),
 ];
 /// Answers the lab's requests from `FILES`, by the last part of their address.

@@ -23,11 +23,10 @@ pub struct Planner {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 impl Planner {
-    /// One that has read nothing. `texts` are those of the language of this tag.
+    /// Creates a planner without files, in the language of this tag.
     #[cfg_attr(target_arch = "wasm32", wasm_bindgen(constructor))]
-    pub fn new(lang: &str, texts: String) -> Planner {
+    pub fn new(lang: &str) -> Planner {
         let lang = Lang::from_tag(lang);
-        lang.install(texts);
         Planner { lang, ..Planner::default() }
     }
 

@@ -1,12 +1,12 @@
-//! The texts of the screen, in one file per language: `en.ftl` and `zh-CN.ftl`.
+//! The texts of the screen, in one folder per language and one file per subject.
 //!
 //! The files are in the format of [Project Fluent](https://projectfluent.org), which translators'
 //! editors read. The code names a text by its key: [`Lang::text`] for one without placeholders,
 //! [`text!`] for one with. A test finds each missing key, each unused one and each wrong
-//! placeholder. To add a language, add its file, and a variant to [`Lang`].
+//! placeholder. To add a language, add its folder, and a variant to [`Lang`].
 //!
-//! Natively every language is part of the program. The page fetches only the one it shows and hands
-//! it to [`Lang::install`].
+//! Write as TiDB's documentation does: short active sentences, sentence case, no full stop after a
+//! single sentence, and "…" on a control that asks for more. TiKV's terms stay as they are.
 //!
 //! Of Fluent's syntax this reads what the files use: a message a line, `{ $placeholder }`, and
 //! selections such as
@@ -39,7 +39,7 @@ impl Lang {
     /// All languages, in the order in which the page offers them.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
 
-    /// The tag for the attribute `lang`, and the name of the language's file.
+    /// The tag for the attribute `lang`, and the name of the language's folder.
     pub const fn tag(self) -> &'static str {
         match self {
             Lang::En => "en",
@@ -68,19 +68,29 @@ impl Lang {
         })
     }
 
-    /// Takes in the language's file, as the page has fetched it. Later calls change nothing.
-    pub fn install(self, file: String) {
-        TEXTS[self as usize].get_or_init(|| Texts::read(file));
-    }
-
-    /// Whether the language's texts are at hand.
-    pub fn is_installed(self) -> bool {
-        cfg!(not(target_arch = "wasm32")) || TEXTS[self as usize].get().is_some()
+    /// The Fluent source of all texts of the language.
+    pub const fn source(self) -> &'static str {
+        macro_rules! files_in {
+            ($folder:literal) => {
+                concat!(
+                    include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/health.ftl")),
+                    include_str!(concat!("../", $folder, "/lab.ftl")),
+                    include_str!(concat!("../", $folder, "/links.ftl")),
+                    include_str!(concat!("../", $folder, "/plan.ftl")),
+                    include_str!(concat!("../", $folder, "/site.ftl")),
+                )
+            };
+        }
+        match self {
+            Lang::En => files_in!("en"),
+            Lang::Zh => files_in!("zh-CN"),
+        }
     }
 
     /// The text of a key that has no placeholders. A key that the file lacks is shown itself.
     pub fn text(self, key: &'static str) -> &'static str {
-        self.texts().and_then(|texts| texts.get(key)).unwrap_or(key)
+        self.texts().get(key).unwrap_or(key)
     }
 
     /// The text of a key with its placeholders filled in; called by [`text!`].
@@ -88,19 +98,8 @@ impl Lang {
         pattern::format(self.text(key), arguments)
     }
 
-    #[cfg(not(target_arch = "wasm32"))]
-    fn texts(self) -> Option<&'static Texts> {
-        let file = match self {
-            Lang::En => include_str!("../en.ftl"),
-            Lang::Zh => include_str!("../zh-CN.ftl"),
-        };
-        Some(TEXTS[self as usize].get_or_init(|| Texts::read(file.to_owned())))
-    }
-
-    /// The texts that were installed; in place of a language that was not, another one that was.
-    #[cfg(target_arch = "wasm32")]
-    fn texts(self) -> Option<&'static Texts> {
-        TEXTS[self as usize].get().or_else(|| TEXTS.iter().find_map(OnceLock::get))
+    fn texts(self) -> &'static Texts {
+        TEXTS[self as usize].get_or_init(|| Texts::read(self.source()))
     }
 }
 
@@ -122,9 +121,7 @@ struct Texts {
 }
 
 impl Texts {
-    /// Reads a file. It stays in memory for as long as the program runs.
-    fn read(file: String) -> Texts {
-        let file: &'static str = file.leak();
+    fn read(file: &'static str) -> Texts {
         let mut entries: Vec<(&str, &str)> = messages(file).collect();
         entries.sort_unstable();
         Texts { entries }

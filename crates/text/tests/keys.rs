@@ -11,28 +11,28 @@ use text::Lang;
 /// The crates that show no text of the files: they may not know `text`.
 const NO_TEXTS: [&str; 2] = ["sim", "text"];
 
-/// A key's placeholders, and the line it stands in.
-type Messages = BTreeMap<String, (BTreeSet<String>, usize)>;
+/// The placeholders of each key.
+type Messages = BTreeMap<String, BTreeSet<String>>;
 
 #[test]
 fn each_file_is_fluent_and_has_the_same_keys_and_placeholders() {
     let english = messages(Lang::En);
     for lang in Lang::ALL {
-        let file = file(lang);
+        let file = lang.tag();
         let other = messages(lang);
         let mut faults = Vec::new();
-        for (key, (placeholders, line)) in &english {
+        for (key, placeholders) in &english {
             match other.get(key) {
-                None => faults.push(format!("{file}: {key} is missing (en.ftl:{line})")),
-                Some((others, line)) if others != placeholders => faults.push(format!(
-                    "{file}:{line}: {key} has {others:?}, in English it has {placeholders:?}"
+                None => faults.push(format!("{file}: {key} is missing")),
+                Some(others) if others != placeholders => faults.push(format!(
+                    "{file}: {key} has {others:?}, in English it has {placeholders:?}"
                 )),
                 Some(_) => {}
             }
         }
-        for (key, (_, line)) in &other {
+        for key in other.keys() {
             if !english.contains_key(key) {
-                faults.push(format!("{file}:{line}: en.ftl has no {key}"));
+                faults.push(format!("{file}: English has no {key}"));
             }
         }
         assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -54,37 +54,21 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
         let uses = calls(&source, "text!(").chain(calls(&source, ".text("));
         for (at, key, given) in uses {
             match messages.get(key) {
-                None => faults.push(format!("{}: en.ftl has no {key}", place(at))),
-                Some((wanted, line)) if *wanted != given => faults.push(format!(
-                    "{}: gives {key} {given:?}, it has {wanted:?} (en.ftl:{line})",
-                    place(at)
-                )),
+                None => faults.push(format!("{}: English has no {key}", place(at))),
+                Some(wanted) if *wanted != given => {
+                    faults.push(format!("{}: gives {key} {given:?}, it has {wanted:?}", place(at)))
+                }
                 Some(_) => {}
             }
         }
         named.extend(source.split('"').map(str::to_owned));
     }
-    for (key, (_, line)) in &messages {
+    for key in messages.keys() {
         if !named.contains(key) {
-            faults.push(format!("en.ftl:{line}: nothing shows {key}"));
+            faults.push(format!("nothing shows {key}"));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
-fn the_lab_loads_each_text_that_it_shows() {
-    let file = fs::read_to_string(root().join("crates/text/en.ftl")).expect("it is there");
-    let (_, others) = file.split_once("\n### ").expect("a heading ends the lab's texts");
-    let of_lab = ["crates/commands", "crates/scenario", "crates/view", "web"];
-    let sources = of_lab.iter().flat_map(|part| sources_in(root().join(part).join("src")));
-    let sources: Vec<String> =
-        sources.map(|path| fs::read_to_string(path).expect("a source can be read")).collect();
-    for key in others.lines().filter_map(|line| line.split_once(" = ")).map(|(key, _)| key) {
-        let named = format!("\"{key}\"");
-        let is_shown = sources.iter().any(|source| source.contains(&named));
-        assert!(!is_shown, "{key} belongs above the heading ### of the .ftl files");
-    }
 }
 
 /// Where text stands that is no sentence of ours.
@@ -246,28 +230,19 @@ fn end_of_argument(text: &str) -> usize {
     text.len()
 }
 
-fn file(lang: Lang) -> String {
-    format!("{}.ftl", lang.tag())
-}
-
 fn messages(lang: Lang) -> Messages {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file(lang));
-    let source = fs::read_to_string(path).expect("each language has its file");
-    let resource: Resource<&str> = parser::parse(source.as_str())
-        .unwrap_or_else(|(_, errors)| panic!("{} is not Fluent: {errors:?}", file(lang)));
+    let resource: Resource<&str> = parser::parse(lang.source())
+        .unwrap_or_else(|(_, errors)| panic!("{} is not Fluent: {errors:?}", lang.tag()));
     let mut messages = Messages::new();
     for entry in &resource.body {
         let Entry::Message(message) = entry else { continue };
         let key = message.id.name;
-        let line = source.lines().position(|line| {
-            line.strip_prefix(key).is_some_and(|rest| rest.trim_start().starts_with('='))
-        });
         let mut placeholders = BTreeSet::new();
         if let Some(pattern) = &message.value {
             collect(pattern, &mut placeholders);
         }
-        let before = messages.insert(key.to_owned(), (placeholders, line.unwrap_or(0) + 1));
-        assert!(before.is_none(), "{}: {key} stands there twice", file(lang));
+        let before = messages.insert(key.to_owned(), placeholders);
+        assert!(before.is_none(), "{}: {key} stands there twice", lang.tag());
     }
     messages
 }

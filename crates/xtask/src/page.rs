@@ -54,7 +54,6 @@ pub(crate) fn build(workspace: &Workspace, address: Option<&str>) -> Result<()> 
     optimise::optimise(workspace, &planner.join(format!("{PLANNER}_bg.wasm")), None)?;
     copy_folder(&workspace.root().join("public"), &folder)?;
     join_styles(workspace.root(), &folder.join("style.css"))?;
-    lay_texts(&workspace.root().join("crates").join("text"), &folder, &planner)?;
     lay_incidents(&workspace.root().join("crates/scenario/incidents"), &folder)?;
     site::complete(&folder)?;
     write_pages(workspace, &site, address)?;
@@ -208,27 +207,6 @@ pub(crate) fn shorten(text: &str) -> String {
     let code = code.to_owned() + &after.map(|(_, code)| code).collect::<String>();
     let is_code = |line: &&str| !line.is_empty() && !line.starts_with("//");
     code.lines().map(str::trim).filter(is_code).collect::<Vec<_>>().join("\n")
-}
-
-/// Lays the file of each language into `planner`, without its comments, and into `lab` what the lab
-/// needs of it. Servers compress `.txt`; they do not know `.ftl`.
-fn lay_texts(texts: &Path, lab: &Path, planner: &Path) -> Result<()> {
-    for path in sizes::files(texts)?.iter().filter(|path| path.extension() == Some("ftl".as_ref()))
-    {
-        let text =
-            fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
-        // The heading of the first level is where the lab's texts end.
-        let of_lab = text.split("\n### ").next().unwrap_or_default();
-        let name = path.with_extension("txt");
-        for (site, text) in [(lab, of_lab), (planner, &text)] {
-            let is_shown = |line: &&str| !line.starts_with('#') && !line.trim().is_empty();
-            let lines: Vec<&str> = text.lines().filter(is_shown).collect();
-            let laid = site.join(name.file_name().expect("a file has a name"));
-            fs::write(&laid, lines.join("\n"))
-                .with_context(|| format!("cannot write {}", laid.display()))?;
-        }
-    }
-    Ok(())
 }
 
 /// Joins the files of all incidents into one in `site`, each below a line `== ID`, as the crate

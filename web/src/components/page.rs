@@ -76,11 +76,6 @@ fn notice(model: &Model, send: &Callback<Msg>) -> Html {
         Notice::Skipped => (lang.text("run-skipped").to_owned(), afresh),
         // It is said beside the clock, so that the page does not move.
         Notice::Quiet => return Html::default(),
-        Notice::TextsMissing(missing) => {
-            let again =
-                ("try-again", lang.text("try-again"), Msg::Prefer(Preference::Lang(missing)));
-            (text!(lang, "texts-missing", language = missing.own_name()), again)
-        }
         Notice::IncidentsMissing => {
             let msg = model.awaiting_incidents.clone().unwrap_or(Msg::CloseNotice);
             let again = ("try-again", lang.text("try-again"), msg);

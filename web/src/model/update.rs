@@ -104,10 +104,6 @@ impl Model {
             Msg::Share(msg) => {
                 self.lazily(Msg::Share(msg.clone()), |model, lazy| (lazy.use_share)(model, msg))
             }
-            Msg::TextsMissing(lang) => {
-                self.notice = Some(Notice::TextsMissing(lang));
-                Update::redraw()
-            }
             Msg::IncidentsFetched => self.on_incidents(),
             Msg::FetchFunctions => {
                 lazy::functions();
@@ -158,11 +154,7 @@ impl Model {
 
     fn prefer(&mut self, preference: Preference) -> Update {
         let effects = match preference {
-            // The switch is made once the texts are there.
-            Preference::Lang(lang) if !lang.is_installed() => vec![Effect::FetchTexts(lang)],
             Preference::Lang(lang) => {
-                self.notice =
-                    self.notice.filter(|notice| !matches!(notice, Notice::TextsMissing(_)));
                 self.lang = lang;
                 self.tell();
                 let mut effects =

@@ -1,0 +1,801 @@
+### The simulated cluster: refusals, events, commands and terms
+
+## Refusals that no real tool words
+
+refused-unknown-store = no store { $store } here; `store` lists the stores there are
+refused-unknown-address = no node { $address } here; `tiup cluster display` lists the addresses there are
+refused-stopped = store { $store } is stopped already
+refused-running = store { $store } is running already
+refused-tombstone = store { $store } cannot start: PD answers it "store is tombstone"
+refused-disk-in-use = store { $store } is running; only a stopped store can lose its disk
+refused-experiment = `unsafe remove-failed-stores` is not modelled before 6.1: releases 5.3 to 6.0 have it as an experiment, older ones do not have it
+refused-voter-on-tiflash = store { $store } is TiFlash, and PD would try to make a voter there: not modelled here
+refused-pd-running = PD is running already
+refused-pd-disks = PD is running; only a stopped PD can lose its disks
+refused-other-cluster = PD has another cluster's id, so that no store speaks to it
+refused-alloc-id = ids up to { $least } are in use; `--alloc-id` has to be { $least } or more
+refused-both-sides = store { $store } is on both sides; name two groups without a common store
+refused-pd-twice = pd is on both sides
+refused-raft-with-pd = no Raft message passes between a store and pd
+refused-rate = { $percent }% is more than all messages; at most 100%
+refused-paused = store { $store } is paused already
+refused-not-paused = store { $store } is not paused
+refused-apply-paused = store { $store } applies nothing already
+refused-apply-runs = store { $store } applies as it should
+refused-waits-for-pd = store { $store } cannot start: it waits for PD, which has no leader
+refused-bootstrap = store { $store } is empty and would found a new cluster on this PD
+refused-address = store { $by } listens on { $address } already
+refused-exists = there is a store { $store } already, or was
+refused-replaced = store { $store } is gone with its disk; its machine is store { $by } now
+
+## What to know about what was refused: facts, and commands that show something
+
+instead-help = To list the commands, run `help`.
+instead-list-stores = To list the stores, run `pd-ctl store`.
+instead-see-processes = To see which processes are running, run `tiup cluster display`.
+instead-see-faults = To see the faults in effect, run `faults`.
+instead-tombstone-stays = PD does not let a Tombstone store register again. To see the state of the store, run `pd-ctl store …`.
+instead-two-groups = The two groups cannot have common members.
+instead-link-of-pd = Stores and PD exchange no Raft messages.
+instead-at-most-all = The maximum is 100%.
+instead-pd-leader = PD answers only while it has a leader. To see the faults in effect, run `faults`.
+instead-other-address = Two stores cannot use the same address. To list the addresses, run `pd-ctl store`.
+instead-other-id = A store ID is never used twice. To list the stores, run `pd-ctl store`.
+instead-id-now = To find the current ID of the store, run `pd-ctl store`.
+instead-cluster-id = A store joins only a PD that has the same cluster ID.
+instead-empty-pd = `pd-recover` is for a new PD, which has no data yet. This one has its data.
+instead-larger-id = `--alloc-id` must be larger than all IDs in use.
+instead-list-tables = To list the databases and tables, run `SELECT DISTINCT DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status;`.
+instead-list-rules = To see the placement rules that the policies create, run `pd-ctl config placement-rules show`.
+instead-policy-options = A policy has either `CONSTRAINTS` or `PRIMARY_REGION` and `REGIONS`.
+instead-split-evenly = A split creates at most 1000 Regions, with at least 1000 rows each. The upper bound must be larger than the lower one.
+instead-ask-less = The maximum is `1000/s`.
+instead-name-stores = The command takes the IDs of all stores that can never return, including TiFlash. To see the state of the stores, run `pd-ctl store`.
+instead-await-recovery = To see the progress of the recovery, run `pd-ctl unsafe remove-failed-stores show`.
+instead-other-release = Not every release supports this.
+instead-begin-recovery = No recovery is running.
+instead-only-silent = PD treats a store as failed only if it has not received its heartbeat for 20 s.
+instead-leave-regions = PD removes a Tombstone record only if no Region has a peer on the store. To list those Regions, run `pd-ctl region store …`.
+instead-only-up = PD places peers only on stores that are Up. To see the state of the stores, run `pd-ctl store`.
+instead-not-itself = The store whose data is changed cannot be one of the failed stores.
+instead-only-stopped = `tikv-ctl` can open the data only while the store is stopped. To see which processes are running, run `tiup cluster display`.
+instead-only-offline = Only a store that is going Offline can be called back. To see its state, run `pd-ctl store …`.
+instead-gone-already = The store is offline for good already.
+instead-enough-stores = As many stores as `max-replicas` must stay Up. To see them, run `pd-ctl store`; to see the setting, run `pd-ctl config show replication`.
+instead-roles = With placement rules, PD needs to know the role of each peer.
+instead-list-regions = To list the Regions in PD’s cache, run `pd-ctl region`.
+instead-members = To see which stores have a peer of the Region, run `pd-ctl region …`.
+instead-await-operator = A Region has one operator at a time. To see it, run `pd-ctl operator check …`.
+instead-list-operators = To list the running operators, run `pd-ctl operator show`.
+instead-await-change = The membership of the Region is just changing. To see its peers, run `pd-ctl region …`.
+instead-mend-peers = This requires that all peers are healthy. To list the Regions with other peers, run `pd-ctl region check down-peer` and `pd-ctl region check pending-peer`.
+instead-neighbour = The two Regions must be adjacent. To list the Regions by key, run `pd-ctl region scan`.
+instead-only-voters = Only a voter can be leader, and a Region always keeps a voter. To see its peers, run `pd-ctl region …`.
+instead-list-schedulers = To list the running schedulers, run `pd-ctl scheduler show`.
+instead-quorum = Only a majority of the voters can elect a leader. To see the voters and their stores, run `pd-ctl region …`.
+instead-at-least-one = The minimum is 1.
+instead-location-label = The isolation level is one of the location labels. To list them, run `pd-ctl config show replication`.
+instead-fewer-replicas = A table can have as many TiFlash replicas as there are TiFlash stores. To list them, run `pd-ctl store`.
+instead-learner-there = A TiFlash store can only have learners.
+
+## Headings of menus
+
+menu-process = Process, disk and clock
+
+## Tabs of the side panel
+
+tab-story = Overview
+tab-region = Region
+tab-store = Store
+tab-pd = PD
+tab-recovery = Recovery
+tab-tables = Tables
+tab-metrics = Metrics
+tab-invariants = Invariants
+tab-log = Log
+
+## What is counted
+
+count-tables-unavailable = tables without a TiFlash replica
+count-dead-peers = dead peers
+count-leaderless = Regions without a leader
+count-operators = running operators
+count-failed-resolves = failed address lookups
+count-answered = successful client requests
+count-refused = failed client requests
+count-lost = lost writes
+
+## Events
+
+event-store-started = Store { $store } started
+event-store-stopped = Store { $store } stopped
+event-store-panicked = Store { $store } panicked: its data of Region { $region } is inconsistent
+event-store-paused = Store { $store } is paused
+event-store-resumed = Store { $store } resumed
+event-disk-lost = Store { $store } lost its disk and all peers on it
+event-became-leader = The peer of Region { $region } on store { $store } became leader in term { $term }
+event-stepped-down = The leader of Region { $region } on store { $store } stepped down
+event-joint-left = Region { $region } left the joint state
+event-members-changed = Region { $region } changed its members: { $changes }
+member-to-voter = peer { $peer } on store { $store } to voter
+member-to-learner = peer { $peer } on store { $store } to learner
+member-removed = peer { $peer } on store { $store } removed
+event-region-split = { $count ->
+    [one] Region { $new } was split from Region { $region }
+   *[other] Regions { $new } were split from Region { $region }
+}
+event-merge-prepared = Region { $region } is merging into Region { $target } and accepts no more writes
+event-regions-merged = Region { $source } merged into Region { $region }
+event-merge-rolled-back = The merge of Region { $region } was rolled back
+event-split-refused = PD rejected the split of Region { $region }: scheduling is halted during unsafe recovery
+event-peer-created = Store { $store } created peer { $peer } of Region { $region }
+event-snapshot-applied = Store { $store } applied a snapshot of Region { $region }
+event-peer-destroyed = Store { $store } destroyed peer { $peer } of Region { $region }: { $reason }
+destroyed-removed = removed from the Region
+destroyed-not-a-member = no longer a member of the Region
+event-snapshot-canceled = Store { $store } canceled the snapshot of Region { $region } for store { $to }: other peers are ahead of it
+destroyed-by-recovery = requested by unsafe recovery
+destroyed-merged = the Region merged into another one
+event-tombstone-refused = Store { $store } dropped a message for peer { $peer } of Region { $region }, which it had already destroyed
+event-entries-lost = Region { $region } lost the committed log entries { $from } to { $to }
+event-resolved = Store { $store } resolved the address of store { $target }: { $address }
+event-pd-request-failed = Store { $store } failed to query PD for the address of store { $target } (attempt { $attempt } of 10)
+event-resolve-failed = Store { $store } failed to resolve the address of store { $target }: { $error }
+event-resolve-blocked = Store { $store } failed to resolve the address of store { $target }: { $error }. It does not try again until it restarts
+resolve-not-found = PD has no record of the store
+resolve-tombstone = the store is a Tombstone
+resolve-unreachable = PD did not respond
+event-connected = Store { $store } connected to store { $target } at { $address }
+event-connect-timed-out = The connection attempt from store { $store } to store { $target } at { $address } timed out
+event-connection-aborted = The connection from store { $store } to store { $target } was interrupted
+event-unreachable = Store { $store } reported store { $unreachable } to its peers as unreachable
+event-store-status = PD changed the state of store { $store } from { $from } to { $to }
+event-pd-leader-lost = PD lost its leader
+event-pd-leader-elected = PD elected a leader
+event-store-forgotten = PD lost its record of store { $store }
+event-store-registered = Store { $store } registered with PD
+event-store-serving = PD changed the state of store { $store } from Preparing to Serving
+event-tombstone-kept = PD kept the record of Tombstone store { $store }: its Region cache still has Regions on the store
+event-store-replaced = Store { $store } restarted with an empty disk and registered as store { $by }
+event-store-erased = PD removed the record of store { $store }
+event-dr-state = DR Auto-Sync switched to the { $state } state
+event-sends-to-some = Store { $store } now sends Raft messages only to these stores: { $available }
+event-sends-to-all = Store { $store } now sends Raft messages to all stores
+event-max-replicas = max-replicas is now { $count }
+event-region-cache-reset = PD cleared its Region cache
+event-leader-known = PD learned that store { $store } leads Region { $region }
+event-peer-down = Peer { $peer } of Region { $region } on store { $store } is down
+event-operator-created = PD created operator { $name } for Region { $region }: { $steps }
+event-operator-ended = Operator { $name } for Region { $region } { $status }
+event-heartbeat-refused = PD rejects the heartbeats of Region { $region } as stale: Region { $by }, which it has read from its storage, is newer
+operator-success = succeeded
+operator-canceled = was canceled
+operator-replaced = was replaced
+operator-expired = expired
+operator-timeout = timed out
+event-repair-blocked = PD cannot repair Region { $region } (peer { $peer } on store { $store }): { $reason }
+event-repair-unblocked = The repair of Region { $region } is no longer blocked
+blocked-store-up = the peer is down, but PD replaces it only when its store is Down
+blocked-no-store-to-replace = no store can take the place of the peer
+blocked-no-store-to-add = a replica is missing and no store can take it
+blocked-orphan-kept = no placement rule requires the peer, but PD does not remove the last such peer from an unhealthy Region
+event-recovery-stage = Unsafe recovery { $stage }
+recovery-idle = is not running
+recovery-collect-report = collects reports from the stores
+recovery-tombstone-tiflash = removes the TiFlash learners that hold the latest log
+recovery-force-leader-for-merge = forces leaders in merging Regions
+recovery-force-leader = forces leaders in Regions without a quorum
+recovery-demote = demotes the failed voters
+recovery-create-empty = creates empty Regions for lost key ranges
+recovery-exit-force-leader = ends the force leader state
+recovery-finished = finished
+recovery-failed = failed
+event-plan-sent = PD sent store { $store } a recovery plan
+event-store-reported = Store { $store } reported its peers to PD
+event-force-leader-refused = The peer of Region { $region } on store { $store } cannot become force leader: { $reason }
+force-leader-not-initialized = it is not initialized
+force-leader-already-leader = it is already the leader
+force-leader-lease = the lease of the current leader might not have expired
+force-leader-quorum = the Region still has a quorum
+force-leader-vote = the vote failed
+event-force-leader = The peer of Region { $region } on store { $store } became force leader
+event-force-leader-conflict = The peer of Region { $region } on store { $store } became force leader while store { $failed }, which was declared failed, is still running. The Region might have two leaders
+event-force-leader-exited = The peer of Region { $region } on store { $store } is no longer force leader
+event-demotion-proposed = { $count ->
+    [one] Store { $store } proposed to demote or remove 1 failed peer of Region { $region }
+   *[other] Store { $store } proposed to demote or remove { $count } failed peers of Region { $region }
+}
+event-learner-skipped = The demotion in Region { $region } skipped learner { $peer } on store { $store }, which remains a member (tikv#18458)
+event-learner-removed = The demotion in Region { $region } removes learner { $peer } on store { $store } (tikv#18760)
+event-orphan-ignored = PD did not include learner { $peer } of Region { $region } in the demotion list although store { $store } no longer has it (pd#9624)
+event-orphan-listed = PD includes learner { $peer } of Region { $region } in the demotion list (pd#9554)
+event-empty-region-created = Unsafe recovery created the empty Region { $region }. The data in its key range is lost
+event-replica-change-held = TiDB postponed the change of { $table } to { $count } TiFlash replicas: { $issues }
+event-table-created = TiDB created { $name } with table ID { $table }
+event-table-dropped = TiDB dropped { $name }. Its data remains until garbage collection
+event-table-split = { $regions ->
+    [one] TiDB requested 1 more Region for { $table }
+   *[other] TiDB requested { $regions } more Regions for { $table }
+}
+unnamed-table = table { $id }
+event-table-destroyed = Garbage collection deleted the data of the dropped table { $table }
+event-replica-rule-set = { $count ->
+    [one] TiDB set the placement rule of { $table } to 1 TiFlash replica
+   *[other] TiDB set the placement rule of { $table } to { $count } TiFlash replicas
+}
+event-table-available = The TiFlash replicas of { $table } are available
+event-table-not-ready = The TiFlash replicas of { $table } are { $percent }% complete. Regions without a replica: { $missing }
+event-invariant-broken = Defect in RegionScope: { $invariant }
+diagram-more = { $count } more
+
+## Commands
+
+# Stores
+command-stop-store = Stop the process
+command-start-store = Start the process
+menu-start-all = Start all stopped stores
+command-add-store = Add a store
+menu-add-tikv-in-zone = Add a TiKV store with a zone label
+menu-add-tikv = Add a TiKV store
+menu-add-tiflash = Add a TiFlash store
+command-lose-disk = Lose the disk and all peers on it
+command-pause-store = Pause the process
+command-resume-store = Resume the process
+command-pause-apply = Pause applying Raft logs
+command-resume-apply = Resume applying Raft logs
+command-slow-disk = Slow down disk writes
+command-skew-clock = Skew the clock
+
+# Network
+command-cut = Disconnect two groups of nodes
+menu-cut-stores = Disconnect from all other stores
+menu-cut-pd = Disconnect from PD
+menu-cut-all = Disconnect from all other stores and PD
+menu-cut-sent = Drop all messages to other stores
+menu-cut-received = Drop all messages from other stores
+menu-cut-some = Disconnect from certain stores
+command-delay = Delay messages between two groups of nodes
+menu-delay = Delay messages
+command-drop = Drop a percentage of messages between stores
+menu-drop = Drop a percentage of messages
+command-duplicate = Duplicate a percentage of messages between stores
+menu-duplicate = Duplicate a percentage of messages
+command-reorder = Reorder a percentage of messages between stores
+menu-reorder = Reorder a percentage of messages
+command-heal = Clear network faults: all, or those between two groups
+menu-heal-store = Clear the faults on its links
+menu-heal-all = Clear all faults
+menu-drop-peer = Drop messages of this peer
+menu-drop-peer-off = Stop dropping messages of this peer
+menu-drop-peer-kind = Drop messages of one type
+command-faults = Show the injected faults
+
+# Clients
+command-load = Write to tables
+command-read = Read from tables
+command-query = Query tables from TiFlash
+menu-load-all = Write to all tables
+menu-load-off = Stop writes
+menu-read-all = Read from all tables
+menu-read-off = Stop reads
+menu-query-all = Query all tables from TiFlash
+menu-query-off = Stop TiFlash queries
+
+# PD
+command-stop-pd = Stop all PD members
+command-start-pd = Start all PD members
+command-lose-pd-leader = Kill the PD leader
+command-lose-pd-disks = Lose the disks of all PD members
+command-force-new-cluster = Start a new PD cluster from one member
+command-pd-recover = Recover a stopped PD from an old member
+command-pd-rebuild = Recover a PD that has lost all its disks
+command-resign-pd-leader = Transfer the PD leader to another member
+command-delete-store = Take the store offline
+command-cancel-delete = Cancel taking the store offline
+command-destroy-store = Delete a physically destroyed store
+command-delete-region-storage = Delete a Region from PD’s storage and cache
+command-delete-region-cache = Delete a Region from PD’s cache
+command-remove-tombstone = Remove the records of Tombstone stores
+command-remove-peer = Remove a Region peer from a store
+menu-remove-peer = Remove the peer from store { $store }
+command-add-learner = Add a learner of a Region to a store
+menu-add-learner = Add a learner to store { $store }
+command-add-peer = Add a voter of a Region to a store
+menu-add-peer = Add a voter to store { $store }
+command-transfer-leader = Transfer a Region leader to a store
+menu-transfer-leader = Transfer the leader to store { $store }
+command-transfer-peer = Move a Region peer to another store
+menu-transfer-peer = Move the peer from store { $store }
+command-transfer-region = Move a Region to certain stores; not supported with placement rules
+command-split-region = Split a Region in the middle or at certain keys
+menu-split-region = Split in the middle
+command-merge-region = Merge a Region into an adjacent one
+menu-merge-region = Merge into Region { $neighbour }
+command-remove-operator = Cancel the operator of a Region
+command-balance-leader = Balance leaders among stores
+menu-balance-leader-off = Stop balancing leaders
+command-balance-region = Balance Regions among stores
+menu-balance-region-off = Stop balancing Regions
+command-evict-leader = Evict all Region leaders from a store
+menu-evict-leader-off = Stop evicting Region leaders
+command-remove-scheduler = Remove a scheduler
+
+# PD settings
+set-max-replicas = Set the number of Region replicas
+set-location-labels = Set the labels by which the replicas of a Region are kept apart
+set-isolation-level = Set the label that no two replicas of a Region may share
+set-max-store-down-time = Set how long a store is disconnected before PD considers it Down
+set-max-merge-region-size = Set the maximum size of a Region to merge, in MiB; 0 disables merging
+set-max-merge-region-keys = Set the maximum number of keys of a Region to merge
+set-split-merge-interval = Set the interval between splitting and merging a Region
+set-merge-schedule-limit = Set how many Regions are merged at the same time; 0 disables merging
+set-halt-scheduling = Halt or resume all scheduling
+menu-halt-scheduling = Halt all scheduling
+menu-resume-scheduling = Resume scheduling
+set-replication-mode = Configure DR Auto-Sync
+menu-dr-auto-sync = Configure DR Auto-Sync
+menu-majority = Disable DR Auto-Sync
+
+# Unsafe recovery
+command-recover = Remove failed stores and recover the Regions that lost their majority
+command-recover-auto = Unsafe recovery: let PD detect the failed stores
+menu-recover-store = Unsafe recovery: remove this store
+menu-recover-stopped = Unsafe recovery: remove all stopped stores
+command-recovery-show = Show the progress of unsafe recovery
+command-recovery-abort = Abort unsafe recovery
+
+# Questions
+command-store = Show the stores that are Up or Offline, or one store
+menu-show-store = Show the store in PD
+menu-stores-in-state = Show the stores in a certain state
+command-store-check = Show the stores with a certain status
+command-region = Show the Regions in PD
+command-region-sibling = Show the Regions next to a Region
+command-region-scan = Show the Regions in PD in key order
+command-region-topsize = Show the largest Regions
+command-region-topkeys = Show the Regions with the most keys
+command-region-topconfver = Show the Regions with the most membership changes
+command-region-topversion = Show the Regions with the most splits and merges
+command-store-limit = Show or set how many peers per minute PD moves to and from a store
+command-tiup-display = Show all nodes with their addresses and states
+command-tiup-stop = Stop nodes
+command-tiup-start = Start nodes
+command-tiup-upgrade = Upgrade the cluster: every process restarts in another release
+expect-cluster-name = the name of the cluster, any name
+command-tiup-scale-in = Take a node offline after moving its data
+command-raft-region = Show the peers on a store’s disk
+command-remove-fail-stores = Remove failed stores from the member lists on a stopped store
+menu-show-region = Show the Region in PD
+command-region-key = Show the Region of a key
+menu-region-of-table = Show the Region of the first row
+command-region-store = Show the Regions on a store
+command-region-check = Show the Regions in an abnormal state
+menu-miss-peer = Show the Regions with missing peers
+menu-down-peer = Show the Regions with down peers
+command-operator-show = Show the running operators
+command-operator-check = Show the operator of a Region
+command-scheduler-show = Show the running schedulers
+command-config-show = Show the replication settings
+command-placement-rules = Show the placement rules
+menu-tiflash-rules = Show the placement rules of TiFlash
+command-rule-groups = Show the groups of placement rules
+command-replication-status = Show the state of DR Auto-Sync
+command-metrics-pd = Show the metrics of PD
+command-metrics = Show the metrics of the stores
+menu-metrics-store = Show the metrics of the store
+command-precheck = Check whether it is safe to change the TiFlash replicas
+command-help = List all commands
+
+# SQL
+command-tiflash-replica = Set the number of TiFlash replicas
+menu-replicas-0 = Delete the TiFlash replicas
+menu-replicas-1 = Create one TiFlash replica
+menu-replicas-2 = Create two TiFlash replicas
+command-create-database = Create a database
+command-create-table = Create a table
+command-drop-table = Drop the table
+command-create-policy = Create a placement policy
+command-alter-policy = Change a placement policy
+command-drop-policy = Delete a placement policy
+command-place-table = Place the replicas of a table by a placement policy
+command-split-table-evenly = Split the table into Regions evenly
+command-split-table-by = Split the table at certain rows
+command-table-regions = Show the Regions of the table
+command-count-tikv = Count the rows using TiKV
+command-count-tiflash = Count the rows using TiFlash
+command-info-tiflash = Show the TiFlash replicas in TiDB
+command-info-peers = Show the Region peers in TiDB
+command-info-regions = Show the Regions in TiDB
+command-info-stores = Show the stores in TiDB
+
+# Waiting
+command-wait = Wait for some time
+wait-recovery-finished = Wait until unsafe recovery finishes
+wait-recovery-failed = Wait until unsafe recovery fails
+wait-available = Wait until the TiFlash replicas are available
+wait-no-learners = Wait until no Region of the table has a learner
+wait-healthy = Wait until the precheck passes
+wait-disconnected = Wait until PD considers the store Disconnected
+wait-led = Wait until all Regions have a leader
+wait-store-state = Wait until the store is in a certain state
+wait-blacklisted = Wait until another store blacklists the store
+wait-dead-peers = Wait until a number of peers can never respond
+wait-resolves = Wait until a number of address lookups fail
+wait-loops = Wait until stores repeatedly look up addresses they no longer need
+
+# TiKV's own tests
+test-change-peer = Change the peers of a Region, bypassing placement rules
+test-compact-log = Compact the applied Raft logs
+test-exit-force-leader = Exit the force leader state
+test-get = Read from the Region leader once
+test-leave-joint = Leave the joint configuration
+test-plan = Send an unsafe recovery plan to the store
+test-put = Write to the Region leader once
+test-read-index = Send a read index request to the Region leader
+
+# Menus
+menu-replicas = Replicas
+menu-ranges = Split and merge
+menu-network = Network
+menu-pd = PD
+menu-table = Table and clients
+menu-look = Show
+menu-wait = Wait
+menu-cluster = Cluster
+menu-also = Other menus
+cannot-be-undone = Cannot be undone in a real cluster
+actions = Actions
+
+# Why an action makes no sense
+idle-store-stopped = The process is not running
+idle-store-running = The process is running
+idle-all-running = All stores are running
+idle-store-unknown = PD has no record of the store
+idle-store-not-up = The store is not Up
+idle-store-not-offline = The store is not Offline
+idle-store-tombstone = The store is already Tombstone
+idle-no-tombstone = No store is Tombstone
+idle-no-recovery = Unsafe recovery is not in progress
+idle-recovery = Unsafe recovery is in progress
+idle-stores-awaited = PD would wait for the stopped stores
+idle-no-operator = The Region has no operator
+idle-no-leader = The Region has no leader
+idle-no-peer = The Region has no peer on this store
+idle-only-peer = It is the only peer of the Region
+idle-has-peer = The Region already has a peer on this store
+idle-is-leader = The peer is already the leader
+idle-learner = A learner cannot become the leader
+idle-no-replica = The table has no TiFlash replica
+idle-few-tiflash = There are not enough TiFlash stores
+
+# The palette and the console
+palette = Search commands
+palette-hint = Search for a command, store, Region, table or incident, or enter a command
+palette-keys = ↑ ↓ to select · Enter to run · Esc to close
+palette-form-keys = Tab to complete · Enter to run · Esc to close
+palette-recent = recent
+palette-run-line = Run this command
+palette-nothing = No results
+complete-next = Next
+console-answer = Output
+
+# What was done, in the list of events
+store-stopped = Store stopped: { $stores }
+store-started = Store started: { $stores }
+store-added = Store added: { $stores } ({ $engine })
+store-paused = Store paused: { $stores }
+store-resumed = Store resumed: { $stores }
+disk-lost = Store { $store } lost its disk
+disk-slow = Disk writes on store { $store } take { $span }
+disk-normal = Disk writes on store { $store } are back to normal
+apply-paused = Store { $store } stopped applying Raft logs
+apply-resumed = Store { $store } resumed applying Raft logs
+clock-ahead = The clock of store { $store } is { $span } ahead
+clock-behind = The clock of store { $store } is { $span } behind
+clock-right = The clock of store { $store } is correct again
+links-cut = Network disconnected: { $links }
+faults-none = no faults
+links-healed = Network faults cleared: { $links }
+links-delayed = Messages delayed by { $span }: { $links }
+links-not-delayed = Messages no longer delayed: { $links }
+all-healed = All faults cleared
+messages-dropped = { $percent }% of messages dropped: { $of }
+messages-duplicated = { $percent }% of messages duplicated: { $of }
+messages-reordered = { $percent }% of messages reordered: { $of }
+writes-started = Clients started writing
+writes-stopped = Clients stopped writing
+reads-started = Clients started reading
+reads-stopped = Clients stopped reading
+queries-started = Clients started querying TiFlash
+queries-stopped = Clients stopped querying TiFlash
+behavior-changed = The cluster now behaves like another release
+pd-stopped = PD stopped
+pd-started = PD started
+pd-leader-lost = The PD leader was killed
+pd-disks-lost = All PD members lost their disks
+command-ran = Ran { $command }
+
+## Headline of a cluster
+
+affected-more = { $tables } and { $more } more
+affected-lost-writes = lost writes: { $tables }
+affected-empty-regions = Regions created empty: { $tables }
+affected-tiflash = TiFlash replica missing: { $tables }
+headline-available = { $count ->
+    [one] TiFlash replica of { $count } table available
+   *[other] TiFlash replicas of { $count } tables available
+}
+headline-no-replicas = no TiFlash replicas configured
+headline-leaderless = { $count ->
+    [one] { $count } Region without a leader
+   *[other] { $count } Regions without a leader
+}
+headline-resolves = { $count ->
+    [one] { $count } failed address lookup
+   *[other] { $count } failed address lookups
+}
+headline-loops = { $count ->
+    [one] { $count } needless address lookup
+   *[other] { $count } needless address lookups
+}
+headline-dead-peers = { $count ->
+    [one] { $count } dead peer
+   *[other] { $count } dead peers
+}
+headline-failed-writes = { $count ->
+    [one] { $count } failed write
+   *[other] { $count } failed writes
+}
+headline-lost-writes = { $count ->
+    [one] { $count } lost write
+   *[other] { $count } lost writes
+}
+
+## Clients, operators and the log
+
+clients-writes = writes: { $counts }
+clients-reads = reads: { $counts }
+clients-succeeded = { $count } succeeded
+clients-queries = TiFlash queries: { $answered } succeeded, { $refused } failed
+operators = { $count ->
+    [one] { $count } operator
+   *[other] { $count } operators
+}
+repairs-blocked = { $count ->
+    [one] { $count } blocked repair
+   *[other] { $count } blocked repairs
+}
+replicas-deferred = → { $count } deferred
+log-repeats = … repeats every { $interval } ({ $more } more)
+resolver-retry = retry { $seconds }s
+failed-lookups = unresolved
+failed-lookups-of = unresolved: { $store }
+
+## Peers on a disk
+
+dead-stopped = dead (store stopped)
+dead-tombstone = dead (store is a Tombstone)
+dead-erased = dead (store erased)
+dead-missing = dead (no such peer on the store)
+disk-nothing = nothing
+disk-peer = peer
+disk-empty-peer = { $peer } (no data)
+disk-unread = store stopped
+
+## Behaviors that differ by release
+
+behavior-learners-on-demotion = Learners on failed stores, when voters are demoted
+behavior-orphaned-peers = Orphaned peers in an unsafe recovery
+behavior-not-found = TiKV, when PD answers that a store does not exist
+behavior-not-found-line = Log line “resolve store not found”
+behavior-unknown-store-reply = How PD reports an unknown store
+behavior-tombstone-answer = TiKV, when PD answers that a store is a Tombstone
+behavior-reconnect = Interval between connection attempts
+behavior-connections = Raft connections to each store
+behavior-raft-queue = Message queue of each connection
+behavior-connect-timeout-log = Log level of “wait connect timeout”
+behavior-down-members = Down peers, when their Region would hibernate
+behavior-snapshot-cancel = A leader cancels a snapshot for a peer that has returned
+behavior-online-recovery = Online Unsafe Recovery
+behavior-recovery-timeout = A recovery that waits for a store, at its timeout
+behavior-tiflash-reports = Recovery reports from TiFlash stores
+behavior-residual-joint = A store with a Region left in a joint state
+behavior-forced-commit = Who delays a force leader’s commit
+behavior-forced-proposals = A force leader accepts
+behavior-failed-stores-from = --auto-detect looks for failed stores among
+behavior-leader-choice = Recovery picks the newest replica by
+behavior-plan-resend = PD resends a recovery plan after
+behavior-recovery-abort = Aborting a recovery
+behavior-show-words = Output of “remove-failed-stores show”
+behavior-answer-words = Answers of pd-ctl
+behavior-default-schedulers = Schedulers that PD runs by default
+behavior-orphan-rules = PD removes orphan peers
+behavior-store-delete-check = “store delete” checks that enough remain of
+behavior-available-when = A TiFlash replica is available once every Region has
+behavior-missing-learner = A Region with a peer on an Offline store gets a missing TiFlash learner
+behavior-empty-store = PD marks an Offline store as Tombstone when
+behavior-tombstone-heartbeats = Region heartbeats from a Tombstone store that still runs
+behavior-stored-regions = A Region that only PD’s storage has
+behavior-replica-change = Changing the number of TiFlash replicas
+
+## Their values
+
+value-kept-as-members = kept as members
+value-removed = removed
+value-ignored = ignored
+value-retries-forever = retries forever
+value-blacklists-the-store = blacklists the store
+value-retries-logs-less = retries, logs less
+value-refreshes-stores-and-members = refreshes stores and members
+value-absent = absent
+value-grpc-error = gRPC error
+value-response-header = response header
+value-blacklists-it-by-the-error-text = blacklists it, by the error’s text
+value-blacklists-it-by-the-error-type = blacklists it, by the error’s type
+value-1-s-to-5-s = 1 s to 5 s
+value-5-s = 5 s
+value-one = one
+value-by-cpu-cores-up-to-four = by CPU cores, up to four
+value-when-the-log-is-cut = when the log no longer reaches back to it
+value-when-other-peers-are-ahead = when other peers are ahead of it
+value-not-available = not available
+value-experiment = an experiment (not modelled)
+value-in-stages = in stages
+value-not-collected = not collected
+value-collected = collected
+value-never-reports = never reports
+value-reports = reports
+value-voters-and-learners = voters and learners
+value-voters-only = voters only
+value-membership-changes = membership changes
+value-merge-rollback-too = merge rollback too
+value-voters = voters
+value-all-peers = all peers
+value-log = log
+value-log-and-applied-index = log and applied index
+value-40-s = 40 s
+value-60-s = 60 s
+value-available = available
+value-one-string = one string
+value-with-details = with details
+value-with-details-capitalized = with details, capitalized
+value-if-all-other-peers-are-healthy = if all other peers are healthy
+value-also-unhealthy-ones-of-two = also unhealthy ones, of two or more
+value-keep-it-awake = keep it awake
+value-are-left-out = are left out
+value-is-ignored = waits on
+value-ends-it = fails
+value-no-stores = nothing
+value-also-if-replicas-are-in-excess = also if replicas are in excess
+value-all-stores = all stores
+value-tikv-stores = TiKV stores
+value-after-it = after that peer is replaced
+value-before-it = first
+value-no-region-is-cached-there = no Region is cached there
+value-and-the-cache-is-complete = … and the cache is complete
+value-accepted = accepted
+value-skipped = skipped
+value-makes-older-heartbeats-stale = makes older heartbeats stale
+value-gives-way-to-any-heartbeat = gives way to any heartbeat
+value-one-learner = one learner
+value-all-its-learners = all its learners
+value-immediately = immediately
+value-after-a-health-check = after a health check
+value-success-alone = “Success!” alone
+value-pd-words-stray-quote = PD’s words, with a stray quotation mark
+value-pd-words = PD’s words
+value-balance-only = balance only
+
+## Glossary
+
+term-store = A TiKV or TiFlash server with its disk. It holds peers of many Regions.
+term-region = A part of a table: a range of keys that is replicated as a whole. Its replicas form one Raft group.
+term-replica = A copy of the same data on another store. A Region has several, so that it survives the loss of a store.
+term-tiflash = A copy of a table’s rows on TiFlash stores, for analytical queries. Indexes have none. It has no vote: TiKV calls it a learner.
+term-peer = A replica of a Region on one store. Peer IDs are never reused.
+term-leader = The peer elected by a majority of the voters. It handles writes and reports the Region to PD.
+term-voter = A peer that votes in elections and counts toward the majority that each write needs.
+term-learner = A peer that receives the Raft log but does not vote. TiFlash replicas are learners.
+term-quorum = A majority of the voters. Without it, a Region cannot elect a leader or accept writes.
+term-joint = The intermediate state of a membership change, in which both the old and the new majority must agree.
+term-dead-peer = A member that cannot answer: its store is stopped or removed, or no longer holds the peer.
+term-stray = A peer that is still on a disk but is no longer a member of its Region.
+term-epoch = Two counters: conf_ver grows when members change, version when the key range changes.
+term-term = Raft’s logical clock. Each election starts a new term, and messages from older terms are ignored.
+term-log-index = The position of an entry in the Raft log. A committed entry is on a majority of the voters, an applied one has taken effect.
+term-progress = What a leader knows about a peer’s log: the last matching entry and whether it probes, replicates or sends a snapshot.
+term-snapshot = A copy of a Region’s data, sent to a peer that is new or too far behind.
+term-hibernate = An idle Region, whose peers stop ticking until a request or message wakes them.
+term-pending = A peer whose log is too far behind for the leader to append to. It needs a snapshot.
+term-down = A peer that its leader has not heard from for 10 minutes (max-peer-down-duration). The leader reports it to PD.
+term-pd = Placement Driver. It stores the cluster’s metadata and schedules Regions through operators.
+term-heartbeat = What stores (every 10 s) and leaders (every 60 s and on change) report to PD. Between heartbeats, PD’s view may be outdated.
+term-operator = A sequence of steps with which PD changes a Region, such as adding a learner and promoting it. The leader of the Region carries them out. If there is none, PD accepts the operator, but it times out.
+term-placement-rule = Defines how many peers of which role a key range has, and on which stores. TiFlash replicas are defined by such rules.
+term-blocked-repair = PD finds that a Region violates its placement rules but cannot create an operator. The reason is shown.
+term-up = The state of a store that is in service.
+term-offline = The state of a store that is being taken offline. PD moves its Regions to other stores.
+term-tombstone = The state of a store that is completely offline and can no longer join the cluster. A destroyed peer leaves a tombstone on disk, too.
+term-erased = A store whose record was deleted with pd-ctl store remove-tombstone. PD answers that it is not found.
+term-resolver = The part of TiKV that finds the address of a store. It caches an address for 60 s, then asks PD again. If PD has none, it asks again after 5 s, or gives up: that depends on the release.
+term-resolve-loop = TiKV asks PD for a store’s address again and again, because it once opened a connection to that store. It stops when the store is a Tombstone or blacklisted, or when TiKV restarts.
+term-blacklist = Stores that a TiKV process no longer connects to until it restarts.
+term-unsafe-recovery = A pd-ctl command that restores Regions after they have lost the majority of their voters. Data that only the failed stores had is lost.
+term-force-leader = A peer that leads without a majority during unsafe recovery, so that the failed voters can be demoted.
+term-stage = Collect reports, destroy TiFlash learners that have the newest log, force leaders, demote failed voters, create empty Regions, exit force leaders, finish.
+term-plan = What a store must do in a stage of unsafe recovery. PD sends it in the response to a store heartbeat.
+term-tiflash-replica = A table of information_schema. AVAILABLE tells whether queries can use the replica, PROGRESS how much of it exists.
+term-invariant = A condition that always holds, such as at most one leader in each term. If one is violated, RegionScope has a bug.
+term-fingerprint = A hash of all events of a cluster. Runs with equal fingerprints are identical.
+term-knob = A behavior that differs between releases, with the pull request that changed it.
+term-divergence = The first moment at which clusters that received the same commands behave differently.
+term-lost-write = A write that was acknowledged to the client but no longer exists after unsafe recovery.
+
+## Forms
+
+build-store = Add a store
+build-table = Create a table
+build-split = Split a Region
+build-replicas = Set TiFlash replicas
+build-spread = Split a table into Regions
+build-drop = Drop a table
+field-id = ID
+field-engine = Engine
+field-zone = Zone (optional)
+field-address = Address
+field-name = Name
+field-region = Region
+field-policy = Policy
+field-table = Table
+field-replica-count = Replicas
+field-rows = Rows
+field-region-count = Regions
+
+## Comparing branches
+
+branch-replicas-missing = TiFlash replica missing only there: { $tables }
+branch-replicas-available = TiFlash replica available only there: { $tables }
+branch-count = { $what }: { $there } there, { $here } here
+count-failed-writes = failed writes
+inspect-more-rows = and { $more } more
+
+## Invariants
+
+invariant-one-leader-per-term = At most one leader in each term
+invariant-leader-completeness = A leader has all committed entries
+invariant-state-machine-safety = All peers apply the same entry at each index
+invariant-epoch-monotone = Region epochs never decrease
+invariant-commit-monotone = The commit index never decreases
+invariant-one-voter-per-store = At most one voter of a Region on each store
+invariant-one-region-per-key = Each key belongs to one Region
+invariant-every-key-has-region = Each key has a Region after unsafe recovery
+invariant-joint-by-conf-change = Only membership changes create joint states
+invariant-destroyed-stays-away = A destroyed peer never returns
+invariant-pd-not-ahead = PD never has a newer epoch than the stores
+invariant-acknowledged-kept = Acknowledged writes are kept
+invariant-no-dead-peers = No dead peers
+invariant-tables-available = TiFlash replicas are available
+invariant-every-key-led = Each key has a leader
+invariant-known-stores-resolve = Addresses of known stores can be resolved
+invariant-no-live-store-blacklisted = No running store is blacklisted
+invariant-operators-end = Operators end within their timeout
+invariant-sleepers-wake = Hibernated Regions without a leader wake up
+invariant-recovery-ends = Unsafe recovery ends
+
+## States of a Region
+
+region-leaderless = no leader
+region-dead = dead peer
+region-short = TiFlash replica missing
+region-down = down peer
+region-pending = pending peer
+region-joint = joint state
+
+## Errors of the filter
+
+filter-store-wanted = “{ $word }”: enter a store ID, such as store:5
+filter-regions-wanted = “{ $word }”: enter a Region ID or a range, such as 1004 or 1000-1040
+filter-order-wanted = “{ $word }”: the second ID must be larger than the first
+filter-word-unknown = “{ $word }” is neither a state nor a table. Try { $known }
+filter-found = { $found } of { $all } Regions
+filter-more = … and { $count } more: narrow the filter to see them

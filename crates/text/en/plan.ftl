@@ -1,0 +1,402 @@
+### The plan for a real cluster
+
+## The plan's page
+
+report-cannot-know = CANNOT KNOW
+report-log-positions = How far the log of each replica is: `pd-ctl` does not show it. It decides which of the last writes a recovery loses
+report-read = READ
+report-read-stores = { $count ->
+    [one] { $count } store
+   *[other] { $count } stores
+}
+report-read-regions = { $count ->
+    [one] { $count } Region
+   *[other] { $count } Regions
+}
+report-read-tables = { $count ->
+    [one] { $count } table
+   *[other] { $count } tables
+}
+report-failed = { $stores } (failed: { $failed })
+report-read-rules = { $count ->
+    [one] { $count } placement rule
+   *[other] { $count } placement rules
+}
+report-read-replicas = { $count ->
+    [one] TiFlash replicas of { $count } table
+   *[other] TiFlash replicas of { $count } tables
+}
+report-read-logs = { $count ->
+    [one] log positions of { $count } store
+   *[other] log positions of { $count } stores
+}
+report-next = What this prints would help most: { $command }
+report-store = store { $id }
+report-table = table { $id }
+report-problems = PROBLEMS
+report-bring-back-one = DO NOT RECOVER YET. Bring back one store that gives all these Regions their majority again
+report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
+report-alone = Each alone gives a majority to:
+report-bring-back-some = DO NOT RECOVER YET. Bring back what you can, the first store first
+report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
+report-regained = { $count } of { $all } Regions
+report-recovery = ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD: { $command }
+report-recovery-begun = WHAT THE RECOVERY DOES
+report-kept = { $count ->
+    [one] One Region has its majority. It loses nothing
+   *[other] { $count } Regions have their majority. They lose nothing
+}
+report-forced = { $count ->
+    [one] One Region gets a leader by force. Writes that only failed stores have are lost
+   *[other] { $count } Regions get a leader by force. Writes that only failed stores have are lost
+}
+report-emptied = { $count ->
+    [one] One Region has no replica left that can lead. An empty Region replaces it: all its data is lost
+   *[other] { $count } Regions have no replica left that can lead. Empty Regions replace them: all their data is lost
+}
+report-auto-detect = Not simulated: what `--auto-detect` does to Regions with members on stores that PD has no record of
+report-only-witnesses = { $count ->
+    [one] One Region has only witnesses left, and a witness has no data: all its data is lost
+   *[other] { $count } Regions have only witnesses left, and a witness has no data: all their data is lost
+}
+report-outside-tables = outside tables
+report-column-table = TABLE
+report-column-hit = WITHOUT MAJORITY
+report-column-emptied = ALL DATA LOST
+report-column-tiflash = TIFLASH ON { $release }
+report-tiflash-back = come back
+report-tiflash-reset = reset
+report-tiflash-wait = reset and wait
+report-tiflash-stuck = may stay away
+report-tiflash-rules = not simulated
+report-tiflash-reset-means = reset: the replicas come back after you set their number to 0, and then set it again
+report-tiflash-wait-means = reset and wait: in the worst case, the replicas come back only after you set their number to 0, wait until no Region of the table has a learner, and set it again
+report-tiflash-stuck-means = may stay away: depending on the logs, it does not help to set their number again
+report-tiflash-depends = Which of these is needed depends on the log of { $stores }: the worst case happens if it is ahead of all running TiKV stores. To find out, add what `{ $command }` prints, and the same for each running TiKV store
+report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add what this prints: SELECT * FROM information_schema.tiflash_replica
+report-tiflash-rules-means = not simulated: these tables have placement rules of their own, which decide whether the replicas come back
+report-tiflash-add-rules = Placement rules of single tables can keep TiFlash replicas from coming back. To have them taken into account, add what `pd-ctl config placement-rules show` prints
+report-finishes = Simulated on TiKV { $release }: the recovery finishes after { $seconds } s
+report-may-fail = Simulated on TiKV { $release }: the recovery fails or finishes, which depends on the logs
+report-may-fail-by-tiflash = Simulated on TiKV { $release }: the recovery fails if the log on one of these TiFlash stores is ahead: { $stores }. Then upgrade to 8.5.2 or later, and run it again
+report-fails = Simulated on TiKV { $release }: the recovery fails after { $seconds } s. Regions can stay without a leader
+report-of = { $count } of { $all } Regions
+report-more = … and { $more } more
+report-rest-in-json = { $line }. `--json` lists all
+report-tiflash = TIFLASH
+report-tiflash-left = { $left ->
+    [0] No TiFlash store is left
+    [one] One TiFlash store is left
+   *[other] { $left } TiFlash stores are left
+}. These tables want more replicas than that: { $tables }
+report-afterwards = AFTER A RECOVERY
+report-members-left = { $count ->
+    [one] One Region still has members on removed stores. PD removes them
+   *[other] { $count } Regions still have members on removed stores. PD removes them
+}: save the files again after some minutes
+report-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas: PD cannot replace the lost ones until you add { $more }
+report-tiflash-missing = These tables lack TiFlash replicas: { $tables }. If they still do after ten minutes, set their number to 0, wait until no Region of the table has a learner, and set it again
+report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
+report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
+report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
+report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
+report-cost = If the data of the failed stores is lost for good: { $losses }
+report-cost-all = { $count ->
+    [one] { $count } Region loses all its data
+   *[other] { $count } Regions lose all their data
+}
+report-cost-last = { $count ->
+    [one] { $count } Region can lose its last writes
+   *[other] { $count } Regions can lose their last writes
+}
+report-commands = COMMANDS
+report-commands-if-lost = COMMANDS, ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD
+report-no-loss = EVERY REGION HAS ITS MAJORITY. Do not run `unsafe remove-failed-stores`
+report-no-loss-then = IF ONLY THESE STORES HAVE FAILED, EVERY REGION HAS ITS MAJORITY
+report-no-data = NOT ENOUGH DATA
+report-no-loss-seen = NOT ENOUGH DATA. The Regions that were read have their majority. Others may have lost it
+report-loss-in-doubt = NOT ENOUGH DATA. Some Regions may have lost their majority
+report-degraded = { $count ->
+    [one] One Region has a member on a dead store
+   *[other] { $count } Regions have members on dead stores
+}
+report-progress = THE RECOVERY THAT PD SHOWS
+report-unavailable = Simulated on TiKV { $release }: Regions of these tables can be without a leader afterwards: { $tables }
+report-not-simulated = Not simulated on TiKV { $release }: { $count ->
+    [one] one Region
+   *[other] { $count } Regions
+} with unusual peers, such as a voter on TiFlash: { $regions }
+report-tolerance = IF MORE FAILS
+report-one-store = store
+report-any-one = { $label }: any one of { $count } can fail, and every Region keeps its majority
+report-would-lose = { $label } { $groups }: { $regions ->
+    [one] one Region would lose its majority
+   *[other] { $regions } Regions would lose their majority
+}{ $tables }
+report-worst-two = Two at once: { $pairs ->
+    [one] one pair would cost majorities
+   *[other] { $pairs } pairs would cost majorities
+} beyond what each costs alone. The worst is { $worst }
+report-labels = LABELS
+report-label-missing = These stores have no label `{ $label }`, others have: { $stores }
+report-one-machine = Stores { $stores } run on { $machine }, but differ by the label `{ $label }`. PD may put several replicas of a Region on this machine
+warn-not-named = PD does not hear from stores that were not named: { $stores }. This plan assumes that they run again before a recovery. Otherwise the recovery waits for them, and fails
+warn-still-up = PD hears from these stores, and refuses to remove them: { $stores }
+warn-offline-named = These stores are being taken offline, and may be alive: { $stores }. PD would not refuse to remove them, but mark them as Tombstone at once. Name only stores that are dead
+warn-no-record = PD has no record of these stores, and refuses a command that names them: { $stores }
+warn-tombstones = Regions have members on stores that are Tombstone: { $stores }. These members are dead
+warn-silent-offline = These stores are being taken offline, and PD no longer hears from them: { $stores }. If they are dead, count them as failed, too
+warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
+warn-offline-stays = These stores are being taken offline, and no other stores can take their replicas: { $stores }. They stay Offline until you add stores
+warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
+warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. What this plan says of a recovery applies to later releases
+warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
+warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. PD may choose it as the leader. Then `unsafe remove-failed-stores` cannot finish. It was not simulated
+warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers
+warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. They can lack more than the last writes, or have no data at all. What a recovery does to them was not simulated
+warn-beyond-return = { $regions ->
+    [one] One Region stays without a majority even if every failed store comes back
+   *[other] { $regions } Regions stay without a majority even if every failed store comes back
+}
+commands-wait = Lines that begin with # have to wait: run them one by one, as their notes say
+warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: TiDB kept the definitions of all tables there. Start failed stores again, or restore a backup
+warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->
+    [one] one Region
+   *[other] { $count } Regions
+} outside the tables is lost. TiDB may keep the definitions of all tables there
+warn-search-stopped = There are too many combinations of failed stores to find the smallest set to bring back
+step-start-stores = first, as this plan assumes. Wait until PD shows the state Up
+step-cancel-delete = or PD may mark it as Tombstone after the recovery. Delete it again later
+step-show-operators = PD lets them go on during the recovery. To end one: pd-ctl operator remove REGION_ID
+step-remove-failed-stores = all at once. They can never come back
+step-auto-detect = for stores that PD has no record of, once the recovery before has finished
+step-show = repeat until it says that the recovery has finished
+step-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas. Add { $more }, and wait until PD shows the state Up
+step-set-tiflash-replica = as many as before
+step-fewer-tiflash-replicas = it had { $before }. Now there are TiFlash stores for { $count }
+step-remove-tiflash-replicas = then wait until no Region of the table has a learner
+step-check-table = after the recovery
+
+## The plan: what a recovery would do to a real cluster
+
+plan-stores = stores
+plan-regions = Regions
+plan-and-more = { $first } and { $more } more
+plan-no-stores = No stores were found. Add what `pd-ctl store` prints
+plan-no-regions = No Regions were found. Add what `pd-ctl region` prints
+plan-count-too-high = { $place }: this list says that it has { $count } { $list }. It has { $read }
+plan-cut = { $place }: this list of { $list } is not complete
+plan-unreadable = { $place }: { $count ->
+    [one] one entry in the list of { $list } is cut or damaged. It is not used
+   *[other] { $count } entries in the list of { $list } are cut or damaged, the first of them here. They are not used
+}
+plan-gaps = { $count ->
+    [one] One range of keys belongs to none of the Regions. More Regions exist than were given
+   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than were given
+}
+plan-no-ranges = { $count ->
+    [one] One Region was given without its keys. Its table is not known, nor whether more Regions are missing
+   *[other] { $count } Regions were given without their keys. Their tables are not known, nor whether more Regions are missing
+}
+plan-no-roles = { $count ->
+    [one] One Region lists its stores, but not which of them vote. Those that are not TiFlash are taken for voters
+   *[other] { $count } Regions list their stores, but not which of them vote. Those that are not TiFlash are taken for voters
+}
+plan-unknown-stores = Regions have peers on stores that are not in the list of stores: { $stores }. They are taken for Tombstone, which `pd-ctl store` leaves out, or erased
+plan-unknown-states = The states of these stores were not given: { $stores }
+plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest is used
+plan-regions-differ = These Regions were described more than once, with different peers: { $regions }. The last is used
+plan-two-moments = { $older } and { $newer } are of different moments: { $regions ->
+    [one] one Region has changed
+   *[other] { $regions } Regions have changed
+} in between. The newer ones are used. Leave out the file that is not meant
+plan-too-old = Not simulated on TiKV { $release }: before 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. Name a later release with `--tikv`, or leave the option out
+plan-reported-down = PD calls these stores Up, but many Regions report their peers there as down: { $stores }. The list of stores is probably older than their failure. Save both files again
+plan-other-counts = These stores have other numbers of Regions than the list of Regions shows: { $stores }. The files are of different clusters or moments. Save both again
+plan-outdated = { $count ->
+    [one] One outdated Region is left out, since newer ones have its keys: { $regions }
+   *[other] { $count } outdated Regions are left out, since newer ones have their keys: { $regions }
+}
+plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` by the host of store 4, and `db.table_45` by the name of table 45. IDs, releases and the names of labels are real
+plan-start-again = Where TiUP has deployed the cluster, this starts stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. Or run `systemctl start tikv-20160` on the machine of the store, with the port of its address. If only the machine is broken, another one can take its disks and its address
+plan-keyspaces = { $count ->
+    [one] One Region belongs to a keyspace. Table IDs repeat across keyspaces, so its table is not shown
+   *[other] { $count } Regions belong to keyspaces. Table IDs repeat across keyspaces, so their tables are not shown
+}
+plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
+plan-not-used = { $count ->
+    [one] { $files } is not used: it is { $kind }
+   *[other] { $files } are not used: each is { $kind }
+}
+plan-kind-empty = empty
+plan-kind-text = text of an unknown kind
+plan-kind-json = JSON of an unknown kind
+plan-kind-table = a table of an unknown kind
+plan-kind-yaml = YAML
+plan-kind-toml = a configuration file (TOML)
+plan-kind-tikv-ctl = output of tikv-ctl, but not of `tikv-ctl raft region`
+plan-kind-tikv-log = a TiKV log
+plan-kind-pd-log = a PD log or TiDB log
+plan-kind-log = a log
+plan-kind-compressed = compressed. Decompress it first
+plan-kind-utf16 = text in UTF-16. Save it as UTF-8 first
+plan-kind-binary = not text
+progress-idle = No recovery is running
+progress-collect = The recovery has begun. PD is collecting a report from each living store
+progress-tombstone = TiFlash replicas that are ahead of TiKV are being removed, since they cannot lead
+progress-force-leader = Regions without a majority are getting leaders by force
+progress-demote = The new leaders are turning the replicas on failed stores into learners
+progress-create = Empty Regions are being created where no TiKV store has a replica
+progress-exit = All Regions have leaders. They are returning to normal operation
+progress-stopping = The recovery is being stopped: { $error }
+progress-finished = The recovery has finished
+progress-failed = The recovery has failed: { $error }
+progress-meta = PD names these Regions outside the tables as affected: { $regions }. TiDB may keep the definitions of tables there
+progress-save-again = The files are from before it. To see what is left to do, save them again
+progress-waits = PD is waiting for these stores: { $stores }. A stage usually takes 10 to 30 seconds
+progress-tiflash-ahead = In these Regions, a TiFlash replica was ahead of TiKV and has been removed: { $regions }. Check whether it comes back
+progress-overlooked = PD is waiting for stores that are dead: { $stores }. The recovery will fail. When it has failed, run it again and name them, too
+progress-slow = These stores are taking longer than usual: { $stores }. Check whether they are running and can reach PD
+progress-unexpected = Regions got a leader by force although they had a majority when the files were saved: { $regions }
+progress-not-led = These Regions have no majority and did not get a leader: { $regions }. Run the recovery again when it has finished
+
+## The plan's page
+
+site-plan = Plan a recovery
+plan-page-title = What would `unsafe remove-failed-stores` do to your cluster?
+plan-page-description = Reads what pd-ctl prints, and says which store to bring back first, what is lost otherwise, and what to type.
+plan-page-what-it-does = Give this page what `pd-ctl` prints. It tells you which store to start first, what would be lost otherwise, table by table, and which commands to type.
+plan-page-choose = Choose files
+plan-page-or-drop = or drop files or folders here, or paste the text
+plan-page-example = Show an example
+plan-page-private = Nothing leaves this page. The files are read in your browser.
+plan-page-working = Reading …
+plan-page-copied = Copied
+plan-page-no-live = The lab cannot show this cluster: it needs a TiKV store, and Regions with their ranges.
+plan-page-next = What this prints would help most: `{ $command }`
+plan-page-add-names = Add table names
+plan-page-how-to-add-names = Drop here what this prints: `{ $command }`
+plan-page-add-logs = Add log positions
+plan-page-how-to-add-logs = They decide what a recovery loses. For each running store, drop here what this prints: `{ $command }`
+plan-page-not-enough = These files are not enough to say what is lost
+plan-page-healthy = Every Region has its majority
+plan-page-no-recovery = No Region has lost its majority. Do not recover
+plan-page-partly = { $advice }, as far as these incomplete files show
+plan-page-with = With { $stores } back: { $advice }
+plan-page-lost = { $count ->
+    [one] { $count } Region cannot get its majority back
+   *[other] { $count } Regions cannot get their majority back
+}
+plan-page-or = { $first } or { $second }
+plan-page-and = { $first } and { $second }
+plan-page-store = store { $id }
+plan-page-stores = { $count ->
+    [one] store { $ids }
+   *[other] stores { $ids }
+}
+plan-page-start = Start { $stores }, and nothing is lost
+plan-page-start-all = Start stores { $stores }, and nothing is lost
+plan-page-start-any-first = Start any { $count } of stores { $stores }, store { $first } first, and nothing is lost
+plan-page-start-any = Start any { $count } of stores { $stores }, and nothing is lost
+plan-page-running = The recovery that PD shows
+plan-page-now = Now
+plan-page-then = Then
+plan-page-before = Before
+plan-page-unavailable = { $count ->
+    [one] { $count } Region is unavailable
+   *[other] { $count } Regions are unavailable
+}
+plan-page-available = every Region is available
+plan-page-unavailable-of = { $hit } of { $all } unavailable
+plan-page-failed = failed stores
+plan-page-failed-list = Failed stores:
+plan-page-no-record = PD has no record of store { $id }
+plan-page-and-more = { $name } and { $more } more
+plan-page-it-gives = { $count ->
+    [one] It gives { $count } Region its majority back.
+   *[other] It gives { $count } Regions their majority back.
+}
+plan-page-either-gives = { $count ->
+    [one] Either one gives { $count } Region its majority back.
+   *[other] Either one gives { $count } Regions their majority back.
+}
+plan-page-together-give = { $count ->
+    [one] Together they give { $count } Region its majority back.
+   *[other] Together they give { $count } Regions their majority back.
+}
+plan-page-if-gone = If gone for good
+plan-page-tables-hit = { $count ->
+    [one] { $count } table is hit
+   *[other] { $count } tables are hit
+}
+plan-page-all-lost = all tables are lost
+plan-page-regions-hit = { $count ->
+    [one] { $count } Region is hit
+   *[other] { $count } Regions are hit
+}
+plan-page-definition-lost = cannot be read: its definition is lost
+plan-page-tiflash-empty = empty
+plan-page-tables-hit-at-least = at least { $count } tables hit
+plan-page-afterwards = after the recovery
+plan-page-column-writes = data
+plan-page-column-tiflash = TiFlash, { $release }
+plan-page-writes-safe = safe
+plan-page-writes-may-be-lost = last writes may be lost
+plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
+plan-page-each = { $number } each
+plan-page-in-total = { $number } in total
+plan-page-live = Show it live
+plan-page-ticket = Copy for a ticket
+plan-page-cannot-tell = A recovery loses the writes that only failed stores have. These files cannot tell how many
+plan-page-only-if = Only if the data of the failed stores is lost for good
+plan-page-to-check = To check after the recovery
+plan-page-tick = Click the number of a store to say whether it has failed
+plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` in place of `pd-ctl`.
+plan-page-start-again = To start a store again
+plan-page-copy = Copy
+plan-page-region-ids = IDs of the unavailable Regions
+
+## A real cluster in the lab
+
+live-title = Your cluster
+live-title-part = Your cluster: affected Regions only
+live-opening = Your cluster as in your files: { $shown } of { $count } Regions, in two releases
+live-failure = Failure of store { $stores }
+live-red = A Region is red if one of its replicas does not answer.
+live-no-leader = { $count } have no leader: select “no leader” to see only these.
+live-no-replica = { $count } of them have lost every replica.
+live-changes = Membership changes that had begun are taken as complete.
+live-masked = Names are masked: db.table_45 is the table with ID 45.
+live-start = Start store { $stores } again
+live-recover = Recover without them
+
+ask-heading = Questions before a recovery
+ask-other-tools = Can I use `tikv-ctl` or `store delete` instead?
+answer-other-tools = No. `tikv-ctl tombstone` deletes replicas on a stopped store, and `tikv-ctl unsafe-recover` edits each store for itself, so that their lists of members can differ. `store delete` never ends: PD cannot move a Region without a leader.
+ask-living-stores = Can it give up a store that is alive?
+answer-living-stores = PD refuses to give up a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, start each working store first.
+ask-fewer-stores = Do I lose less if I name fewer stores?
+answer-fewer-stores = No. Start each store that can still start, and name all others. PD waits for a report from each store that you do not name, and then the recovery fails.
+ask-hangs = The recovery does not finish. Can I stop it?
+answer-hangs = It fails by itself after 10 minutes, unless `--timeout` says otherwise. It also ends when PD elects another leader: `pd-ctl member leader resign`. Then run it again, and name every failed store.
+ask-again = Must I name the stores of an earlier recovery again?
+answer-again = Yes, as long as Regions have members there: `pd-ctl region store 4` shows them. Do not remove the Tombstone records before that list is empty, since PD refuses a store that it does not know.
+ask-one-of-three = One of three TiKV stores has failed. What happens next?
+answer-one-of-three = Reads and writes go on. After 30 minutes, PD looks for another store for the missing replicas, and finds none. Start the store again, or add one. No Region needs a recovery.
+ask-offline = Why does a store stay Offline?
+answer-offline = Some replicas cannot leave it: no other store can take them, or their Region has no leader. `pd-ctl region store 4` lists them. `pd-ctl store cancel-delete 4` takes the store back.
+ask-scale-in-tiflash = Why can a TiFlash store not be removed?
+answer-scale-in-tiflash = A table wants more TiFlash replicas than stores would be left. `SELECT * FROM information_schema.tiflash_replica` shows how many it wants. Lower that number first.
+ask-kubernetes = How do I do this on Kubernetes?
+answer-kubernetes = `kubectl exec -n NAMESPACE CLUSTER-pd-0 -- /pd-ctl store` runs pd-ctl in a Pod of PD. If a node is gone for good, recover first. Delete the PVC and the Pod of its TiKV once the old store is Tombstone: before, PD refuses the new one as a “duplicated store address”.
+ask-two-zones = What if a zone fails with DR Auto-Sync?
+answer-two-zones = If it is the primary zone, Regions lose their majority, and need a recovery. If it is the other one, writes wait for about a minute, until PD switches to asynchronous replication.
+answer-docs = TiDB documentation
+
+name-tiflash = TiFlash replica
+name-placement-rule = placement rule
+name-resolver = address resolver
+name-heartbeat = heartbeat
+name-snapshot = snapshot
+name-replica = replica
+name-quorum = quorum
