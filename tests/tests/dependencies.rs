@@ -7,22 +7,32 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 15] = [
+const MAY_KNOW: [(&str, &[&str]); 16] = [
     ("jq", &[]),
     ("text", &[]),
     ("sim", &[]),
     ("commands", &["sim", "text"]),
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "sim", "text"]),
-    ("figure", &["plan", "scenario", "sim", "text", "view"]),
+    ("site", &["figure", "scenario", "sim", "text", "view"]),
+    ("figure", &["scenario", "sim", "text", "view"]),
     ("plan", &["sim", "text"]),
     ("check", &["scenario", "sim"]),
-    ("cli", &["check", "figure", "jq", "plan", "scenario", "sim", "view"]),
-    ("planner", &["figure", "plan", "sim", "text"]),
+    (
+        "regionscope",
+        &["check", "commands", "figure", "jq", "plan", "scenario", "sim", "site", "view"],
+    ),
+    ("planner", &["figure", "plan", "scenario", "sim", "text", "view"]),
     ("web", &["figure", "scenario", "sim", "text", "view"]),
     ("probes", &["check", "scenario", "sim"]),
     ("xtask", &[]),
-    ("tests", &["check", "commands", "figure", "jq", "plan", "scenario", "sim", "view"]),
+    (
+        "tests",
+        &[
+            "check", "commands", "figure", "jq", "plan", "planner", "scenario", "sim", "site",
+            "view",
+        ],
+    ),
 ];
 
 /// All that `sim` may use: raft-rs and what that forces upon it.
@@ -152,7 +162,7 @@ fn dependencies(package: &Value) -> impl Iterator<Item = &Value> {
 }
 
 fn name(value: &Value) -> &str {
-    value["name"].as_str().unwrap_or_default()
+    value["name"].as_str().unwrap_or_default().trim_start_matches("regionscope-")
 }
 
 fn requirement(dependency: &Value) -> &str {

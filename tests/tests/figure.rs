@@ -67,7 +67,7 @@ fn every_link_of_the_site_leads_somewhere() {
     let folder = std::env::temp_dir().join(format!("regionscope-site-{}", std::process::id()));
     let scenarios = ["tikv-18440", "pd-5044"].map(library::load);
     let stories: Vec<Story> = scenarios.iter().flatten().map(Story::tell).collect();
-    figure::site::write_stories(&folder, &stories, Some("https://example.org/site/"))
+    site::write_stories(&folder, &stories, Some("https://example.org/site/"))
         .expect("it can be written");
     let mut faults = Vec::new();
     let mut pages = 0;

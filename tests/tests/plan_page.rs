@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use figure::plan::{Page, live};
 use plan::{Plan, Reader, RecoveryStage, Snapshot};
+use planner::page::{Page, live};
 use scenario::{Run, Saved};
 use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
@@ -25,7 +25,7 @@ fn cluster(name: &str) -> Snapshot {
 
 fn html(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> String {
     let plan = Plan::of(snapshot, failed);
-    figure::site::rendered(Page::of(snapshot, &plan, &[], Lang::En).html())
+    site::rendered(Page::of(snapshot, &plan, &[], Lang::En).html())
 }
 
 #[test]

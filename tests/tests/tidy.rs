@@ -175,7 +175,12 @@ fn only_effects_speak_to_the_browser() -> Result<()> {
 #[test]
 fn each_class_is_defined_in_a_style_sheet() -> Result<()> {
     let mut faults = Vec::new();
-    for (styles, components) in [("web/style", "web"), ("crates/figure", "crates/figure")] {
+    for (styles, components) in [
+        ("web/style", "web"),
+        ("crates/site", "crates/figure"),
+        ("crates/site", "crates/planner"),
+        ("crates/site", "crates/site"),
+    ] {
         let sheets = project::files(styles, ".css")?;
         let defined: BTreeSet<String> =
             sheets.iter().flat_map(|sheet| classes_of(&sheet.text)).collect();

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use clap::Args;
-use figure::{Story, site};
+use figure::Story;
 
 use crate::source::{self, Language};
 use crate::{Ending, terminal};

@@ -58,8 +58,7 @@ pub fn cluster(view: &ClusterView, exercise: Option<&Exercise>, lang: Lang) -> H
 }
 
 /// What the sentence of a release speaks of, and nothing else.
-#[cfg(feature = "site")]
-pub(crate) fn excerpt(half: &Half, lang: Lang) -> Html {
+pub fn excerpt(half: &Half, lang: Lang) -> Html {
     let half = half.excerpt();
     html! {
         <div class={classes!("half", tone(&half))}>
@@ -69,8 +68,7 @@ pub(crate) fn excerpt(half: &Half, lang: Lang) -> Html {
 }
 
 /// The marks that the sentence of a release speaks of, if they are few.
-#[cfg(feature = "site")]
-pub(crate) fn marks_in_short(half: &Half, lang: Lang) -> Html {
+pub fn marks_in_short(half: &Half, lang: Lang) -> Html {
     let replicas = half.excerpt().replicas;
     let marks = replicas.tables.iter().flat_map(|table| &table.marks);
     let marks: Vec<Mark> = marks.copied().filter(|mark| *mark != Mark::Nothing).collect();
@@ -85,7 +83,6 @@ pub(crate) fn marks_in_short(half: &Half, lang: Lang) -> Html {
 }
 
 /// More marks are a picture of their own.
-#[cfg(feature = "site")]
 const MOST_IN_SHORT: usize = 5;
 
 /// Where there is room for one release only, the headings of both are the switch between them.
@@ -186,7 +183,7 @@ fn caption(half: &Half, lang: Lang) -> Html {
 }
 
 /// `TiKV 8.5.2`, or a description of a release that has no version number.
-pub(crate) fn release(release: Release, lang: Lang) -> String {
+pub fn release(release: Release, lang: Lang) -> String {
     match (release, release.name().strip_prefix("before-")) {
         (Release::Proposed, _) => lang.text("figure-proposed").to_owned(),
         (Release::Master, _) => lang.text("figure-master").to_owned(),
@@ -225,7 +222,7 @@ fn zones(stores: &[StoreColumn], lang: Lang) -> Html {
 }
 
 /// The name of a zone, and whether it is stopped.
-pub(crate) fn zone<'a>(mut stores: impl Iterator<Item = &'a StoreColumn>, lang: Lang) -> String {
+pub fn zone<'a>(mut stores: impl Iterator<Item = &'a StoreColumn>, lang: Lang) -> String {
     let Some(StoreColumn { zone: name, is_stopped, .. }) = stores.next() else {
         return String::new();
     };
@@ -297,7 +294,7 @@ fn label(regions: &[RegionId], table: &TableReplicas, lang: Lang) -> String {
 }
 
 /// What a table or a Region has on a store, which is named where it can be changed.
-pub(crate) fn cell(
+pub fn cell(
     mark: Mark,
     column: Classes,
     is_meant: bool,
@@ -386,7 +383,7 @@ fn sentence(half: &Half, lang: Lang) -> Html {
 /// A sentence about the columns that are meant. It begins under the first bar. Where there is more
 /// room before the last one, it ends there: under the picture beside it, it would seem to speak of
 /// that.
-pub(crate) fn placed(sentence: Html, is_meant: &[bool]) -> Html {
+pub fn placed(sentence: Html, is_meant: &[bool]) -> Html {
     let first = is_meant.iter().position(|is_meant| *is_meant).unwrap_or(0);
     let after = is_meant.iter().rev().position(|is_meant| *is_meant).unwrap_or(0);
     let class = match after < first {

@@ -7,20 +7,10 @@
 pub mod figure;
 mod goals;
 pub mod marks;
-pub mod outline;
 pub mod picture;
-pub mod plan;
-#[cfg(feature = "render")]
 mod render;
 pub mod story;
-#[cfg(feature = "site")]
-mod packed_lab;
-#[cfg(feature = "site")]
-pub mod site;
-#[cfg(feature = "site")]
-mod story_page;
-mod terms;
+pub mod terms;
 
-#[cfg(feature = "render")]
 pub use render::render;
 pub use story::{Cure, Half, Moment, Story, Task};

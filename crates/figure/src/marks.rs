@@ -17,7 +17,7 @@ pub fn shapes() -> Html {
 }
 
 /// A mark with its meaning, for a legend.
-pub(crate) fn explained(mark: Mark, lang: Lang) -> Html {
+pub fn explained(mark: Mark, lang: Lang) -> Html {
     let Some(glyph) = mark.glyph() else { return html! {} };
     html! {
         <span>

@@ -189,7 +189,7 @@ impl Half {
     }
 
     /// Whether it shows a running cluster, which can be changed, and not the releases of a story.
-    pub(crate) fn is_live(&self) -> bool {
+    pub fn is_live(&self) -> bool {
         self.releases.is_empty()
     }
 
@@ -232,9 +232,8 @@ impl Half {
     }
 
     /// The same with nothing but the tables and stores that the sentence speaks of.
-    #[cfg(feature = "site")]
     #[must_use]
-    pub(crate) fn excerpt(&self) -> Half {
+    pub fn excerpt(&self) -> Half {
         let is_meant = |column: &StoreColumn| {
             self.look.as_ref().is_some_and(|look| look.stores.contains(&column.store))
         };

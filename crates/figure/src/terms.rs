@@ -28,21 +28,20 @@ const EXPLAINED: [(&str, Option<&str>); 17] = [
 ];
 
 /// The entries of [`EXPLAINED`], each with its Chinese name.
-pub(crate) fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>)> {
+pub fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>)> {
     let entry = |id: &str| GLOSSARY.iter().find(|entry| entry.id == id);
     let zh = |key: Option<&'static str>| key.map(|key| Lang::Zh.text(key));
     EXPLAINED.iter().filter_map(move |(id, key)| Some((entry(id)?, zh(*key))))
 }
 
 /// The sentence, with its first two terms as links, each once.
-pub(crate) fn linked(sentence: &str) -> Html {
+pub fn linked(sentence: &str) -> Html {
     link(sentence, 2, &mut Vec::new())
 }
 
 /// A longer text, with each term that it explains as a link, and with what stands in backquotes as
 /// code.
-#[cfg(feature = "site")]
-pub(crate) fn linked_with_code(text: &str) -> Html {
+pub fn linked_with_code(text: &str) -> Html {
     let mut linked = Vec::new();
     with_code_and(text, |part| link(part, EXPLAINED.len(), &mut linked))
 }
@@ -79,7 +78,7 @@ fn unbroken(text: &str) -> String {
 }
 
 /// A text with what stands in backquotes as code.
-pub(crate) fn with_code(text: &str) -> Html {
+pub fn with_code(text: &str) -> Html {
     with_code_and(text, |part| html! { { part.to_owned() } })
 }
 

@@ -1,7 +1,7 @@
 //! The plan beside a judge that counts in another way, on random clusters. Each is written as PD
 //! prints it, and read.
 //!
-//! `PLAN_SEEDS=1000..20000 cargo test -p plan --test random_clusters` searches further.
+//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-plan --test random_clusters` searches further.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

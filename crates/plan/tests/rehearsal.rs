@@ -1,7 +1,7 @@
 //! The rehearsal beside recoveries of whole clusters in the simulation: of random ones, with random
 //! logs. What it calls "never" must not happen there, and what it calls "always" must.
 //!
-//! `PLAN_SEEDS=1000..20000 cargo test -p plan --test rehearsal` searches further.
+//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-plan --test rehearsal` searches further.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -1,8 +1,10 @@
 //! The plan of a recovery in a browser: files go in, the page comes out as HTML.
 
+pub mod page;
+
 use std::collections::BTreeSet;
 
-use figure::plan::{Page, live};
+use page::{Page, live};
 use plan::commands;
 use plan::report::{self, Section};
 use plan::{Forecast, Plan, Reader, Report, Snapshot};

@@ -50,8 +50,8 @@ const BUDGETS: [Budget; 15] = [
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     page::build(workspace, None)?;
-    let mut measured = native(workspace, "check", "bench")?;
-    measured.extend(native(workspace, "plan", "plan_bench")?);
+    let mut measured = native(workspace, "regionscope-check", "bench")?;
+    measured.extend(native(workspace, "regionscope-plan", "plan_bench")?);
     measured.extend(in_the_page(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {

@@ -186,7 +186,7 @@ fn bind(module: &Path, site: &Path, name: &str) -> Result<()> {
 fn join_styles(root: &Path, joined: &Path) -> Result<()> {
     let mut sheets = sizes::files(&root.join("web/style"))?;
     sheets.sort();
-    sheets.push(root.join("crates/figure/table.css"));
+    sheets.push(root.join("crates/site/assets/table.css"));
     let mut texts: Vec<String> = sheets
         .iter()
         .map(|sheet| {

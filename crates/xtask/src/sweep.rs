@@ -8,6 +8,6 @@ use crate::workspace::{self, Workspace};
 /// Runs the runs that `arguments` ask for: `--seeds N`, `--from S`, `--tikv RELEASE`,
 /// `--scripts` and `--table FILE`. Errors if something failed that is no known limit.
 pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
-    let mut cargo = workspace.cargo(&["run", "--release", "--package", "check"]);
+    let mut cargo = workspace.cargo(&["run", "--release", "--package", "regionscope-check"]);
     workspace::run(cargo.args(["--example", "sweep", "--"]).args(arguments))
 }

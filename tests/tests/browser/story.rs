@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use figure::{Story, site};
+use figure::Story;
 use scenario::library;
 use serde_json::{Value, json};
 use tests::{browser::Browser, project};

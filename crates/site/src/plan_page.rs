@@ -5,9 +5,9 @@ use text::Lang;
 use view::answer;
 use yew::{Html, html};
 
-use super::questions::questions;
-use crate::site::Place;
-use crate::terms;
+use crate::pages::Place;
+use crate::questions::questions;
+use figure::terms;
 
 /// What tells the plan about a cluster.
 const COMMANDS: &str = "pd-ctl store > store.json\npd-ctl region > region.json";
@@ -47,7 +47,7 @@ pub(crate) fn start(place: Place<'_>) -> Html {
 
 /// What the tools print of the example's cluster, and the names of its tables.
 pub(crate) fn example() -> String {
-    let scenario = Scenario::parse("example.scn", include_str!("../../example.scn"));
+    let scenario = Scenario::parse("example.scn", include_str!("../example.scn"));
     let scenario = scenario.expect("the example is sound");
     let tables = scenario.setup.tables.clone();
     let mut run = Run::of_releases(scenario, &[sim::Release::V8_5_2], None).expect("it is sound");

@@ -3,7 +3,7 @@
 use text::Lang;
 use yew::{Html, html};
 
-use crate::terms;
+use figure::terms;
 
 /// A question, its answer, and where the answer is from.
 struct Question {

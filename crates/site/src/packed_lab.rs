@@ -29,7 +29,7 @@ const LEVEL: u8 = 9;
 /// The elements that hold the lab of this folder, and open it.
 pub(crate) fn element(lab: &Path) -> Result<String> {
     let packed = STANDARD.encode(compress_to_vec_zlib(page(lab)?.as_bytes(), LEVEL));
-    let script = include_str!("../packed_lab.js");
+    let script = include_str!("../assets/packed_lab.js");
     Ok(format!(
         "<script type=\"text/plain\" id=\"packed-lab\">{packed}</script><script>{script}</script>"
     ))

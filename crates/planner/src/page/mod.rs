@@ -3,10 +3,6 @@
 
 pub mod live;
 mod rows;
-#[cfg(feature = "site")]
-mod questions;
-#[cfg(feature = "site")]
-pub(crate) mod start;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -23,9 +19,9 @@ use text::{Lang, text};
 use view::replicas::Mark;
 use yew::{Html, classes, html};
 
-use crate::figure;
-use crate::marks;
-use crate::terms;
+use ::figure::figure;
+use ::figure::marks;
+use ::figure::terms;
 use rows::{Column, Rows, TableGroup};
 
 /// How many Regions are named on the page. All are in what `regionscope plan --json` prints.

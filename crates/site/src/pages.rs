@@ -11,20 +11,24 @@ use scenario::library;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use crate::plan::start;
-use crate::story::Story;
+use crate::packed_lab;
+use crate::plan_page;
 use crate::story_page;
-use crate::{marks, packed_lab, picture};
+use figure::story::Story;
+use figure::{marks, picture};
 
 /// The style sheet and the scripts of the site. The first two are those of every page.
 const FILES: [(&str, &str); 7] = [
-    ("figure.css", concat!(include_str!("../table.css"), include_str!("../figure.css"))),
-    ("figure.js", include_str!("../figure.js")),
-    ("embed.js", include_str!("../embed.js")),
-    ("worker.js", include_str!("../worker.js")),
-    ("plan.css", include_str!("../plan.css")),
-    ("plan.js", include_str!("../plan.js")),
-    ("plan-worker.js", include_str!("../plan-worker.js")),
+    (
+        "figure.css",
+        concat!(include_str!("../assets/table.css"), include_str!("../assets/figure.css")),
+    ),
+    ("figure.js", include_str!("../assets/figure.js")),
+    ("embed.js", include_str!("../assets/embed.js")),
+    ("worker.js", include_str!("../assets/worker.js")),
+    ("plan.css", include_str!("../assets/plan.css")),
+    ("plan.js", include_str!("../assets/plan.js")),
+    ("plan-worker.js", include_str!("../assets/plan-worker.js")),
 ];
 
 /// Where a page lies, for the links in it.
@@ -106,7 +110,7 @@ pub fn write_stories(folder: &Path, stories: &[Story], address: Option<&str>) ->
     for lang in Lang::ALL {
         write_language(folder, stories, lang, address.unwrap_or(SOMEWHERE))?;
     }
-    put(folder, "plan-example.txt", &start::example())?;
+    put(folder, "plan-example.txt", &plan_page::example())?;
     put(folder, "404.html", &missing(stories, address))?;
     match address {
         Some(address) => write_map(folder, stories, address),
@@ -128,7 +132,7 @@ fn write_language(folder: &Path, stories: &[Story], lang: Lang, address: &str) -
         write("index.html".to_owned(), first, front, body)?;
     }
     let about = [lang.text("plan-page-title"), lang.text("plan-page-description")];
-    let body = story_page::around(PLAN, start::start(place(front)), place(front));
+    let body = story_page::around(PLAN, plan_page::start(place(front)), place(front));
     put(folder, &format!("{own}{PLAN}"), &page(place(front), about, PLAN, body))?;
     for story in stories {
         let id = &story.id;
@@ -271,5 +275,5 @@ fn page(place: Place<'_>, [title, about]: [&str; 2], name: &str, body: Html) -> 
 
 /// The HTML as text.
 pub fn rendered(html: Html) -> String {
-    block_on(crate::render(html))
+    block_on(figure::render(html))
 }

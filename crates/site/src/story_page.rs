@@ -9,10 +9,10 @@ use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
-use crate::figure;
-use crate::site::Place;
-use crate::story::{Cure, Story};
-use crate::terms;
+use crate::pages::Place;
+use ::figure::figure;
+use ::figure::story::{Cure, Story};
+use ::figure::terms;
 
 /// What follows the lab's address for a healthy cluster, once its Regions have leaders.
 const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";

@@ -5,8 +5,9 @@
 use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result};
-use figure::{Story, outline::outline, site};
+use figure::Story;
 use scenario::Scenario;
+use site::outline::outline;
 use text::Lang;
 
 fn main() -> Result<()> {

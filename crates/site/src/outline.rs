@@ -5,7 +5,7 @@ use std::fmt::{self, Write as _};
 use text::Lang;
 use view::replicas::Mark;
 
-use crate::story::{Half, Moment, Story};
+use figure::story::{Half, Moment, Story};
 
 /// The whole story in a language.
 pub fn outline(story: &Story, lang: Lang) -> String {
