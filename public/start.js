@@ -1,6 +1,7 @@
-// Fetches the page's WebAssembly and its texts, and starts it. Kept out of index.html, since the Content
+// Fetches the page's WebAssembly and starts it. Kept out of index.html, since the Content
 // Security Policy allows no inline script.
 import init, * as page from "./regionscope.js";
+import { keepOffline } from "./offline.js";
 
 document.getElementById("crash-reload").addEventListener("click", () => location.reload());
 
@@ -27,31 +28,23 @@ if (window.name === "stage") {
   addEventListener("keydown", leave, true);
 }
 
-// The texts in a language; the page asks for them as well, when another language is chosen, and for
-// the incidents when one is opened that it does not have.
-window.fetchText = async (name) => {
-  const file = await fetch(`${name}.txt`);
-  if (!file.ok) throw new Error(`${file.url}: ${file.status}`);
-  return file.text();
-};
-
 // What jq makes of a text in JSON, for `--jq` in the console. It is a module of its own, which is
 // fetched when it is first needed.
 window.filterJson = async (json, filter) => {
   const jq = await import("./jq.js");
-  await jq.default();
+  await jq.default({ module_or_path: new URL("./jq_bg.wasm", import.meta.url) });
   return jq.filter(json, filter);
 };
 
 try {
   const { lang } = document.documentElement;
-  await init({ module_or_path: new URL("regionscope_bg.wasm", import.meta.url) });
+  await init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
   page.start(lang);
   // What the module exports, for the tests.
   window.regionscope = page;
   // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To
   // fetch and keep everything is work; the first seconds belong to whoever opens the page.
-  setTimeout(() => navigator.serviceWorker?.register("worker.js").catch(() => {}), 2000);
+  setTimeout(() => keepOffline(["lab"]).catch(() => {}), 2000);
 } catch (error) {
   // A panic has already shown its own notice; anything else is told here.
   const notice = document.getElementById("crash");

@@ -11,14 +11,13 @@ use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::components::page;
 use crate::effects::{self, BoxWatch, Gesture, Gestures, Keystroke, share};
-use crate::lazy;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::{
     AddressMsg, BookmarkMsg, BranchMsg, ConsoleMsg, Effect, Ended, GraphMsg, MatrixForm, Model,
-    Msg, Notice, Preference, Seek, ShareMsg, Sheet, Theme, Unit, Update, Way,
+    Msg, Preference, Seek, ShareMsg, Sheet, Theme, Unit, Update, Way,
 };
 
 /// The incident that the page opens on.
@@ -28,21 +27,10 @@ const WORK_MS: f64 = 8.0;
 /// The same while a run is replayed: nothing is drawn then.
 const REPLAY_MS: f64 = 14.0;
 
-/// Begins with the run that was kept, or else with the incident. If that or the address needs an
-/// incident that is not part of the page, it is fetched first.
+/// Begins with the run that was kept, or else with the incident.
+/// Takes several turns: in between the browser answers input, which a slow phone needs.
 pub(crate) fn begin(lang: Lang) {
     let (address, kept) = (share::address(), effects::kept_runs());
-    let is_link = Saved::is_link(&address.fragment);
-    let is_needed =
-        is_link || library::is_needed_by(&address.query) || library::is_needed_by(&kept.0);
-    let start = move || start(lang, address, kept);
-    // A link is read by a function that few readers need.
-    let start = move || if is_link { lazy::fetch(|_| start()) } else { start() };
-    if is_needed { effects::fetch_incidents(start) } else { start() }
-}
-
-/// Takes several turns: in between the browser answers input, which a slow phone needs.
-fn start(lang: Lang, address: Address, kept: (String, Ended)) {
     next_turn(move || {
         let scenario = library::load(INCIDENT).expect("the incident is part of the program");
         next_turn(move || {
@@ -162,7 +150,6 @@ impl Component for App {
         let redraw = self.perform(ctx, update);
         self.shortcuts.set(self.model.settings.shortcuts);
         self.ask_for_frame(ctx);
-        self.fetch_functions(ctx);
         redraw
     }
 
@@ -181,7 +168,6 @@ impl Component for App {
         if self.model.sheet.is_some() {
             effects::show_sheet();
         }
-        self.fetch_functions(ctx);
     }
 }
 
@@ -199,15 +185,6 @@ impl App {
         update.redraw |= end.redraw;
         update.effects.extend(end.effects);
         update
-    }
-
-    /// Fetches the functions that are not part of the first module, if one was needed.
-    fn fetch_functions(&self, ctx: &Context<Self>) {
-        // After a failure the reader decides when to try again.
-        if lazy::must_fetch() && self.model.notice != Some(Notice::FunctionsMissing) {
-            let link = ctx.link().clone();
-            lazy::fetch(move |are_there| link.send_message(Msg::FunctionsFetched(are_there)));
-        }
     }
 
     fn ask_for_frame(&mut self, ctx: &Context<Self>) {
@@ -235,10 +212,6 @@ impl App {
                 Effect::Focus(id) => self.focus = Some(id),
                 Effect::Remember(name, value) => effects::remember(name, &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
-                Effect::FetchIncidents => {
-                    let send = self.send.clone();
-                    effects::fetch_incidents(move || send.emit(Msg::IncidentsFetched));
-                }
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
                 Effect::SetMotion(less) => effects::set_motion(less),

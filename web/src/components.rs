@@ -1,12 +1,11 @@
 //! What is drawn: view data in, elements and messages out. Nothing here decides anything about
 //! TiKV; every word comes from `view`.
 
-pub(crate) mod above;
+mod above;
 pub(crate) mod page;
-pub(crate) mod share;
-pub(crate) mod side;
-pub(crate) mod world;
-
+mod share;
+mod side;
+mod world;
 mod beliefs;
 mod build;
 mod charts;
@@ -17,10 +16,10 @@ mod header;
 mod heat;
 mod inspect;
 mod just_happened;
-pub(crate) mod knobs;
+mod knobs;
 mod lanes;
 mod deferred;
-pub(crate) mod exercise;
+mod exercise;
 mod legend;
 mod log;
 mod map;
@@ -46,16 +45,9 @@ mod why;
 
 use yew::{Callback, Html, KeyboardEvent, html};
 
-use crate::lazy::{self, Lazy};
 use crate::model::Msg;
 
-/// What a function draws that is not part of the page's first module; nothing until it is fetched.
-fn lazily(draw: impl FnOnce(&Lazy) -> Html) -> Html {
-    lazy::functions().map(draw).unwrap_or_default()
-}
-
-/// A callback that sends this message, whatever the event. Closures of their own for each button
-/// would be a part of the page's download.
+/// A callback that sends this message, whatever the event.
 fn sends<E>(send: &Callback<Msg>, msg: Msg) -> Callback<E> {
     let send = send.clone();
     Callback::from(move |_| send.emit(msg.clone()))

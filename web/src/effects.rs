@@ -3,7 +3,6 @@
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use scenario::library;
 use sim::{RegionId, StoreId, TableId};
 use view::EntityRef;
 use view::Lang;
@@ -129,24 +128,9 @@ pub(crate) fn remembered(name: &str) -> Option<String> {
 
 #[wasm_bindgen]
 extern "C" {
-    /// A promise of the text file of this name; `start.js` has it.
-    #[wasm_bindgen(js_name = fetchText)]
-    fn promise_text(name: &str) -> js_sys::Object;
-
     /// A promise of what jq makes of a text in JSON; `start.js` has it.
     #[wasm_bindgen(js_name = filterJson)]
     fn promise_filtered(json: &str, filter: &str) -> js_sys::Object;
-}
-
-/// Fetches the incidents that are not part of the page, then calls back; where they cannot be
-/// fetched, the library is still without them.
-pub(crate) fn fetch_incidents(callback: impl FnOnce() + 'static) {
-    when_settled(&promise_text("incidents"), move |files| {
-        if let Some(files) = files.as_string() {
-            library::install(files);
-        }
-        callback();
-    });
 }
 
 /// The text that is being pasted.

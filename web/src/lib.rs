@@ -6,7 +6,6 @@
 mod app;
 mod components;
 mod effects;
-mod lazy;
 mod model;
 
 use text::Lang;

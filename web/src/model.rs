@@ -124,12 +124,6 @@ pub(crate) enum Msg {
     Address(AddressMsg),
     /// Something about sharing.
     Share(ShareMsg),
-    /// The incidents were fetched, or cannot be.
-    IncidentsFetched,
-    /// The functions that are not part of the first module are needed.
-    FetchFunctions,
-    /// They were fetched, or cannot be.
-    FunctionsFetched(bool),
     /// The notice was read.
     CloseNotice,
 }
@@ -252,8 +246,6 @@ pub(crate) enum Effect {
     Focus(String),
     /// Set the language of the document.
     SetLang(Lang),
-    /// Fetch the incidents that are not part of the page.
-    FetchIncidents,
     /// Set the colours of the document.
     SetTheme(Theme),
     /// Set whether the document has more contrast than the system asks for.
@@ -311,10 +303,6 @@ impl Update {
 pub(crate) struct Model {
     /// The incidents that can be opened: their ids and titles.
     pub(crate) incidents: Rc<[(&'static str, Text)]>,
-    /// What opens an incident, and waits until the incidents are fetched.
-    pub(crate) awaiting_incidents: Option<Msg>,
-    /// What waits for the functions of `lazy`.
-    pub(crate) awaiting_functions: Option<Msg>,
     pub(crate) runs: Runs,
     pub(crate) playback: Playback,
     pub(crate) settings: Settings,
@@ -360,10 +348,6 @@ pub(crate) enum Notice {
     Skipped,
     /// Play has stopped: only what repeats has happened for long.
     Quiet,
-    /// The incidents cannot be fetched.
-    IncidentsMissing,
-    /// The functions that are not part of the first module cannot be fetched.
-    FunctionsMissing,
 }
 
 /// Why there is a run to be restored.
@@ -392,8 +376,6 @@ impl Model {
         let frame = runs.shown.timeline().newest().expect("its beginning is recorded").clone();
         let mut model = Model {
             incidents: library::titles().chain(library::clusters()).collect(),
-            awaiting_incidents: None,
-            awaiting_functions: None,
             runs,
             playback: Playback::default(),
             settings: Settings::default(),

@@ -9,12 +9,6 @@ pub fn bench_workload_fingerprint() -> String {
     format!("{:016x}", check::bench_workload::ten_minutes().fingerprint())
 }
 
-/// Takes in the files of the incidents, as the page fetches them.
-#[wasm_bindgen]
-pub fn install_incidents(files: String) {
-    scenario::library::install(files);
-}
-
 /// The fingerprints, in hexadecimal and parted by spaces, at the end of an incident under the two
 /// releases that it contrasts; nothing for an id that is not in the library. The tests compare
 /// them with those that the same run has natively.

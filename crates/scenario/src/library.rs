@@ -1,36 +1,18 @@
 //! The incidents that come with the program, and the clusters in which nothing has happened. Their
 //! files are in `incidents/` and `clusters/`, one a scenario.
-//!
-//! Natively every file is part of the program. The page knows all titles, but only the first file
-//! of each folder; it fetches the others when one is first needed, and hands them to [`install`].
-
-use std::sync::OnceLock;
 
 use crate::file::{Scenario, Text};
 
 /// A scenario that comes with the program.
 struct Incident {
     id: &'static str,
-    /// Its file, if that is part of the program.
-    text: Option<&'static str>,
+    text: &'static str,
 }
 
 /// The scenarios of these ids, each in the file of its name in a folder.
 macro_rules! scenarios {
-    ($folder:literal, $first:literal $(, $id:literal)* $(,)?) => {
-        &[
-            Incident { id: $first, text: Some(scenarios!(@file $folder, $first)) },
-            $(Incident {
-                id: $id,
-                text: match cfg!(target_arch = "wasm32") {
-                    true => None,
-                    false => Some(scenarios!(@file $folder, $id)),
-                },
-            }),*
-        ]
-    };
-    (@file $folder:literal, $id:literal) => {
-        include_str!(concat!("../", $folder, "/", $id, ".scn"))
+    ($folder:literal, $($id:literal),* $(,)?) => {
+        &[$(Incident { id: $id, text: include_str!(concat!("../", $folder, "/", $id, ".scn")) }),*]
     };
 }
 
@@ -57,38 +39,14 @@ const INCIDENTS: &[Incident] = scenarios![
 /// Clusters to begin with: nothing is done in them but what somebody does.
 const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster"];
 
-/// The titles of all scenarios, joined as the fetched files are.
-const TITLES: &str = include_str!(concat!(env!("OUT_DIR"), "/titles.txt"));
-
-/// The files that the page has fetched, each below a line `== ID`.
-static FETCHED: OnceLock<String> = OnceLock::new();
-
-/// Takes in the files that are not part of the page, as it has fetched them.
-pub fn install(files: String) {
-    FETCHED.get_or_init(|| files);
-}
-
-/// Whether every file is at hand.
-pub fn is_complete() -> bool {
-    cfg!(not(target_arch = "wasm32")) || FETCHED.get().is_some()
-}
-
-/// Whether runs, or an address, name an incident whose file is still to be fetched.
-pub fn is_needed_by(runs: &str) -> bool {
-    ids().any(|id| text(id).is_none() && runs.contains(id))
-}
-
 /// The ids of all incidents, in the order in which they are listed.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().map(|incident| incident.id)
 }
 
-/// The incident or cluster of this id, if its file is at hand.
+/// The incident or cluster of this id.
 pub fn load(id: &str) -> Option<Scenario> {
-    let scenario = Scenario::parse(id, text(id)?);
-    // A page may have fetched files that are newer than itself.
-    debug_assert!(scenario.is_ok(), "{scenario:?}");
-    scenario.ok()
+    Some(Scenario::parse(id, text(id)?).expect("the tests parse every file of the library"))
 }
 
 /// Whether a scenario is the one of its id in the library: then the id says it all.
@@ -107,23 +65,18 @@ pub fn clusters() -> impl Iterator<Item = (&'static str, Text)> {
 }
 
 fn titles_of(scenarios: &'static [Incident]) -> impl Iterator<Item = (&'static str, Text)> {
-    scenarios.iter().map(|Incident { id, .. }| {
-        let lines = part(TITLES, id).unwrap_or_default();
-        let title = |start| lines.lines().find_map(|line| line.strip_prefix(start));
+    // A scenario's title precedes those of its steps. Parsing every file would delay the page.
+    scenarios.iter().map(|Incident { id, text }| {
+        let title = |start| text.lines().find_map(|line| line.strip_prefix(start));
         let title = |start| title(start).unwrap_or_default().to_owned();
         (*id, Text { en: title("title en "), zh: title("title zh ") })
     })
 }
 
-/// The text of the scenario's file, as it can be saved and changed, if the file is at hand.
+/// The text of the scenario's file, as it can be saved and changed.
 pub fn text(id: &str) -> Option<&'static str> {
     let incident = INCIDENTS.iter().chain(CLUSTERS).find(|incident| incident.id == id)?;
-    incident.text.or_else(|| part(FETCHED.get()?, id))
-}
-
-/// The part of joined files that is below the line `== ID`.
-fn part<'a>(joined: &'a str, id: &str) -> Option<&'a str> {
-    joined.split("\n== ").find_map(|part| part.strip_prefix(id)?.strip_prefix('\n'))
+    Some(incident.text)
 }
 
 #[cfg(test)]

@@ -8,9 +8,6 @@ language = Language
 
 run-skipped = The page stopped working while it opened a run. It did not open that run again
 paused-quiet = no change for 30 min
-incidents-missing = Cannot load the incidents. Check your network connection
-functions-missing = Cannot load this part of the page. Check your network connection
-try-again = Try again
 
 ## Page
 

@@ -8,9 +8,6 @@ language = 语言
 
 run-skipped = 页面在打开某次运行时停止工作，该运行未再次打开
 paused-quiet = 30 分钟无变化
-incidents-missing = 无法加载故障案例，请检查网络连接
-functions-missing = 无法加载页面的这一部分，请检查网络连接
-try-again = 重试
 
 ## Page
 

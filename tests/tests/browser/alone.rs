@@ -21,11 +21,6 @@ fn nothing_is_asked_for_once_the_page_is_loaded() -> Result<()> {
         Engine::Chromium | Engine::Firefox => "return navigator.serviceWorker.controller !== null",
     };
     browser.wait_until("the page's worker", || Ok(browser.execute(kept, &[])? == true))?;
-    // The inspectors are in the page's other module, with the exercise that the story ends in.
-    browser.execute("document.getElementById('tab-region').click()", &[])?;
-    browser.wait_until("the other module", || {
-        Ok(resources(&browser)?.to_string().contains("split_lazy.wasm"))
-    })?;
     if browser.engine() == Engine::Chromium {
         let loaded = browser.requests()?;
         ensure!(loaded.iter().any(|url| url.ends_with(".wasm")), "requests are told: {loaded:?}");

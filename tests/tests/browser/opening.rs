@@ -68,24 +68,3 @@ fn every_incident_can_be_opened_and_begun() -> Result<()> {
     ensure!(errors.is_empty(), "on the console: {errors:#?}");
     Ok(())
 }
-
-#[test]
-fn incidents_that_cannot_be_fetched_are_asked_for_again() -> Result<()> {
-    let browser = Browser::open("no incidents")?;
-    browser.test_id("play")?;
-    let fail = "window.fetched = window.fetchText;
-        window.fetchText = () => Promise.reject(new Error('no network'));";
-    browser.execute(fail, &[])?;
-    open_incident(&browser, "pd-9624")?;
-    browser.wait_until("a notice that says so", || {
-        Ok(browser.test_id("notice")?.text()?.contains("Cannot load the incidents"))
-    })?;
-    let listed = browser.test_id("incident")?.property("value")?;
-    ensure!(listed == "tikv-18440", "the list says that {listed} is open");
-    browser.execute("window.fetchText = window.fetched", &[])?;
-    browser.test_id("try-again")?.click()?;
-    let opening = scenario::library::load("pd-9624").context("it is in the library")?.opening.en;
-    browser.wait_until("the incident", || Ok(browser.test_id("opening")?.text()? == opening))?;
-    ensure!(browser.find_all("[data-testid=notice]")?.is_empty(), "the notice stays");
-    Ok(())
-}

@@ -9,7 +9,7 @@ use super::sends;
 use super::settings;
 use super::share::share_button;
 use crate::effects;
-use crate::model::{Model, Msg, Notice, Preference};
+use crate::model::{Model, Msg, Preference};
 
 /// The head of the page. Until something has happened, the sentence stands out.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
@@ -56,14 +56,12 @@ fn incidents(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let (open, own) = (&model.runs.on_screen().run().scenario().id, model.own_title());
     let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
-    // The browser shows what was chosen: where that cannot be opened, the list is made anew.
-    let key = usize::from(model.notice == Some(Notice::IncidentsMissing));
     html! {
         <label class="incident">
             <span class="tag accent">
                 { lang.text(if model.has_course() { "incident" } else { "cluster" }) }
             </span>
-            <select {key} {onchange} data-testid="incident">
+            <select {onchange} data-testid="incident">
                 if let Some(title) = own {
                     <option value="" selected={true}>{ title.get(lang) }</option>
                 }

@@ -5,7 +5,7 @@ use view::Lang;
 use view::knob::{self, Knob};
 use yew::{Callback, Component, Context, Event, Html, Properties, classes, html};
 
-use super::{lazily, sends};
+use super::sends;
 use crate::effects;
 use crate::model::Msg;
 
@@ -14,8 +14,6 @@ pub(crate) struct Props {
     pub(crate) world: usize,
     pub(crate) lang: Lang,
     pub(crate) knobs: Knobs,
-    /// Whether the functions are there that draw the switches.
-    pub(crate) are_fetched: bool,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -33,23 +31,20 @@ impl Component for KnobPanel {
         KnobPanel { is_open: false }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, is_open: bool) -> bool {
+    fn update(&mut self, _ctx: &Context<Self>, is_open: bool) -> bool {
         self.is_open = is_open;
-        if !ctx.props().are_fetched {
-            ctx.props().send.emit(Msg::FetchFunctions);
-        }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { world, lang, knobs, send, .. } = ctx.props();
+        let Props { world, lang, knobs, send } = ctx.props();
         let ontoggle = ctx.link().callback(|event: Event| effects::is_unfolded(&event));
         html! {
             <details class="knobs" data-testid={format!("knobs-{world}")} {ontoggle}>
                 <summary>{ lang.text("behaviors") }</summary>
                 <div class="knob-sheet">
                     if self.is_open {
-                        { lazily(|lazy| (lazy.switches)(*world, *lang, knobs, send)) }
+                        { switches(*world, *lang, knobs, send) }
                     }
                 </div>
             </details>
@@ -58,7 +53,7 @@ impl Component for KnobPanel {
 }
 
 /// All switches of a world.
-pub(crate) fn switches(world: usize, lang: Lang, knobs: &Knobs, send: &Callback<Msg>) -> Html {
+fn switches(world: usize, lang: Lang, knobs: &Knobs, send: &Callback<Msg>) -> Html {
     Knob::ALL.iter().map(|knob| switch(world, *knob, lang, knobs, send)).collect()
 }
 

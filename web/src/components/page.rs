@@ -3,12 +3,12 @@
 use text::text;
 use yew::{Callback, Html, classes, html};
 
-use super::above::is_covered;
+use super::above::{above, is_covered};
 use super::console::ConsolePanel;
 use super::deferred::Deferred;
+use super::exercise::exercise;
 use super::filter::filter_bar;
 use super::header::header;
-use super::lazily;
 use super::legend::Legend;
 use super::sends;
 use super::settings::settings;
@@ -18,7 +18,7 @@ use super::steps::steps;
 use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::world;
-use crate::model::{BranchMsg, Model, Msg, Notice, Preference};
+use crate::model::{BranchMsg, Model, Msg, Notice};
 
 /// The page as the model has it.
 pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
@@ -31,7 +31,7 @@ pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
             { share_dialog(model, send) }
             <Deferred {may_wait}>{ steps(model, send) }</Deferred>
             if model.shows_exercise() {
-                { lazily(|lazy| (lazy.exercise)(model, send)) }
+                { exercise(model, send) }
             }
             <main class="stage" aria-label={lang.text("matrix")}>
               <Deferred {may_wait}>{ filter_bar(model, send) }</Deferred>
@@ -51,7 +51,7 @@ pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
                     {worlds} target={model.target()} send={send.clone()} />
             </footer>
             if is_covered(model) {
-                { lazily(|lazy| (lazy.above)(model, send)) }
+                { above(model, send) }
             }
             { settings(model, send) }
             <Deferred may_wait={false} after=4><Glossary {lang} /></Deferred>
@@ -76,16 +76,6 @@ fn notice(model: &Model, send: &Callback<Msg>) -> Html {
         Notice::Skipped => (lang.text("run-skipped").to_owned(), afresh),
         // It is said beside the clock, so that the page does not move.
         Notice::Quiet => return Html::default(),
-        Notice::IncidentsMissing => {
-            let msg = model.awaiting_incidents.clone().unwrap_or(Msg::CloseNotice);
-            let again = ("try-again", lang.text("try-again"), msg);
-            (lang.text("incidents-missing").to_owned(), again)
-        }
-        Notice::FunctionsMissing => {
-            let msg = model.awaiting_functions.clone().unwrap_or(Msg::CloseNotice);
-            let again = ("try-again", lang.text("try-again"), msg);
-            (lang.text("functions-missing").to_owned(), again)
-        }
         Notice::Removed(number) => {
             let msg = Msg::Branch(BranchMsg::Switch(number));
             (

@@ -4,7 +4,7 @@ use text::text;
 use view::share::link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::{lazily, sends};
+use super::sends;
 use crate::effects::share as files;
 use crate::model::share::{AddressMsg, Export, SHARE, Share, ShareMsg};
 use crate::model::{Model, Msg};
@@ -29,14 +29,14 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
         <dialog id={SHARE} class="share" aria-labelledby="share-title" data-testid="share"
             onclose={sends(send, Msg::Share(ShareMsg::Closed))}>
             if model.share.is_open {
-                { lazily(|lazy| (lazy.share)(model, send)) }
+                { content(model, send) }
             }
         </dialog>
     }
 }
 
 /// What is in the dialog.
-pub(crate) fn content(model: &Model, send: &Callback<Msg>) -> Html {
+fn content(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, share) = (model.lang, &model.share);
     html! {
         <>

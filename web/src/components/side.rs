@@ -12,7 +12,6 @@ use super::charts::Charts;
 use super::deferred::Deferred;
 use super::inspect::Sheets;
 use super::just_happened::JustHappened;
-use super::lazily;
 use super::log::LogPanel;
 use super::sends;
 use super::tables::tables;
@@ -29,7 +28,7 @@ pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
         <aside class="side" aria-label={lang.text("inspect-inspectors")} data-testid="side">
             { tabs(open, model.side.pinned, lang, send) }
             if model.side.answer.is_some() {
-                { lazily(|lazy| (lazy.answer)(model, send)) }
+                { answer(model, send) }
             }
             <div class="tab-sheet" id="sheet" role="tabpanel" tabindex="-1"
                 aria-labelledby={tab_id(open)} data-tab={open.tag()}>
@@ -85,7 +84,7 @@ fn one_tab(tab: Tab, is_open: bool, lang: Lang, send: &Callback<Msg>) -> Html {
 
 fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     if open != Tab::Story {
-        return lazily(|lazy| (lazy.inspector)(model, send));
+        return inspector(model, send);
     }
     let lang = model.lang;
     html! {
@@ -99,7 +98,7 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
 }
 
 /// The answer to *Why?*
-pub(crate) fn answer(model: &Model, send: &Callback<Msg>) -> Html {
+fn answer(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, worlds) = (model.lang, model.frame.worlds.len());
     html! {
         if let Some(answer) = &model.side.answer {
@@ -109,7 +108,7 @@ pub(crate) fn answer(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The open inspector.
-pub(crate) fn inspector(model: &Model, send: &Callback<Msg>) -> Html {
+fn inspector(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let before = match model.side.tab {
         Tab::Log => {

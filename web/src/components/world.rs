@@ -11,7 +11,6 @@ use yew::{Callback, Html, classes, html};
 use super::deferred::Deferred;
 use super::heat::Heat;
 use super::knobs::KnobPanel;
-use super::lazily;
 use super::map::{MapPicture, map_tools};
 use super::matrix::MatrixPicture;
 use super::pd_strip::pd_strip;
@@ -19,7 +18,6 @@ use super::sends;
 use super::twin::Twin;
 use super::when;
 use crate::effects;
-use crate::lazy;
 use crate::model::{MOST_WORLDS, MatrixForm, Model, Msg, WorldMsg};
 
 /// One world.
@@ -66,7 +64,7 @@ fn picture(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
         MatrixForm::Replicas | MatrixForm::Map | MatrixForm::Heat => false,
     };
     if !is_matrix {
-        return lazily(|lazy| (lazy.picture)(model, index, send));
+        return overview(model, index, send);
     }
     let layout = Layout::of(size.0, size.1, matrix.lanes.len(), rows.len());
     html! {
@@ -79,7 +77,7 @@ fn picture(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
 }
 
 /// The regions by table, as a map or as a strip.
-pub(crate) fn lazy_picture(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
+fn overview(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let Some(size) = model.matrix_size else { return poster() };
     let (lang, view) = (model.lang, model.world(index));
     let (matrix, rows) = (view.matrix.clone(), model.graph.rows[index].clone());
@@ -157,8 +155,7 @@ fn head(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
         <div class="world-head">
             <h2><span class="letter">{ name(index) }</span>{ part_played(model, release) }</h2>
             { releases(index, release, lang, send) }
-            <KnobPanel world={index} {lang} {knobs} are_fetched={lazy::are_fetched()}
-                send={send.clone()} />
+            <KnobPanel world={index} {lang} {knobs} send={send.clone()} />
             { number(model, index, send) }
             { invariants(view, index, lang) }
             <p class={classes!("mood", mood)} data-testid={format!("headline-{index}")}

@@ -108,8 +108,7 @@ impl Camera {
     fn within(self) -> Camera {
         let keep = |at: f64| match self.zoom {
             ..=1.0 => (1.0 - self.zoom) / 2.0,
-            // `clamp` could fail, and would bring the printing of floats along: kilobytes.
-            _ => at.max(1.0 - self.zoom).min(0.0),
+            _ => at.clamp(1.0 - self.zoom, 0.0),
         };
         Camera { zoom: self.zoom, x: keep(self.x), y: keep(self.y) }
     }

@@ -13,7 +13,6 @@ use view::{EntityRef, Lang};
 use super::advice::Fix;
 use super::history::History;
 use super::{Effect, Model, Seek, Update};
-use crate::lazy;
 
 /// How often an inspector is made anew while time passes, in milliseconds of the page.
 const EVERY_MS: f64 = 200.0;
@@ -208,13 +207,13 @@ impl Model {
     pub(super) fn inspect(&mut self) {
         if matches!(self.side.tab, Tab::Story | Tab::Log) && self.side.answer.is_none() {
             self.follow_history();
-        } else if let Some(lazy) = lazy::functions() {
-            (lazy.inspect)(self);
+        } else {
+            self.make_inspector();
         }
     }
 
     /// Makes the open inspector, if it has anything new to say and was not made a moment ago.
-    pub(crate) fn make_inspector(&mut self) {
+    fn make_inspector(&mut self) {
         self.answer_again();
         if self.playback.clock.is_playing() && self.side.waited_ms < EVERY_MS {
             return;

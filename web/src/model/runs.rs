@@ -9,9 +9,9 @@ use view::timeline::Frame;
 use super::clock::Playing;
 use super::exercise::Exercise;
 use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
-use super::share::{both, word};
+use super::share::both;
 use super::story::Story;
-use super::{Effect, Ended, Graph, Model, Msg, Notice, Update, journal};
+use super::{Effect, Ended, Graph, Model, Notice, Update, journal};
 
 /// So many runs are kept beside the one on the screen; the oldest goes first.
 const MOST_SAVED: usize = 24;
@@ -272,31 +272,10 @@ impl Model {
     /// Opens another incident, under the releases that it contrasts.
     pub(super) fn open(&mut self, id: &str) -> Update {
         let Some(scenario) = library::load(id) else {
-            return self.await_incidents(Msg::Open(id.to_owned()));
+            return Update::nothing();
         };
         let worlds = contrasted(&scenario).to_vec();
         self.begin(self.runs.shared(Rc::new(scenario)), worlds)
-    }
-
-    /// Has the incidents fetched for a message that opens one, unless they are at hand.
-    pub(super) fn await_incidents(&mut self, msg: Msg) -> Update {
-        if library::is_complete() {
-            return Update::nothing();
-        }
-        self.awaiting_incidents = Some(msg);
-        Update { redraw: false, effects: vec![Effect::FetchIncidents] }
-    }
-
-    /// Goes on with the message that waits for the incidents, or says that they are missing.
-    pub(super) fn on_incidents(&mut self) -> Update {
-        if !library::is_complete() {
-            // The dialog covers the notice.
-            self.share.refused = self.share.is_open.then(|| word("incidents-missing"));
-            self.notice = Some(Notice::IncidentsMissing);
-            return Update::redraw();
-        }
-        self.notice = self.notice.filter(|notice| *notice != Notice::IncidentsMissing);
-        self.awaiting_incidents.take().map_or_else(Update::redraw, |msg| self.update(msg))
     }
 
     /// The title of the scenario on the screen, if it is not one of those that can be chosen.

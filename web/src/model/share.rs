@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use scenario::{Saved, Text, library, release_notes};
+use scenario::{Saved, Text, release_notes};
 use sim::Millis;
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
@@ -13,7 +13,7 @@ use view::timeline::Frame;
 
 use super::clock::Playing;
 use super::session::OnReady;
-use super::{Effect, Model, Msg, Notice, Session, Update};
+use super::{Effect, Model, Notice, Session, Update};
 
 /// The playback speed of a cure that is opened from an address: 4 times real time.
 const WATCHED: usize = 3;
@@ -166,13 +166,13 @@ impl Model {
             ShareMsg::Input(text) => self.share.text = text,
             ShareMsg::OpenPasted => {
                 let opened = open_text(&self.share.text);
-                return self.open_shared(opened, ShareMsg::OpenPasted);
+                return self.open_shared(opened);
             }
             ShareMsg::Chosen(name, text) => {
                 let unreadable = || word("share-unreadable");
                 let opened = text.as_ref().ok_or_else(unreadable);
                 let opened = opened.and_then(|text| open_file(&name, text));
-                return self.open_shared(opened, ShareMsg::Chosen(name, text));
+                return self.open_shared(opened);
             }
         }
         Update { redraw: true, effects }
@@ -243,8 +243,8 @@ impl Model {
         Effect::Save { name, kind, text }
     }
 
-    /// Opens what was pasted or chosen by `msg`, or says in the dialog why not.
-    fn open_shared(&mut self, opened: Result<Saved, Text>, msg: ShareMsg) -> Update {
+    /// Opens what was pasted or chosen, or says in the dialog why not.
+    fn open_shared(&mut self, opened: Result<Saved, Text>) -> Update {
         match opened {
             Ok(saved) => {
                 let mut update = self.open_saved(saved);
@@ -253,8 +253,6 @@ impl Model {
                 update.effects.push(Effect::CloseDialog(SHARE));
                 update
             }
-            // It may be right, and name an incident that is not part of the page.
-            Err(_) if !library::is_complete() => self.await_incidents(Msg::Share(msg)),
             Err(refused) => {
                 self.share.refused = Some(refused);
                 Update::redraw()
@@ -275,10 +273,8 @@ impl Model {
             }
             return update;
         }
-        self.lazily(Msg::Address(AddressMsg::Open(address.clone())), |model, lazy| {
-            let opened = (lazy.from_link)(&address.fragment);
-            model.open_found(address, opened.map(Some).map_err(|error| error.text()))
-        })
+        let opened = Saved::from_link(&address.fragment);
+        self.open_found(address, opened.map(Some).map_err(|error| error.text()))
     }
 
     /// Opens what was found in the page's address; if that is wrong, the page stays as it is and
@@ -291,9 +287,6 @@ impl Model {
                 let update = self.open_saved(saved);
                 self.share.releases = release_notes(&address.query);
                 update
-            }
-            Err(_) if !library::is_complete() => {
-                self.await_incidents(Msg::Address(AddressMsg::Open(address)))
             }
             Err(why) => {
                 self.share.notice = Some(why);

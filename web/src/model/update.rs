@@ -1,10 +1,7 @@
 //! What each message changes.
 
 use super::clock::{SPEEDS, Skip};
-use super::{
-    Effect, GraphMsg, LogFilter, MatrixForm, Model, Msg, Notice, Preference, Seek, Theme, Update,
-};
-use crate::lazy::{self, Lazy};
+use super::{Effect, GraphMsg, LogFilter, MatrixForm, Model, Msg, Preference, Seek, Theme, Update};
 
 /// What people have chosen for the page, beside its language.
 pub(crate) struct Settings {
@@ -66,15 +63,10 @@ impl Model {
                 self.playback.unit = unit;
                 Update::redraw()
             }
-            Msg::Sheet(sheet) => {
-                self.lazily(Msg::Sheet(sheet), |model, lazy| (lazy.show_sheet)(model, sheet))
-            }
-            Msg::Build(msg) => {
-                self.lazily(Msg::Build(msg.clone()), |model, lazy| (lazy.use_forms)(model, msg))
-            }
+            Msg::Sheet(sheet) => self.show_sheet(sheet),
+            Msg::Build(msg) => self.use_forms(msg),
             Msg::Console(msg) => self.use_console(msg),
-            Msg::Overlays(msg) => self
-                .lazily(Msg::Overlays(msg.clone()), |model, lazy| (lazy.use_overlays)(model, msg)),
+            Msg::Overlays(msg) => self.use_overlays(msg),
             Msg::CarryOut(action) => self.carry_out(action),
             Msg::Select(thing) => {
                 // Who lets go has read what is open, too.
@@ -90,9 +82,7 @@ impl Model {
             }
             Msg::Walk(by) => self.use_graph(GraphMsg::Walk(by, 0)),
             Msg::Graph(msg) => self.use_graph(msg),
-            Msg::Side(msg) => {
-                self.lazily(Msg::Side(msg.clone()), |model, lazy| (lazy.use_side)(model, msg))
-            }
+            Msg::Side(msg) => self.use_side(msg),
             Msg::Prefer(preference) => self.prefer(preference),
             Msg::Resized(width, height) => {
                 let size = Some((width, height));
@@ -101,49 +91,12 @@ impl Model {
                 Update { redraw, effects: Vec::new() }
             }
             Msg::Address(msg) => self.use_address(msg),
-            Msg::Share(msg) => {
-                self.lazily(Msg::Share(msg.clone()), |model, lazy| (lazy.use_share)(model, msg))
-            }
-            Msg::IncidentsFetched => self.on_incidents(),
-            Msg::FetchFunctions => {
-                lazy::functions();
-                Update::nothing()
-            }
-            Msg::FunctionsFetched(are_there) => self.on_functions(are_there),
+            Msg::Share(msg) => self.use_share(msg),
             Msg::CloseNotice => {
                 self.notice = None;
                 Update::redraw()
             }
         }
-    }
-
-    /// Has a function take in a message that is not part of the page's first module. The message
-    /// waits until that is fetched.
-    pub(super) fn lazily(
-        &mut self,
-        msg: Msg,
-        update: impl FnOnce(&mut Model, &Lazy) -> Update,
-    ) -> Update {
-        match lazy::functions() {
-            Some(lazy) => update(self, lazy),
-            None => {
-                self.awaiting_functions = Some(msg);
-                // It may be tried again.
-                self.notice = self.notice.filter(|notice| *notice != Notice::FunctionsMissing);
-                Update::redraw()
-            }
-        }
-    }
-
-    /// Goes on with the message that waits for the functions, or says that they are missing.
-    fn on_functions(&mut self, are_there: bool) -> Update {
-        self.notice = self.notice.filter(|notice| *notice != Notice::FunctionsMissing);
-        if !are_there {
-            self.notice = Some(Notice::FunctionsMissing);
-            return Update::redraw();
-        }
-        self.inspect();
-        self.awaiting_functions.take().map_or_else(Update::redraw, |msg| self.update(msg))
     }
 
     /// Closes the last answer and the causes.
