@@ -2,8 +2,10 @@
 //! of scenario files; a few more belong to the console itself.
 
 mod editor;
+mod save;
 
 use std::io::{self, BufRead, IsTerminal, Write};
+use std::path::Path;
 
 use anyhow::{Context, Result};
 use clap::Args;
@@ -172,16 +174,10 @@ impl Console {
             }
             ["step"] => self.list_steps(&mut out)?,
             ["step", number] => self.step(&mut out, number)?,
-            ["save", file] => {
-                let (scenario, record) = (self.run.scenario().clone(), self.run.record().clone());
-                let saved = Saved { scenario, record, looked_at: None };
-                match std::fs::write(file, saved.file()) {
-                    Ok(()) => writeln!(out, "saved; `regionscope run {file}` runs it again")?,
-                    Err(error) => {
-                        self.refuse(&mut out, &format!("cannot write {file}: {error}"))?
-                    }
-                }
-            }
+            ["save", file] => match save::save(&self.run, Path::new(file)) {
+                Ok(()) => writeln!(out, "saved; `regionscope run {file}` runs it again")?,
+                Err(error) => self.refuse(&mut out, &format!("{error:#}"))?,
+            },
             _ => match parse(line) {
                 Ok(request) => self.issue(&mut out, request)?,
                 Err(error) => {

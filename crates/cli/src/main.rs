@@ -6,6 +6,7 @@ mod contrast;
 mod figure;
 mod help;
 mod list;
+mod output;
 mod plan;
 mod plan_json;
 mod precheck;

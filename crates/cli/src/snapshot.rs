@@ -2,7 +2,7 @@
 //! approve it finds every request in [`REQUESTS`] and [`REGIONS`]: all are GET, and change nothing.
 
 use std::fs::{self, File};
-use std::io::Write;
+use std::io::{self, Seek, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,8 +17,7 @@ use serde::Deserialize;
 use ureq::Agent;
 use ureq::tls::{Certificate, ClientCert, PrivateKey, RootCerts, TlsConfig};
 
-use crate::Ending;
-use crate::terminal;
+use crate::{Ending, output, terminal};
 
 /// The file that each answer is saved in, the path, and whether the plan can do without it: PD
 /// refuses the rules where placement rules are off, and older releases do not know all of these
@@ -70,7 +69,10 @@ pub(crate) fn snapshot(options: &Options) -> Result<Ending> {
     let pd = Pd { address: pd.trim_end_matches('/').to_owned(), agent: options.agent(&pd)? };
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
     match save(&pd, folder) {
-        Ok(()) => Ok(Ending::AsExpected),
+        Ok(report) => {
+            writeln!(terminal::stdout(), "{report}\n\nregionscope plan {}", folder.display())?;
+            Ok(Ending::AsExpected)
+        }
         Err(error) => {
             terminal::print_error(&format!("{error:#}"));
             Ok(Ending::NotEnoughData)
@@ -139,28 +141,35 @@ struct Pd {
     agent: Agent,
 }
 
-fn save(pd: &Pd, folder: &Path) -> Result<()> {
-    let mut out = terminal::stdout();
+/// Saves PD's answers, and returns a line about each. No file appears before the last answer has
+/// arrived: a plan of half a snapshot would miss Regions, and its files would block the next try.
+fn save(pd: &Pd, folder: &Path) -> Result<String> {
+    // An earlier snapshot may be all that is left of a cluster, and two must not be mixed.
+    for name in REQUESTS.map(|(name, ..)| name).into_iter().chain([REGIONS.0]) {
+        output::ensure_absent(&folder.join(name))?;
+    }
+    let (mut answers, mut report) = (Vec::new(), Vec::new());
     for (name, path, need) in REQUESTS {
         match pd.get(path) {
             Ok(answer) => {
-                create(folder, name)?.write_all(&answer)?;
-                writeln!(out, "{name}")?;
+                answers.push((name, answer));
+                report.push(name.to_owned());
             }
             Err(error) if need == Need::Always => return Err(error),
-            Err(error) => writeln!(out, "without {name}: {error:#}")?,
+            Err(error) => report.push(format!("without {name}: {error:#}")),
         }
     }
     let (name, path) = REGIONS;
-    let regions = save_regions(pd, path, create(folder, name)?)?;
-    writeln!(out, "{name}: {regions} Regions\n\nregionscope plan {}", folder.display())?;
-    Ok(out.flush()?)
-}
-
-/// A new file: what was saved before may be all that is left of a cluster.
-fn create(folder: &Path, name: &str) -> Result<File> {
-    let path = folder.join(name);
-    File::create_new(&path).with_context(|| format!("cannot create {}", path.display()))
+    // A file without a name also disappears when Ctrl-C ends a long download.
+    let mut pages = tempfile::tempfile_in(folder)
+        .with_context(|| format!("cannot write in {}", folder.display()))?;
+    report.push(format!("{name}: {} Regions", save_regions(pd, path, &mut pages)?));
+    pages.rewind()?;
+    output::create(&folder.join(name), |file| io::copy(&mut pages, file).map(drop))?;
+    for (name, answer) in answers {
+        output::create(&folder.join(name), |file| file.write_all(&answer))?;
+    }
+    Ok(report.join("\n"))
 }
 
 /// A page of Regions, in the order of their keys.
@@ -177,7 +186,7 @@ struct Region {
 }
 
 /// Saves one page a line; returns how many Regions there are.
-fn save_regions(pd: &Pd, path: &str, mut file: File) -> Result<usize> {
+fn save_regions(pd: &Pd, path: &str, file: &mut File) -> Result<usize> {
     let (mut count, mut key) = (0, String::new());
     loop {
         let answer = pd.get(&format!("{path}{}", percent_encoded(&key)))?;

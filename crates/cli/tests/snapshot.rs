@@ -72,6 +72,20 @@ fn an_earlier_snapshot_is_kept() {
 }
 
 #[test]
+fn a_snapshot_that_fails_halfway_leaves_nothing_and_can_be_repeated() {
+    let folder = Folder::new("halfway");
+    let mut damaged = recorded("region.json");
+    let regions = damaged["regions"].as_array_mut().expect("PD lists them");
+    regions.push(json!({"start_key": "FF", "end_key": 7}));
+    for (regions, status, files) in [(damaged, 2, 0), (recorded("region.json"), 0, 3)] {
+        let (address, _) = serve(recorded("store.json"), regions);
+        let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
+        assert_eq!(saved.status.code(), Some(status));
+        assert_eq!(fs::read_dir(folder.path()).expect("it was made").count(), files);
+    }
+}
+
+#[test]
 fn without_pd_there_is_not_enough_data() {
     // A port that was free a moment ago.
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");

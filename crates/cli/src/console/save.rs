@@ -1,0 +1,32 @@
+//! The console's `save` command.
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Result, ensure};
+use scenario::{Run, Saved, library};
+
+use crate::output;
+
+/// Writes the run to a file that is new, empty, or holds a run that was saved earlier.
+pub(super) fn save(run: &Run, path: &Path) -> Result<()> {
+    let has_content = fs::metadata(path).is_ok_and(|file| file.is_file() && 0 < file.len());
+    ensure!(
+        !has_content || fs::read_to_string(path).is_ok_and(|text| is_saved_run(&text)),
+        "cannot write {}: it already exists, and is not a run that RegionScope saved",
+        path.display()
+    );
+    let saved = Saved { record: run.record().clone(), ..Saved::opening(run.scenario().clone()) };
+    output::replace(path, |file| file.write_all(saved.file().as_bytes()))
+}
+
+/// Whether a text is laid out as [`Saved::file`] writes it. People write files in the same format,
+/// so it is not enough that it can be opened.
+fn is_saved_run(text: &str) -> bool {
+    let Some((head, _)) = text.split_once("\nrun\n") else { return false };
+    Saved::from_file("", text).is_ok_and(|Saved { scenario, .. }| {
+        // A library scenario is saved in full, in the wording of the version that saved it.
+        let is_from_library = library::text(&scenario.id).is_some() && head.contains("\ntitle");
+        is_from_library || head == scenario.to_string()
+    })
+}
