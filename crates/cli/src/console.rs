@@ -136,6 +136,10 @@ impl Console {
         let mut read = Ok(());
         let lines = lines.lines().map_while(|line| line.map_err(|error| read = Err(error)).ok());
         for line in pasted(lines) {
+            // The input may be endless, so the console cannot go on to a verdict.
+            if terminal::is_closed() {
+                return Ok(Ending::OutputClosed);
+            }
             if self.line(&line, true)? == Next::Exit {
                 break;
             }

@@ -2,7 +2,6 @@
 //! and completions.
 
 use std::ffi::OsStr;
-use std::io::{self, Write};
 
 use anyhow::{Context, Result};
 use clap::builder::StyledStr;
@@ -12,7 +11,7 @@ use clap_complete::engine::{CompletionCandidate, PathCompleter, ValueCompleter};
 use clap_complete::env::Shells;
 use scenario::library;
 
-use crate::terminal::HEADING;
+use crate::terminal::{self, HEADING};
 use crate::{Arguments, Ending};
 
 /// Commands that can be copied, each with what it is for. A test reads every one.
@@ -125,7 +124,9 @@ impl Completions {
         let shells = Shells::builtins();
         let shell = shells.completer(name.get_name()).context("this shell cannot complete")?;
         let program = env!("CARGO_BIN_NAME");
-        shell.write_registration("COMPLETE", program, program, program, &mut io::stdout())?;
+        let mut script = Vec::new();
+        shell.write_registration("COMPLETE", program, program, program, &mut script)?;
+        terminal::print_document(&script)?;
         Ok(Ending::AsExpected)
     }
 }
@@ -148,7 +149,7 @@ impl Man {
         }
         let mut page = Vec::new();
         clap_mangen::Man::new(command).render(&mut page)?;
-        io::stdout().write_all(&page)?;
+        terminal::print_document(&page)?;
         Ok(Ending::AsExpected)
     }
 }

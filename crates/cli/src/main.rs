@@ -20,7 +20,6 @@ mod terminal;
 mod transcript;
 mod verify;
 
-use std::io;
 use std::process::ExitCode;
 
 use anyhow::Result;
@@ -90,6 +89,8 @@ enum Ending {
     NotAsExpected,
     /// Too little was given to say which; exit code 2.
     NotEnoughData,
+    /// The output was closed before all input was read, so there is no verdict; exit code 141.
+    OutputClosed,
 }
 
 impl Ending {
@@ -103,23 +104,30 @@ const NOT_ENOUGH_DATA: u8 = 2;
 /// clap's own code for wrong usage is 2, too, so `sysexits.h` gives ours.
 const WRONG_USAGE: u8 = 64;
 
+/// The status that a shell reports for a program that SIGPIPE has ended.
+const OUTPUT_CLOSED: u8 = 141;
+
 fn main() -> ExitCode {
     CompleteEnv::with_factory(Arguments::command).complete();
-    let arguments = match Arguments::try_parse() {
-        Ok(arguments) => arguments,
-        Err(error) => {
-            // The output was closed: nobody reads this.
+    let ending = match Arguments::try_parse() {
+        Ok(arguments) => {
+            arguments.color.write_global();
+            arguments.what.perform()
+        }
+        Err(error) if error.use_stderr() => {
+            // A failure of standard error cannot be reported anywhere.
             let _ = error.print();
-            return if error.use_stderr() { WRONG_USAGE.into() } else { ExitCode::SUCCESS };
+            return WRONG_USAGE.into();
+        }
+        Err(help) => {
+            terminal::checked(help.print()).map(|()| Ending::AsExpected).map_err(Into::into)
         }
     };
-    arguments.color.write_global();
-    match arguments.what.perform() {
+    match terminal::finish().and(ending) {
         Ok(Ending::AsExpected) => ExitCode::SUCCESS,
         Ok(Ending::NotAsExpected) => ExitCode::FAILURE,
         Ok(Ending::NotEnoughData) => NOT_ENOUGH_DATA.into(),
-        // The reader of a pipe has seen enough.
-        Err(error) if is_broken_pipe(&error) => ExitCode::SUCCESS,
+        Ok(Ending::OutputClosed) => OUTPUT_CLOSED.into(),
         Err(error) => {
             terminal::print_error(&format!("{error:#}"));
             WRONG_USAGE.into()
@@ -145,10 +153,4 @@ impl What {
             What::Man(options) => options.print(),
         }
     }
-}
-
-/// Whether standard output was closed by the program that reads it.
-fn is_broken_pipe(error: &anyhow::Error) -> bool {
-    let broken = |cause: &io::Error| cause.kind() == io::ErrorKind::BrokenPipe;
-    error.chain().any(|cause| cause.downcast_ref::<io::Error>().is_some_and(broken))
 }

@@ -1,7 +1,5 @@
 //! `regionscope render`: a run as a picture, a sequence, a trace or a log for other tools.
 
-use std::io::{self, Write};
-
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use sim::{Millis, Release};
@@ -12,8 +10,8 @@ use view::export::svg::svg;
 use view::narration::Names;
 use view::{ClusterView, Projector};
 
-use crate::Ending;
 use crate::source::{self, Language, Playback, Source};
+use crate::{Ending, terminal};
 
 /// What to render, and as what.
 #[derive(Args)]
@@ -79,6 +77,6 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
         Format::Itf => itf(&title, views.iter()),
         Format::Shiviz => shiviz(events, until, &names),
     };
-    io::stdout().lock().write_all(text.as_bytes())?;
+    terminal::print_document(text.as_bytes())?;
     Ok(Ending::AsExpected)
 }

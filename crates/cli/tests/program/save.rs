@@ -1,0 +1,54 @@
+//! The console's `save` replaces its own files and no others.
+
+use std::fs;
+
+use anyhow::Result;
+
+use crate::{CAPS, outcome, regionscope};
+
+const SCENARIO: &str = include_str!("../lost.scn");
+
+#[test]
+fn files_of_other_origin_are_kept() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("mine");
+    let run = "\nrun\n    cluster 8.5.2\n    until 1s\n";
+    let runs = [format!("# Mine\n{SCENARIO}{run}"), format!("scenario own-cluster\n{run}")];
+    for content in ["notes", SCENARIO, &runs[0], &runs[1]] {
+        fs::write(&path, content)?;
+        let (status, text) =
+            outcome(regionscope(CAPS, "console", "save mine").current_dir(&folder));
+        assert!(status == Some(1) && text.contains("mine: it already exists"), "{text}");
+        assert_eq!(fs::read_to_string(&path)?, content);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_script_can_save_to_the_same_name_again() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::write(folder.path().join("lost.scn"), SCENARIO)?;
+    // As `mktemp` leaves it.
+    fs::write(folder.path().join("out"), "")?;
+    for (seconds, call) in (11..).zip(["console", "console lost.scn", "console 18440", "console"]) {
+        let input = format!("wait {seconds}s\nsave out");
+        let (status, text) = outcome(regionscope(CAPS, call, &input).current_dir(&folder));
+        assert_eq!(status, Some(0), "{text}");
+        let saved = fs::read_to_string(folder.path().join("out"))?;
+        assert!(saved.contains(&format!("until {seconds}s")), "{saved}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_write_that_fails_halfway_keeps_the_earlier_run() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let save = |setup| outcome(regionscope(setup, "console", "save out").current_dir(&folder));
+    assert_eq!(save(CAPS).0, Some(0));
+    let earlier = fs::read_to_string(folder.path().join("out"))?;
+    let (status, text) = save("trap '' XFSZ; ulimit -f 1");
+    assert!(status == Some(1) && text.contains("cannot write out: "), "{text}");
+    assert_eq!(fs::read_to_string(folder.path().join("out"))?, earlier);
+    assert_eq!(fs::read_dir(&folder)?.count(), 1);
+    Ok(())
+}
