@@ -234,7 +234,7 @@ impl Browser {
     }
 
     /// Has Chromium's developer tools carry out `command`.
-    fn devtools(&self, command: &str, parameters: &Value) -> Result<()> {
+    pub fn devtools(&self, command: &str, parameters: &Value) -> Result<()> {
         let wish = json!({ "cmd": command, "params": parameters });
         self.session().post("goog/cdp/execute", &wish).map(drop)
     }
@@ -264,7 +264,8 @@ impl Browser {
         self.running.engine()
     }
 
-    fn session(&self) -> &Session {
+    /// The WebDriver session, for commands that have no method here.
+    pub fn session(&self) -> &Session {
         self.running.session()
     }
 }

@@ -1,98 +1,100 @@
-//! A server for the built page that can be stopped: what a page does without a network is seen only
-//! where there was one.
+//! A web host for the built site that can be updated, made to fail, and stopped.
 
-use std::{
-    fs,
-    io::{BufRead, BufReader, Write},
-    net::{Ipv4Addr, TcpListener, TcpStream},
-    path::Path,
-    sync::{
-        Arc,
-        atomic::{AtomicBool, Ordering},
-    },
-    thread::{self, JoinHandle},
-    time::Duration,
-};
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::{fs, thread, time::Duration};
 
-use anyhow::{Context, Result};
+use anyhow::Result;
+use server::{Request, Response, Server};
+use site::Files;
 
 use crate::project;
 
-/// The lab, served. Dropping it stops that.
+/// The site lies below a path, as on GitHub Pages.
+const BASE: &str = "project/";
+
+/// Longer than any test waits for an element.
+const STALL: Duration = Duration::from_secs(90);
+
+/// A way in which a host fails.
+#[derive(Clone, Copy, Debug)]
+pub enum Failure {
+    /// The connection ends after half of the content.
+    Cut,
+    /// The host answers with this status.
+    Status(u16),
+    /// The host accepts the connection and does not answer.
+    Stall,
+}
+
+#[derive(Default)]
+struct State {
+    /// The site that has replaced `dist/`.
+    published: Option<Files>,
+    failure: Option<(String, Failure)>,
+}
+
+/// A running host, which lets browsers cache everything for ten minutes. Dropping it stops it.
 pub struct Site {
-    port: u16,
-    ends: Arc<AtomicBool>,
-    listener: Option<JoinHandle<()>>,
+    server: Server,
+    state: Arc<Mutex<State>>,
 }
 
 impl Site {
-    /// Serves the lab at a free port of this machine.
+    /// Serves `dist/` at a free port of this machine.
     pub fn start() -> Result<Site> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("no port is free")?;
-        let port = listener.local_addr().context("the port has no number")?.port();
-        let ends = Arc::new(AtomicBool::new(false));
-        let is_over = Arc::clone(&ends);
-        let listen = move || {
-            for stream in listener.incoming().flatten() {
-                if is_over.load(Ordering::SeqCst) {
-                    break;
-                }
-                // A browser opens connections that it asks nothing of, and goes away from others.
-                thread::spawn(move || drop(answer(stream)));
-            }
-        };
-        Ok(Site { port, ends, listener: Some(thread::spawn(listen)) })
+        let state = Arc::new(Mutex::default());
+        let shared = Arc::clone(&state);
+        let listener = server::listen("127.0.0.1", [0])?;
+        let server = Server::start(listener, move |request| answer(request, &shared))?;
+        Ok(Site { server, state })
     }
 
-    /// Where it is.
+    /// The address of the site's root.
     pub fn address(&self) -> String {
-        format!("http://127.0.0.1:{}/", self.port)
+        format!("{}{BASE}", self.server.url())
+    }
+
+    /// Replaces the whole site.
+    pub fn publish(&self, files: Files) {
+        lock(&self.state).published = Some(files);
+    }
+
+    /// Fails each request whose address contains `part`.
+    pub fn fail(&self, part: &str, failure: Failure) {
+        lock(&self.state).failure = Some((part.to_owned(), failure));
+    }
+
+    /// Ends the failure.
+    pub fn mend(&self) {
+        lock(&self.state).failure = None;
     }
 }
 
 impl Drop for Site {
+    /// A browser may still have a connection that it opened in advance.
     fn drop(&mut self) {
-        self.ends.store(true, Ordering::SeqCst);
-        // The listener waits for one more.
-        let _woken = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port));
-        if let Some(listener) = self.listener.take() {
-            let _ended = listener.join();
-        }
+        self.fail("", Failure::Status(503));
     }
 }
 
-/// Answers one request and hangs up.
-fn answer(mut stream: TcpStream) -> Result<()> {
-    stream.set_read_timeout(Some(Duration::from_secs(5)))?;
-    let mut lines = BufReader::new(stream.try_clone()?).lines();
-    let first = lines.next().context("nothing is asked")??;
-    for line in lines {
-        if line?.is_empty() {
-            break;
+fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
+    state.lock().expect("nobody panics with the lock")
+}
+
+fn answer(request: &Request, state: &Mutex<State>) -> Response {
+    let mut response = server::respond(request, |path| {
+        let path = path.strip_prefix(BASE)?;
+        match &lock(state).published {
+            Some(files) => files.get(path).cloned(),
+            None => fs::read(project::root().join("dist").join(path)).ok(),
         }
+    });
+    let failure = lock(state).failure.clone().filter(|(part, _)| request.target.contains(part));
+    match failure.map(|(_, failure)| failure) {
+        Some(Failure::Cut) => response.body.truncate(response.body.len() / 2),
+        Some(Failure::Status(status)) => return Response::text(status, "the host has failed"),
+        Some(Failure::Stall) => thread::sleep(STALL),
+        None => {}
     }
-    let path = first.split(' ').nth(1).context("a path")?;
-    let name = path.split('?').next().unwrap_or_default().trim_start_matches('/');
-    let name = if name.is_empty() { "index.html" } else { name };
-    let (status, body) = match fs::read(project::root().join("dist/lab").join(name)) {
-        Ok(body) => ("200 OK", body),
-        Err(_) => ("404 Not Found", Vec::new()),
-    };
-    let kind = match Path::new(name).extension().and_then(|ending| ending.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js") => "text/javascript; charset=utf-8",
-        Some("css") => "text/css; charset=utf-8",
-        Some("wasm") => "application/wasm",
-        Some("svg") => "image/svg+xml",
-        Some("png") => "image/png",
-        _ => "application/octet-stream",
-    };
-    let length = body.len();
-    let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
-         Cache-Control: no-store\r\nConnection: close\r\n\r\n"
-    );
-    stream.write_all(head.as_bytes())?;
-    stream.write_all(&body)?;
-    Ok(())
+    response.with("Cache-Control", "max-age=600")
 }

@@ -7,7 +7,9 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 16] = [
+const MAY_KNOW: [(&str, &[&str]); 18] = [
+    ("server", &[]),
+    ("modules", &["jq", "planner", "probes", "web"]),
     ("jq", &[]),
     ("text", &[]),
     ("sim", &[]),
@@ -20,17 +22,17 @@ const MAY_KNOW: [(&str, &[&str]); 16] = [
     ("check", &["scenario", "sim"]),
     (
         "regionscope",
-        &["check", "commands", "figure", "jq", "plan", "scenario", "sim", "site", "view"],
+        &["check", "commands", "figure", "jq", "plan", "scenario", "server", "sim", "site", "view"],
     ),
     ("planner", &["figure", "plan", "scenario", "sim", "text", "view"]),
     ("web", &["figure", "scenario", "sim", "text", "view"]),
     ("probes", &["check", "scenario", "sim"]),
-    ("xtask", &[]),
+    ("xtask", &["server"]),
     (
         "tests",
         &[
-            "check", "commands", "figure", "jq", "plan", "planner", "scenario", "sim", "site",
-            "view",
+            "check", "commands", "figure", "jq", "plan", "planner", "scenario", "server", "sim",
+            "site", "view",
         ],
     ),
 ];

@@ -1,8 +1,5 @@
 //! What the figure says of each incident fits what there is to see, in both languages.
 
-use std::fs;
-use std::path::Path;
-
 use figure::{Half, Story, Task, picture};
 use scenario::story::{Health, Look, Subject};
 use scenario::{Run, Saved, Scenario, Text, library};
@@ -60,56 +57,6 @@ fn begins_there(task: &Task) -> bool {
         let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_solved());
         is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
     })
-}
-
-#[test]
-fn every_link_of_the_site_leads_somewhere() {
-    let folder = std::env::temp_dir().join(format!("regionscope-site-{}", std::process::id()));
-    let scenarios = ["tikv-18440", "pd-5044"].map(library::load);
-    let stories: Vec<Story> = scenarios.iter().flatten().map(Story::tell).collect();
-    site::write_stories(&folder, &stories, Some("https://example.org/site/"))
-        .expect("it can be written");
-    let mut faults = Vec::new();
-    let mut pages = 0;
-    for name in ["", "incidents", "embed", "zh", "zh/incidents", "zh/embed"] {
-        for entry in fs::read_dir(folder.join(name)).expect("the site has this folder").flatten() {
-            let page = entry.path();
-            // The page for missing addresses has links from the site's root.
-            if page.extension().is_none_or(|ending| ending != "html") || page.ends_with("404.html")
-            {
-                continue;
-            }
-            pages += 1;
-            let text = fs::read_to_string(&page).expect("it was written");
-            for link in text.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-                if !leads_somewhere(&folder.join(name), link, &text) {
-                    faults.push(format!("{}: {link}", page.display()));
-                }
-            }
-        }
-    }
-    fs::remove_dir_all(&folder).expect("it is ours");
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    assert_eq!(
-        pages, 12,
-        "two languages, each with its front page, the plan, and two of each incident"
-    );
-}
-
-/// Whether there is what a link on a page in `folder` names. The lab is built elsewhere.
-fn leads_somewhere(folder: &Path, link: &str, page: &str) -> bool {
-    let (file, place) = link.split_once('#').unwrap_or((link, ""));
-    if file.contains("://") || file.contains("lab/") {
-        return true;
-    }
-    let target = match file {
-        "" => page.to_owned(),
-        file => match fs::read_to_string(folder.join(file)) {
-            Ok(text) => text,
-            Err(_) => return false,
-        },
-    };
-    place.is_empty() || target.contains(&format!("id=\"{place}\""))
 }
 
 fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {

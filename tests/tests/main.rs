@@ -27,6 +27,7 @@ mod precheck;
 mod real_pastes;
 mod refusals;
 mod scripts;
+mod site;
 mod tidy;
 mod tikv_force_leader;
 mod tikv_merge;

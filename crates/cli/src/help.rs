@@ -61,6 +61,11 @@ pub(crate) const RENDER: Examples = &[
     ("regionscope render 18440 --format svg --at 3m > picture.svg", "who has a peer where"),
     ("regionscope render 18440 --format mermaid --lang zh", "who did what, in Chinese"),
 ];
+pub(crate) const SERVE: Examples = &[
+    ("regionscope serve --open", "on this machine"),
+    ("regionscope serve --host 0.0.0.0", "for everybody in the room"),
+];
+pub(crate) const SITE: Examples = &[("regionscope site --out public", "a folder for any web host")];
 pub(crate) const FIGURE: Examples = &[
     ("regionscope figure 18440 --out docs/figure", "a folder for any web host"),
     ("regionscope figure 18440 --single-file", "one file, to be opened without a network"),

@@ -1,9 +1,11 @@
 //! `regionscope`: the simulation on the command line, with the same crates as the page.
 
+mod bundle;
 mod conformance;
 mod console;
 mod contrast;
 mod figure;
+mod folder;
 mod help;
 mod list;
 mod output;
@@ -14,6 +16,8 @@ mod progress;
 mod render;
 mod report;
 mod run;
+mod serve;
+mod site;
 mod snapshot;
 mod source;
 mod terminal;
@@ -39,6 +43,12 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum What {
+    /// Serve the site with the lab, the incidents and the planner. Needs no internet
+    #[command(after_help = help::examples(help::SERVE))]
+    Serve(serve::Options),
+    /// Write the site into a folder, for any static web host
+    #[command(after_help = help::examples(help::SITE))]
+    Site(site::Options),
     /// Run a scenario in one release, and print each command with its answer, and the outcome
     #[command(after_help = help::exit_status(help::RUN))]
     Run(run::Options),
@@ -138,6 +148,8 @@ fn main() -> ExitCode {
 impl What {
     fn perform(&self) -> Result<Ending> {
         match self {
+            What::Serve(options) => serve::serve(options),
+            What::Site(options) => site::site(options),
             What::Run(options) => run::run(options),
             What::Contrast(options) => contrast::contrast(options),
             What::Precheck(options) => precheck::precheck(options),

@@ -34,6 +34,8 @@ pub struct Story {
     pub releases: [Release; 2],
     /// What there is to see after each step.
     pub moments: Vec<Moment>,
+    /// For each moment, the query or fragment that opens it in the lab.
+    pub addresses: Vec<String>,
     /// Why it came to this.
     pub causes: Vec<Cause>,
     /// What can be done about it, or against it, each tried from where the exercise begins.
@@ -106,7 +108,7 @@ impl Story {
     pub fn tell(scenario: &Scenario) -> Story {
         let mut run = run(scenario, &scenario.releases);
         let mut projectors = [Projector::default(), Projector::default()];
-        let mut moments = Vec::new();
+        let (mut moments, mut records) = (Vec::new(), Vec::new());
         while let Some(step) = run.start_next_step() {
             run.finish_script();
             let worlds = run.worlds().iter().zip(&mut projectors);
@@ -114,6 +116,7 @@ impl Story {
                 Half::of(world, &projector.project(&world.cluster), &scenario.steps[step].looks)
             });
             moments.push(Moment::of(&scenario.steps[step], run.now(), halves.collect()));
+            records.push(run.record().clone());
         }
         if let Some(last) = moments.last_mut() {
             let expected = (0..run.worlds().len()).filter_map(|world| run.expectation(world));
@@ -133,6 +136,7 @@ impl Story {
             causes: scenario.causes.clone(),
             task: scenario.exercise.as_ref().map(|exercise| Task::of(scenario, exercise)),
             cures: optional.map(|step| Cure::attempt(scenario, step, moments.last())).collect(),
+            addresses: addresses(scenario, &moments, &records),
             moments,
         }
     }
@@ -400,6 +404,19 @@ impl Task {
             address: address(scenario, run.record()),
         }
     }
+}
+
+/// The address of each moment. The lab knows only the library, so a link carries any other scenario.
+fn addresses(scenario: &Scenario, moments: &[Moment], records: &[Record]) -> Vec<String> {
+    if !scenario::library::has(scenario) {
+        return records.iter().map(|record| address(scenario, record)).collect();
+    }
+    let query = |(step, moment): (usize, &Moment)| {
+        // The next step begins in the millisecond in which this one ends.
+        let is_last = step + 1 == moments.len();
+        format!("?incident={}&at={}", scenario.id, moment.at.0.saturating_sub(u64::from(!is_last)))
+    };
+    moments.iter().enumerate().map(query).collect()
 }
 
 /// A run as an address of the lab. Its steps follow one another, whatever the speed there.

@@ -4,7 +4,7 @@
 document.documentElement.classList.add("script");
 const early = new URLSearchParams(location.search).get("theme");
 if (["light", "dark"].includes(early)) document.documentElement.dataset.theme = early;
-const root = new URL(".", document.currentScript?.src || location);
+const root = new URL("..", document.currentScript?.src || location);
 const begin = () => {
   // `?theme=dark&step=5&release=8.5.8&lang=zh`, for who embeds the figure. What is wrong is said, with
   // what would be right.
@@ -38,28 +38,6 @@ const begin = () => {
   addEventListener("message", ({ data }) => {
     if (["light", "dark"].includes(data?.theme)) document.documentElement.dataset.theme = data.theme;
   });
-
-  // Then the pages that were read can be read without a network; at a wish all of them, and the lab.
-  const offline = document.querySelector(".offline");
-  if (offline && navigator.serviceWorker) {
-    navigator.serviceWorker.register(new URL("worker.js", root)).catch(() => {});
-    offline.hidden = false;
-    offline.onclick = async () => {
-      offline.disabled = true;
-      for (const folder of ["", "zh/"]) {
-        const home = new URL(folder, root).href;
-        const front = new DOMParser().parseFromString(await (await fetch(home)).text(), "text/html");
-        const links = [...front.querySelectorAll('a[href*="incidents/"]')];
-        const pages = links.map((link) => new URL(link.getAttribute("href"), home).href.split("#")[0]);
-        await (await caches.open("pages")).addAll([...new Set([home, `${home}index.html`, ...pages])]);
-      }
-      const lab = await navigator.serviceWorker.register(new URL("lab/worker.js", root));
-      const worker = lab.installing;
-      const done = () => (offline.textContent = offline.dataset.done);
-      if (worker) worker.onstatechange = () => worker.state === "activated" && done();
-      else done();
-    };
-  }
 
   // A speaker's notes: `n` opens them in a window of their own, which stays in step.
   const isNotes = asked.has("notes");
@@ -188,7 +166,7 @@ const begin = () => {
     // back to the story as it was left: here, or by a message from the lab.
     const lab = find(".lab");
     story.addEventListener("click", (event) => {
-      const link = event.target.closest('a[href*="?incident="]');
+      const link = event.target.closest('a[href*="?incident="], a[href*="#v"]');
       if (!link || !(document.fullscreenElement || document.getElementById("packed-lab"))) return;
       event.preventDefault();
       const frame = Object.assign(document.createElement("iframe"), { name: "stage", src: link.href });

@@ -1,14 +1,13 @@
 // Reads files and plans beside the page, which stays quick meanwhile. Whatever it is sent stays here.
-let module;
+import init, { Planner } from "./planner.js";
+
 let files = [];
 let planner;
 let turn = Promise.resolve();
 
-const load = async () => {
-  const loaded = await import(new URL("plan/planner.js", import.meta.url));
-  await loaded.default();
-  return loaded;
-};
+// Fetched at once: an operator may disconnect before choosing files.
+const loaded = init({ module_or_path: new URL("./planner_bg.wasm", import.meta.url) });
+loaded.then(() => "ready", () => "notLoaded").then((task) => self.postMessage({ task }));
 
 // Of a file that says nothing of the cluster, such as a log, this much is kept: it names its kind.
 const HEAD = 65536;
@@ -17,7 +16,7 @@ const take = async (added, again, lang) => {
   // What was saved again replaces what it was before. Pastes have no names of their own.
   const isOutdated = (file) => file.name !== "paste" && added.some(({ name }) => name === file.name);
   const kept = again ? [] : files.filter((file) => !isOutdated(file));
-  const next = new module.Planner(lang);
+  const next = new Planner(lang);
   for (const { name, bytes } of kept) next.read(name, bytes);
   // A file may be gone or changed when the next one comes, so its bytes are kept.
   for (const file of added) {
@@ -30,7 +29,7 @@ const take = async (added, again, lang) => {
 };
 
 const carryOut = async ({ task, lang, added, again, failed }) => {
-  module ??= await load();
+  await loaded;
   if (added) await take(added, again, lang);
   if (failed !== undefined) planner.set_failed(failed);
   return { html: () => planner.html(), live: () => planner.live(), ticket: () => planner.ticket() }[task]();

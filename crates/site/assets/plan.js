@@ -1,4 +1,6 @@
 // The page of the plan: takes files, and shows what the worker makes of them.
+import { keepOffline } from "./offline.js";
+
 const page = document.querySelector(".plan");
 const [status, result] = ["[role=status]", ".result"].map((one) => page.querySelector(one));
 const { lang } = document.documentElement;
@@ -13,21 +15,42 @@ let failed;
 // Where it is said what came of the last click: beside its button, if there is a place.
 let said = status;
 
+/** @returns {void} */
+const startWorker = () => {
+  worker = new Worker(new URL("./plan-worker.js", import.meta.url), { type: "module" });
+  worker.onmessage = ({ data }) => {
+    if (data.task !== "html" || data.id === planned) answer[data.task](data.text);
+  };
+  worker.onerror = (event) => (event.message ? answer.error(event.message) : answer.notLoaded());
+};
+startWorker();
 const send = (task, more = {}) => {
-  if (!worker) {
-    worker = new Worker(new URL("plan-worker.js", root), { type: "module" });
-    worker.onmessage = ({ data }) => {
-      if (data.task !== "html" || data.id === planned) answer[data.task](data.text);
-    };
-    worker.onerror = (event) => answer.error(event.message || "plan-worker.js");
-  }
+  if (!worker) startWorker();
   sent += 1;
   if (task === "html") planned = sent;
   worker.postMessage({ id: sent, task, lang, ...more });
 };
-const copy = (text) =>
-  navigator.clipboard.writeText(text).then(() => (said.textContent = page.dataset.copied), answer.error);
+const copy = async (text) => {
+  try {
+    // Over plain HTTP there is no clipboard.
+    await navigator.clipboard.writeText(text);
+    said.textContent = page.dataset.copied;
+  } catch {
+    said.textContent = page.dataset.notCopied;
+  }
+};
 const answer = {
+  ready() {
+    page.dataset.ready = "";
+    keepOffline([location.href]).catch(() => {});
+  },
+  // The next request starts a new worker.
+  notLoaded() {
+    worker.onmessage = null;
+    worker.terminate();
+    worker = undefined;
+    answer.error(page.dataset.notLoaded);
+  },
   html(text) {
     const focused = document.activeElement?.id;
     result.innerHTML = text;
@@ -83,8 +106,11 @@ page.addEventListener("click", async ({ target }) => {
   if (task === "live" || task === "ticket") send(task);
   if (task === "copy") copy(target.closest("[data-do]").dataset.script);
   if (task === "example") {
-    const example = await fetch(new URL("plan-example.txt", root));
-    add([new File([await example.blob()], "example.txt")], true);
+    const example = await fetch(new URL("./plan-example.txt", import.meta.url))
+      .then((response) => (response.ok ? response.blob() : null))
+      .catch(() => null);
+    if (example) add([new File([example], "example.txt")], true);
+    else answer.error(page.dataset.notLoaded);
   }
 });
 // Two tables side by side name the same tables: each row is as high as the one beside it.

@@ -1,10 +1,50 @@
-//! The static site: its pages, and the files that they load.
+//! The static site, made in memory from the stories and a [`Bundle`] of compiled files.
+//!
+//! Pages, pictures and `embed.js` have fixed addresses. All that a page loads is in `assets/` under
+//! a name with a content hash, so that no cache can combine the files of two builds.
 
+mod assets;
+mod bundle;
+mod manifest;
 pub mod outline;
-mod packed_lab;
 mod pages;
 mod plan_page;
 mod questions;
+mod single_file;
 mod story_page;
 
-pub use pages::{rendered, single_file, write, write_stories};
+use std::collections::BTreeMap;
+
+use anyhow::Result;
+use figure::Story;
+use scenario::library;
+
+use crate::assets::Assets;
+
+pub use assets::digest;
+pub use bundle::Bundle;
+pub use manifest::FILE as MANIFEST;
+pub use pages::rendered;
+pub use single_file::{is_single_file, single_file};
+
+/// Contents by relative path, with `/` between folders.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+/// Plays all incidents of the library.
+pub fn stories() -> Vec<Story> {
+    library::ids().filter_map(library::load).map(|scenario| Story::tell(&scenario)).collect()
+}
+
+/// Makes the site of these stories, with the first one on the front page. `address` is where the
+/// site will be, if that is known: search engines want it in full.
+///
+/// # Errors
+/// If the bundle is incomplete.
+pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Result<Files> {
+    let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
+    let assets = Assets::of(bundle)?;
+    let mut files = pages::all(stories, &assets, address.as_deref());
+    files.extend(assets.files());
+    manifest::add(&mut files, &assets);
+    Ok(files)
+}

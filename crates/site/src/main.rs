@@ -1,27 +1,36 @@
-//! Writes the static site: `site FOLDER [ADDRESS]`. For who writes a story, `site FOLDER FILE.scn`
-//! writes only the page of this file, and prints what it shows.
+//! Writes the site for `cargo xtask`: `site BUNDLE FOLDER [ADDRESS]`. For the author of a story,
+//! `site FILE.scn` prints what its figure shows after each step.
 #![expect(clippy::print_stdout, reason = "what is written for a terminal")]
 
 use std::{env, fs, path::Path};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use figure::Story;
 use scenario::Scenario;
-use site::outline::outline;
+use site::{Bundle, outline::outline};
 use text::Lang;
 
 fn main() -> Result<()> {
-    let mut arguments = env::args().skip(1);
-    let folder = arguments.next().context("usage: site FOLDER [ADDRESS | FILE.scn]")?;
-    let folder = Path::new(&folder);
-    match arguments.next() {
-        Some(file) if file.ends_with(".scn") => {
-            let story = Story::tell(&Scenario::parse(&file, &fs::read_to_string(&file)?)?);
+    match env::args().skip(1).collect::<Vec<_>>().as_slice() {
+        [file] => {
+            let story = Story::tell(&Scenario::parse(file, &fs::read_to_string(file)?)?);
             for lang in Lang::ALL {
                 println!("{}", outline(&story, lang));
             }
-            site::write_stories(folder, &[story], None)
         }
-        address => site::write(folder, address.as_deref()),
+        [bundle, folder, address @ ..] if address.len() <= 1 => {
+            let bundle = Bundle::read(Path::new(bundle))?;
+            let files =
+                site::build(&bundle, &site::stories(), address.first().map(String::as_str))?;
+            fs::create_dir(folder).with_context(|| format!("cannot create {folder}"))?;
+            for (name, content) in files {
+                let path = Path::new(folder).join(name);
+                fs::create_dir_all(path.parent().expect("it is in the folder"))?;
+                fs::write(&path, content)
+                    .with_context(|| format!("cannot write {}", path.display()))?;
+            }
+        }
+        _ => bail!("usage: site BUNDLE FOLDER [ADDRESS], or site FILE.scn"),
     }
+    Ok(())
 }

@@ -2,39 +2,26 @@
 //! the figure, for documentation. All steps are in the HTML, so that it can be read without a
 //! script.
 
-use std::path::Path;
-use std::{fs, iter};
+use std::iter;
 
-use anyhow::{Context, Result};
+use figure::{Story, marks, picture};
 use futures::executor::block_on;
-use scenario::library;
 use text::{Lang, text};
 use yew::{Html, html};
 
-use crate::packed_lab;
-use crate::plan_page;
-use crate::story_page;
-use figure::story::Story;
-use figure::{marks, picture};
+use crate::assets::{Assets, PLAN_EXAMPLE};
+use crate::{Files, plan_page, story_page};
 
-/// The style sheet and the scripts of the site. The first two are those of every page.
-const FILES: [(&str, &str); 7] = [
-    (
-        "figure.css",
-        concat!(include_str!("../assets/table.css"), include_str!("../assets/figure.css")),
-    ),
-    ("figure.js", include_str!("../assets/figure.js")),
-    ("embed.js", include_str!("../assets/embed.js")),
-    ("worker.js", include_str!("../assets/worker.js")),
-    ("plan.css", include_str!("../assets/plan.css")),
-    ("plan.js", include_str!("../assets/plan.js")),
-    ("plan-worker.js", include_str!("../assets/plan-worker.js")),
-];
+/// The Content Security Policy of the static pages: the site's own files, and nothing inline.
+const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
+    img-src 'self' data:; connect-src 'self'; frame-src 'self'; worker-src 'self'; \
+    base-uri 'self'; form-action 'none'";
 
 /// Where a page lies, for the links in it.
 #[derive(Clone, Copy)]
 pub(crate) struct Place<'a> {
     pub(crate) lang: Lang,
+    assets: &'a Assets,
     /// The way to the site's root, such as `../../`.
     pub(crate) root: &'static str,
     /// Where the site will be.
@@ -46,6 +33,11 @@ pub(crate) struct Place<'a> {
 }
 
 impl Place<'_> {
+    /// The address of a script or style sheet.
+    pub(crate) fn asset(self, name: &str) -> String {
+        format!("{}{}", self.root, self.assets.path(name))
+    }
+
     /// The way to a page in a language.
     pub(crate) fn to(self, lang: Lang, page: &str) -> String {
         format!("{}{}{page}", self.root, folder(lang))
@@ -57,7 +49,9 @@ impl Place<'_> {
         let lang = &self.lang.tag()[..2];
         let incident = run.split('&').next().unwrap_or_default();
         match (self.has_site, incident.strip_prefix('?')) {
-            (false, _) => run.to_owned(),
+            // A fragment alone would not load the file again.
+            (false, None) => format!("?lang={lang}{run}"),
+            (false, Some(_)) => run.to_owned(),
             (true, None) => format!("{}lab/?lang={lang}{run}", self.root),
             (true, Some(_)) => {
                 format!("{}lab/{incident}&lang={lang}{}", self.root, &run[incident.len()..])
@@ -88,115 +82,89 @@ const PLAN: &str = "plan.html";
 /// What stands in the examples for documentation while the site's address is not known.
 const SOMEWHERE: &str = "https://HOST/";
 
-/// Writes the site into a folder. `address` is where it will be, if that is known: search engines
-/// want it in full.
-///
-/// # Errors
-/// If a file cannot be written.
-pub fn write(folder: &Path, address: Option<&str>) -> Result<()> {
-    let stories: Vec<Story> =
-        library::ids().filter_map(library::load).map(|scenario| Story::tell(&scenario)).collect();
-    write_stories(folder, &stories, address)
-}
-
-/// The same of these stories. The first one is on the front page.
-///
-/// # Errors
-/// If a file cannot be written.
-pub fn write_stories(folder: &Path, stories: &[Story], address: Option<&str>) -> Result<()> {
-    for (name, content) in FILES {
-        put(folder, name, content)?;
-    }
+/// All files with a fixed address, apart from the lab. The first story is on the front page.
+pub(crate) fn all(stories: &[Story], assets: &Assets, address: Option<&str>) -> Files {
+    let mut files = Files::new();
     for lang in Lang::ALL {
-        write_language(folder, stories, lang, address.unwrap_or(SOMEWHERE))?;
+        add_language(&mut files, stories, assets, lang, address.unwrap_or(SOMEWHERE));
     }
-    put(folder, "plan-example.txt", &plan_page::example())?;
-    put(folder, "404.html", &missing(stories, address))?;
-    match address {
-        Some(address) => write_map(folder, stories, address),
-        None => Ok(()),
+    put(&mut files, "embed.js", include_str!("../assets/embed.js"));
+    put(&mut files, "404.html", &missing(stories, assets, address));
+    files.insert(PLAN_EXAMPLE.to_owned(), assets.0[PLAN_EXAMPLE].content.clone());
+    if let Some(address) = address {
+        add_map(&mut files, stories, address);
     }
+    files
 }
 
 /// The pages and pictures of a language.
-fn write_language(folder: &Path, stories: &[Story], lang: Lang, address: &str) -> Result<()> {
-    let own = self::folder(lang);
+fn add_language(files: &mut Files, stories: &[Story], assets: &Assets, lang: Lang, address: &str) {
+    let own = folder(lang);
     let (front, below) = if lang == Lang::En { ("", "../") } else { ("../", "../../") };
-    let place = |root| Place { lang, root, address, has_site: true, is_embedded: false };
-    let write = |name: String, story: &Story, root, body| {
+    let place = |root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
+    let write = |files: &mut Files, name: String, story: &Story, root, body| {
         let (title, opening) = (story.title.get(lang), story.opening.get(lang));
-        put(folder, &format!("{own}{name}"), &page(place(root), [title, opening], &name, body))
+        put(files, &format!("{own}{name}"), &page(place(root), [title, opening], &name, body))
     };
     if let Some(first) = stories.first() {
         let body = story_page::front(first, stories, place(front));
-        write("index.html".to_owned(), first, front, body)?;
+        write(files, "index.html".to_owned(), first, front, body);
     }
     let about = [lang.text("plan-page-title"), lang.text("plan-page-description")];
     let body = story_page::around(PLAN, plan_page::start(place(front)), place(front));
-    put(folder, &format!("{own}{PLAN}"), &page(place(front), about, PLAN, body))?;
+    put(files, &format!("{own}{PLAN}"), &page(place(front), about, PLAN, body));
     for story in stories {
         let id = &story.id;
         write(
+            files,
             format!("incidents/{id}.html"),
             story,
             below,
             story_page::whole(story, place(below)),
-        )?;
+        );
         let alone = Place { is_embedded: true, ..place(below) };
-        write(format!("embed/{id}.html"), story, below, story_page::embedded(story, alone))?;
+        write(files, format!("embed/{id}.html"), story, below, story_page::embedded(story, alone));
         for (at, moment) in story.moments.iter().enumerate() {
             let name = format!("{own}pictures/{id}-{}.svg", at + 1);
-            put(folder, &name, &picture::svg(moment, None, lang))?;
+            put(files, &name, &picture::svg(moment, None, lang));
         }
     }
-    Ok(())
 }
 
 /// What search engines read first.
-fn write_map(folder: &Path, stories: &[Story], address: &str) -> Result<()> {
+fn add_map(files: &mut Files, stories: &[Story], address: &str) {
     let address = address.trim_end_matches('/');
     let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
     let pages: Vec<String> = iter::once(String::new()).chain(pages).collect();
     let urls = Lang::ALL.iter().flat_map(|lang| {
         pages
             .iter()
-            .map(|page| format!("<url><loc>{address}/{}{page}</loc></url>\n", self::folder(*lang)))
+            .map(|page| format!("<url><loc>{address}/{}{page}</loc></url>\n", folder(*lang)))
     });
     let map = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset \
          xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
         urls.collect::<String>()
     );
-    put(folder, "sitemap.xml", &map)?;
-    put(folder, "robots.txt", &format!("User-agent: *\nSitemap: {address}/sitemap.xml\n"))
+    put(files, "sitemap.xml", &map);
+    put(files, "robots.txt", &format!("User-agent: *\nSitemap: {address}/sitemap.xml\n"))
 }
 
-/// A story and the lab, from its folder, as one file that needs nothing else: for a talk, or where
-/// there is no web host.
-///
-/// # Errors
-/// If a file of the lab cannot be read.
-pub fn single_file(story: &Story, lang: Lang, lab: &Path) -> Result<String> {
-    let place = Place { lang, root: "", address: SOMEWHERE, has_site: false, is_embedded: false };
+/// The page of a single file, without its styles and scripts.
+pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
+    let place =
+        Place { lang, assets, root: "", address: SOMEWHERE, has_site: false, is_embedded: false };
     let about = [story.title.get(lang), story.opening.get(lang)];
-    let page = page(place, about, "embed/", story_page::embedded(story, place));
-    let [(_, style), (_, script), ..] = FILES;
-    let scripts = format!("{}<script>{script}</script></body>", packed_lab::element(lab)?);
-    Ok(page
-        .replace(r#"<link rel="stylesheet" href="figure.css">"#, &format!("<style>{style}</style>"))
-        .replace(r#"<script src="figure.js"></script>"#, "")
-        .replace("</body>", &scripts))
+    page(place, about, "embed/", story_page::embedded(story, place))
 }
 
-fn put(folder: &Path, name: &str, content: &str) -> Result<()> {
-    let path = folder.join(name);
-    fs::create_dir_all(path.parent().unwrap_or(folder))?;
-    fs::write(&path, content).with_context(|| format!("cannot write {}", path.display()))
+fn put(files: &mut Files, name: &str, content: &str) {
+    files.insert(name.to_owned(), content.into());
 }
 
 /// The page for an address that there is not. Its links begin at the site's root, wherever a host
 /// shows it.
-fn missing(stories: &[Story], address: Option<&str>) -> String {
+fn missing(stories: &[Story], assets: &Assets, address: Option<&str>) -> String {
     let root = address.map_or("/".to_owned(), |address| {
         let path = address.split_once("://").map_or(address, |(_, path)| path);
         path.find('/').map_or("/", |at| &path[at..]).trim_end_matches('/').to_owned() + "/"
@@ -208,8 +176,9 @@ fn missing(stories: &[Story], address: Option<&str>) -> String {
                 <meta charset="utf-8" />
                 <meta name="viewport" content="width=device-width, initial-scale=1" />
                 <title>{ "RegionScope" }</title>
+                <meta http-equiv="Content-Security-Policy" content={POLICY} />
                 <base href={root} />
-                <link rel="stylesheet" href="figure.css" />
+                <link rel="stylesheet" href={assets.path("figure.css").to_owned()} />
             </head>
             <body>
                 <main>
@@ -248,20 +217,24 @@ fn page(place: Place<'_>, [title, about]: [&str; 2], name: &str, body: Html) -> 
                 <meta property="og:title" content={title} />
                 <meta property="og:description" content={description} />
                 if place.has_site {
+                    <meta http-equiv="Content-Security-Policy" content={POLICY} />
+                    <link rel="stylesheet" href={place.asset("figure.css")} />
+                    <script src={place.asset("figure.js")}></script>
                     <link rel="icon" href={format!("{root}lab/icon.svg")} type="image/svg+xml" />
                 }
                 { for Lang::ALL.iter().filter(|_| place.address != SOMEWHERE).map(|other| {
                     let page = format!("{}{}{name}", place.address, folder(*other));
                     html! { <link rel="alternate" hreflang={other.tag()} href={page} /> }
                 }) }
-                <link rel="stylesheet" href={format!("{root}figure.css")} />
                 if name == PLAN {
-                    <link rel="stylesheet" href={format!("{root}plan.css")} />
+                    <link rel="stylesheet" href={place.asset("plan.css")} />
                 }
                 if is_embedded {
                     <meta name="robots" content="noindex" />
                 }
-                <script src={format!("{root}figure.js")} ></script>
+                if name == "index.html" {
+                    <script type="module" src={place.asset("forward.js")}></script>
+                }
             </head>
             <body class={is_embedded.then_some("embedded")}
                 data-unknown={text!(lang, "figure-unknown", asked = "%1", known = "%2")}>

@@ -18,6 +18,8 @@ pub(crate) fn start(place: Place<'_>) -> Html {
     html! {
         <>
             <main class="plan" data-root={root} data-working={lang.text("plan-page-working")}
+                data-not-loaded={lang.text("site-planner-not-loaded")}
+                data-not-copied={lang.text("site-not-copied")}
                 data-copied={lang.text("plan-page-copied")}
                 data-live={lang.text("plan-page-no-live")}>
                 <section class="ask">
@@ -40,7 +42,7 @@ pub(crate) fn start(place: Place<'_>) -> Html {
                 <section class="result"></section>
                 { questions(lang) }
             </main>
-            <script type="module" src={format!("{root}plan.js")}></script>
+            <script type="module" src={place.asset("plan.js")}></script>
         </>
     }
 }

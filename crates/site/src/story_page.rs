@@ -129,10 +129,7 @@ fn steps(story: &Story, place: Place<'_>) -> Html {
 /// Ways on from a moment: the reasons for it, and the same moment in the lab.
 fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
     let (lang, moment) = (place.lang, &story.moments[step]);
-    // The next step begins in the millisecond in which this one ends.
-    let is_last = step + 1 == story.moments.len();
-    let at = moment.at.0.saturating_sub(u64::from(!is_last));
-    let lab = place.lab_at(&format!("?incident={}&at={at}", story.id));
+    let lab = place.lab_at(&story.addresses[step]);
     let expected = moment.is_as_expected.map(|is_as_expected| match is_as_expected {
         true => "notes-as-expected",
         false => "notes-not-as-expected",
@@ -381,9 +378,12 @@ fn footer(story: &Story, place: Place<'_>) -> Html {
     html! {
         <footer>
             <button type="button" class="offline" hidden=true
-                data-done={lang.text("site-is-offline")}>
+                data-done={lang.text("site-is-offline")}
+                data-working={lang.text("site-downloading")}
+                data-failed={lang.text("site-offline-failed")} aria-live="polite">
                 { lang.text("site-offline") }
             </button>
+            <script type="module" src={place.asset("offline-button.js")}></script>
             <p>{ lang.text("site-simulated") }</p>
             if let Some((name, address)) = issue(&story.id) {
                 <p class="source">{ lang.text("site-source") }<a href={address}>{ name }</a></p>

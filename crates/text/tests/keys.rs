@@ -110,7 +110,6 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/scenario",
         "crates/view",
         "crates/figure",
-        "crates/planner",
         "crates/site",
         "crates/plan",
         "crates/planner",

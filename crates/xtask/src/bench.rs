@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: the design's budgets beside what this machine measures.
+//! `cargo xtask bench`: the budgets beside what this machine measures.
 //!
 //! What the simulation takes is measured by the example `bench` of the crate `check`, in release,
 //! and what the plan takes by `plan_bench` of `plan`. They print one line for each row they know,
@@ -9,9 +9,16 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result};
 
-use crate::{browsers, checks, page, server, sizes, workspace::Workspace};
+use crate::{
+    browsers,
+    bundle::Profile,
+    checks,
+    page::{self, Build},
+    sizes,
+    workspace::Workspace,
+};
 
-/// One line of the design's section 7.
+/// A measurement and its budget. docs/measurements.md has the current figures.
 struct Budget {
     /// What the measuring program calls it.
     row: &'static str,
@@ -19,10 +26,9 @@ struct Budget {
     limit: &'static str,
 }
 
-const FIRST_LOAD: &str = "first-load";
-
-const BUDGETS: [Budget; 15] = [
-    Budget { row: FIRST_LOAD, what: "first load, everything, brotli", limit: "600 KB" },
+const BUDGETS: [Budget; 16] = [
+    Budget { row: sizes::FRONT, what: "the front page, brotli", limit: "100 KB" },
+    Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
     Budget {
         row: "incident",
         what: "the incident, 10 min, one cluster, native",
@@ -49,7 +55,7 @@ const BUDGETS: [Budget; 15] = [
 
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    page::build(workspace, None)?;
+    page::build(workspace, Build { profile: Profile::Release, ..Build::TESTED })?;
     let mut measured = native(workspace, "regionscope-check", "bench")?;
     measured.extend(native(workspace, "regionscope-plan", "plan_bench")?);
     measured.extend(in_the_page(workspace)?);
@@ -57,8 +63,9 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {
         measured.insert("wasm".to_string(), format!("{:.1} x", wasm / native));
     }
-    let total = sizes::total(workspace)?;
-    measured.insert(FIRST_LOAD.to_string(), format!("{:.1} KB", sizes::kilobytes(total.sent)));
+    for page in [sizes::FRONT, sizes::LAB] {
+        measured.insert(page.to_owned(), sizes::download(workspace, page)?);
+    }
     println!("\n{:<44}{:<20}measured", "what", "budget");
     for Budget { row, what, limit } in &BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);
@@ -76,10 +83,8 @@ fn native(workspace: &Workspace, package: &str, example: &str) -> Result<BTreeMa
 /// What the test `page_bench` measures in a browser, by row.
 fn in_the_page(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     browsers::chromium(workspace)?;
-    let port = server::start(page::with_probes(workspace)?, 0)?;
-    let mut cargo = workspace.cargo(&["test", "--package", "tests", "--features", "browser"]);
-    cargo.args(["--test", "page_bench", "--quiet"]);
-    rows(cargo.env("REGIONSCOPE_PAGE", checks::lab(port)))
+    let server = page::serve(&page::with_probes(workspace, Profile::Release)?, 0)?;
+    rows(checks::browser_test(workspace, "page_bench", &page::lab(&server)).arg("--quiet"))
 }
 
 /// The lines `ROW<tab>MEASURED` that a measuring program prints.

@@ -1,12 +1,18 @@
 //! `cargo xtask test`: everything that CI runs, in order of speed, up to the first failure.
 
-use std::path::PathBuf;
+use std::{
+    path::{self, PathBuf},
+    process::Command,
+};
 
 use anyhow::{Context, Result, bail};
 
 use crate::{
-    browsers, page, server, sizes,
-    workspace::{self, WASM, Workspace},
+    browsers,
+    bundle::{self, Profile},
+    javascript,
+    page::{self, Build},
+    workspace::{self, Workspace},
 };
 
 /// One thing that CI checks.
@@ -15,11 +21,24 @@ struct Check {
     name: &'static str,
     /// What holds when it has passed.
     claim: &'static str,
-    run: fn(&Workspace) -> Result<()>,
+    run: fn(&Workspace, &Options) -> Result<()>,
 }
 
-const CHECKS: [Check; 11] = [
+/// The options of `cargo xtask test`.
+struct Options<'a> {
+    /// The build of the page under test: `--release` asks for the published one.
+    profile: Profile,
+    /// The arguments after `--`, which choose tests by name.
+    filters: &'a [&'a str],
+}
+
+const CHECKS: [Check; 12] = [
     Check { name: "format", claim: "the sources are formatted", run: format },
+    Check {
+        name: "js",
+        claim: "ESLint and tsc accept the JavaScript",
+        run: |workspace, _| javascript::check(workspace),
+    },
     Check { name: "lint", claim: "clippy has nothing to say", run: lint },
     Check { name: "lint-wasm", claim: "nor has it in the page for wasm32", run: lint_wasm },
     Check { name: "unit", claim: "unit, golden and determinism tests pass", run: unit },
@@ -36,12 +55,17 @@ const CHECKS: [Check; 11] = [
 /// again in other browsers. WebKit's is Debian's, and needs a display.
 const ON_REQUEST: [&str; 3] = ["access", "firefox", "webkit"];
 
-/// The tests of all crates but this one. The browser tests name the same crates, so that Cargo
-/// reuses what the unit tests have built.
-const OTHERS_TESTS: [&str; 5] = ["test", "--workspace", "--exclude", "xtask", "--locked"];
+/// All packages but this one. Every test and the site generator are built with this selection, so
+/// that Cargo compiles each dependency with one set of features.
+pub(crate) const TESTED: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 
-/// Runs the checks called `names`, or all if none is named.
-pub(crate) fn run(workspace: &Workspace, names: &[&str]) -> Result<()> {
+/// Runs the checks that `arguments` name, or all if they name none.
+pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
+    let mut parts = arguments.splitn(2, |word| *word == "--");
+    let (release, names): (Vec<&str>, Vec<&str>) =
+        parts.next().unwrap_or_default().iter().partition(|word| **word == "--release");
+    let profile = if release.is_empty() { Profile::Quick } else { Profile::Release };
+    let options = Options { profile, filters: parts.next().unwrap_or_default() };
     if let Some(stranger) = names.iter().find(|name| CHECKS.iter().all(|c| c.name != **name)) {
         let known: Vec<&str> = CHECKS.iter().map(|check| check.name).collect();
         bail!("no such check: {stranger}; there are {}", known.join(", "));
@@ -52,7 +76,7 @@ pub(crate) fn run(workspace: &Workspace, names: &[&str]) -> Result<()> {
     let mut times = Vec::new();
     for check in CHECKS.iter().filter(chosen) {
         println!("\n== {}: {}", check.name, check.claim);
-        times.push((check.name, timed(|| (check.run)(workspace), check.name)?));
+        times.push((check.name, timed(|| (check.run)(workspace, &options), check.name)?));
     }
     println!();
     for (name, seconds) in &times {
@@ -73,104 +97,118 @@ fn timed(work: impl FnOnce() -> Result<()>, name: &str) -> Result<f64> {
     Ok(seconds)
 }
 
-fn format(workspace: &Workspace) -> Result<()> {
+fn format(workspace: &Workspace, _: &Options) -> Result<()> {
     workspace::run(&mut workspace.cargo(&["fmt", "--all", "--check"]))
         .context("run `cargo fmt --all`")
 }
 
-fn lint(workspace: &Workspace) -> Result<()> {
-    let what =
-        ["clippy", "--workspace", "--all-targets", "--features", "tests/browser", "--locked"];
-    workspace::run(workspace.cargo(&what).args(["--", "-D", "warnings"]))
+fn lint(workspace: &Workspace, _: &Options) -> Result<()> {
+    let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", "tests/browser"]);
+    // `--all-targets` leaves out the tests that run on request.
+    workspace::run(clippy.args(TESTED).args(["--test", "*", "--", "-D", "warnings"]))?;
+    let xtask = ["clippy", "--package", "xtask", "--all-targets", "--all-features", "--locked"];
+    workspace::run(workspace.cargo(&xtask).args(["--", "-D", "warnings"]))
 }
 
-/// Under the page's profile, so that the proc macros built here serve the page's build too.
-fn lint_wasm(workspace: &Workspace) -> Result<()> {
-    page::add_wasm_target(workspace)?;
-    let what = ["clippy", "--package", "web", "--target", WASM, "--profile", "page", "--locked"];
-    let mut cargo = workspace.cargo(&what);
-    page::provide_protoc(&mut cargo)?;
-    workspace::run(cargo.args(["--", "-D", "warnings"]))
+fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
+    bundle::add_wasm_target(workspace)?;
+    let mut clippy = bundle::cargo(workspace, "clippy", Profile::Quick)?;
+    workspace::run(clippy.args(["--examples", "--locked", "--", "-D", "warnings"]))
 }
 
 /// In two goes: among the others, Cargo would build xtask's large dependencies a second time.
-fn unit(workspace: &Workspace) -> Result<()> {
-    workspace::run(&mut workspace.cargo(&OTHERS_TESTS))?;
+fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
+    workspace::run(
+        workspace.cargo(&["test", "--no-fail-fast"]).args(TESTED).arg("--").args(options.filters),
+    )?;
     workspace::run(&mut workspace.cargo(&["test", "--package", "xtask", "--locked"]))
 }
 
-fn doc(workspace: &Workspace) -> Result<()> {
-    let what = ["doc", "--workspace", "--no-deps", "--document-private-items", "--locked"];
-    workspace::run(workspace.cargo(&what).env("RUSTDOCFLAGS", "-D warnings"))
+fn doc(workspace: &Workspace, _: &Options) -> Result<()> {
+    for packages in [&TESTED[..], &["--package", "xtask", "--locked"]] {
+        let mut doc = workspace.cargo(&["doc", "--no-deps", "--document-private-items"]);
+        workspace::run(doc.args(packages).env("RUSTDOCFLAGS", "-D warnings"))?;
+    }
+    Ok(())
 }
 
-fn build_page(workspace: &Workspace) -> Result<()> {
-    page::build(workspace, None)?;
-    sizes::report(workspace)
+fn build_page(workspace: &Workspace, options: &Options) -> Result<()> {
+    page::build(workspace, Build { profile: options.profile, ..Build::TESTED })
 }
 
-fn chromium(workspace: &Workspace) -> Result<()> {
+fn chromium(workspace: &Workspace, options: &Options) -> Result<()> {
     browsers::chromium(workspace)?;
-    visit(workspace, &[("AXE", browsers::axe(workspace)?)], "chromium", &[])
+    visit(workspace, &[("AXE", browsers::axe(workspace)?)], "chromium", options)
 }
 
-fn access(workspace: &Workspace) -> Result<()> {
+fn access(workspace: &Workspace, options: &Options) -> Result<()> {
     browsers::chromium(workspace)?;
     let tools = [("AXE", browsers::axe(workspace)?), ("AXE_LOOKS", "all".into())];
-    visit(workspace, &tools, "chromium", &["overlays::axe"])
+    visit(workspace, &tools, "chromium", &Options { filters: &["overlays::axe"], ..*options })
 }
 
-fn smoke(workspace: &Workspace) -> Result<()> {
-    visit(workspace, &[("GECKODRIVER", browsers::firefox(workspace)?)], "firefox", &["opening::"])
+fn smoke(workspace: &Workspace, options: &Options) -> Result<()> {
+    visit(
+        workspace,
+        &[("GECKODRIVER", browsers::firefox(workspace)?)],
+        "firefox",
+        &Options { filters: &["opening::"], ..*options },
+    )
 }
 
-fn firefox(workspace: &Workspace) -> Result<()> {
+fn firefox(workspace: &Workspace, options: &Options) -> Result<()> {
     let driver = browsers::firefox(workspace)?;
     let tools = [("GECKODRIVER", driver), ("AXE", browsers::axe(workspace)?)];
-    visit(workspace, &tools, "firefox", &[])
+    visit(workspace, &tools, "firefox", options)
 }
 
 /// MiniBrowser has no mode without a window: it gets a display of its own.
-fn webkit(workspace: &Workspace) -> Result<()> {
+fn webkit(workspace: &Workspace, options: &Options) -> Result<()> {
     let browser = browsers::webkit(workspace)?;
     let tools = [("MINIBROWSER", browser), ("AXE", browsers::axe(workspace)?)];
-    visit(workspace, &tools, "webkit", &[])
+    visit(workspace, &tools, "webkit", options)
 }
 
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
-    page::build(workspace, None)?;
-    let port = server::start(&workspace.dist(), 0)?;
-    let mut pictures = workspace.cargo(&["test", "--package", "tests", "--locked"]);
-    pictures.args(["--features", "tests/browser", "--test", "screenshots"]);
-    workspace::run(pictures.env("REGIONSCOPE_PAGE", lab(port)))
+    page::build(workspace, Build::TESTED)?;
+    let server = page::serve(&workspace.dist(), 0)?;
+    workspace::run(&mut browser_test(workspace, "screenshots", &page::lab(&server)))
 }
 
-/// The address of the lab.
-pub(crate) fn lab(port: u16) -> String {
-    format!("http://127.0.0.1:{port}/{}/", page::LAB)
+/// Runs the checks on data of others, which is in `folder` and no part of the project.
+pub(crate) fn third_party(workspace: &Workspace, folder: &str) -> Result<()> {
+    let mut tests = workspace.cargo(&["test", "--test", "third_party"]);
+    workspace::run(tests.args(TESTED).env("REGIONSCOPE_THIRD_PARTY", path::absolute(folder)?))
+}
+
+/// The command that runs a test program with a browser at `address`.
+pub(crate) fn browser_test(workspace: &Workspace, name: &str, address: &str) -> Command {
+    let mut tests = workspace.cargo(&["test", "--features", "tests/browser", "--test", name]);
+    tests.args(TESTED).env("REGIONSCOPE_PAGE", address);
+    tests
 }
 
 /// Serves `dist/`, with the probes beside it, and runs the browser tests whose names contain one of
-/// `filters`, or all.
+/// the filters, or all.
 fn visit(
     workspace: &Workspace,
     tools: &[(&str, PathBuf)],
     browser: &str,
-    filters: &[&str],
+    options: &Options,
 ) -> Result<()> {
-    let port = server::start(page::with_probes(workspace)?, 0)?;
-    let mut tests = workspace.cargo(&OTHERS_TESTS);
-    tests.args(["--features", "tests/browser", "--test", "browser", "--"]).args(filters);
+    let server = page::serve(&page::with_probes(workspace, options.profile)?, 0)?;
+    let mut tests = browser_test(workspace, "browser", &page::lab(&server));
+    tests.arg("--").args(options.filters);
     if browser == "webkit" {
         let mut on_display = workspace.command("xvfb-run");
         // The window of the tests is larger than the display that one gets unasked.
         on_display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
         on_display.arg(tests.get_program()).args(tests.get_args());
+        on_display.envs(tests.get_envs().filter_map(|(name, value)| Some((name, value?))));
         tests = on_display;
     }
-    tests.env("REGIONSCOPE_PAGE", lab(port));
     tests.env("REGIONSCOPE_BROWSER", browser);
     workspace::run(tests.envs(tools.iter().map(|(name, path)| (name, path))))
 }

@@ -9,7 +9,8 @@ use std::{
 use anyhow::{Context, Result};
 
 use crate::{
-    browsers, npm, page, server, sizes,
+    browsers, checks, folder, npm,
+    page::{self, Build},
     workspace::{self, Workspace},
 };
 
@@ -31,20 +32,22 @@ type Tool = fn(&Workspace, &Path, &Path) -> Result<()>;
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
     let folder = workspace.target().join("embedding");
-    let (figures, sites) = (folder.join("figures"), folder.join("sites"));
+    let sites = folder.join("sites");
     // The figures have an address of their own, as they have for most authors.
-    let address = format!("http://127.0.0.1:{}/", server::start(&figures, 0)?);
-    page::write_pages(workspace, &figures, Some(&address))?;
+    let figures = page::serve(&workspace.dist(), 0)?;
+    let address = figures.url();
+    page::build(workspace, Build { address: Some(&address), ..Build::TESTED })?;
     for (name, pages, make) in TOOLS {
         println!("\n== {name}");
         let sources = folder.join(name);
         lay(workspace, name, &sources, pages, &address)?;
         make(workspace, &sources, &sites.join(name)).with_context(|| format!("no {name} site"))?;
     }
-    let port = server::start_under(&policy(&address), &sites, 0)?;
-    let mut tests = workspace.cargo(&["test", "--package", "tests", "--locked"]);
-    tests.args(["--features", "tests/browser", "--test", "embed"]);
-    tests.env("REGIONSCOPE_PAGE", format!("http://127.0.0.1:{port}/"));
+    let policy = policy(&address);
+    let host = page::serve_with(&sites, 0, move |_, response| {
+        response.with("Content-Security-Policy", &policy)
+    })?;
+    let mut tests = checks::browser_test(workspace, "embed", &host.url());
     workspace::run(tests.env("REGIONSCOPE_FIGURES", address))
 }
 
@@ -66,7 +69,7 @@ fn lay(
 ) -> Result<()> {
     let from = workspace.root().join("tests").join("embedding");
     let mut files: Vec<(PathBuf, PathBuf)> = vec![(from.join(PAGE), Path::new(pages).join(PAGE))];
-    for path in sizes::files(&from.join(name))? {
+    for path in folder::files(&from.join(name))? {
         let own = path.strip_prefix(from.join(name))?.to_owned();
         files.push((path, own));
     }

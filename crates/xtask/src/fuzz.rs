@@ -6,7 +6,8 @@ use anyhow::{Context, Result, bail};
 use crate::workspace::{self, Workspace};
 
 /// The tests that do it: the package, the test program and the module.
-const TESTS: [[&str; 3]; 2] = [["tests", "native", "fuzz::"], ["plan", "reader", "damage::"]];
+const TESTS: [[&str; 3]; 2] =
+    [["tests", "native", "fuzz::"], ["regionscope-plan", "reader", "damage::"]];
 
 /// Tries as many seeds as `arguments` ask for: `--seeds N` and `--from S`.
 pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {

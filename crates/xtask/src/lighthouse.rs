@@ -7,7 +7,8 @@ use std::path::PathBuf;
 use anyhow::{Context, Result};
 
 use crate::{
-    browsers, npm, page, server,
+    browsers, npm,
+    page::{self, Build},
     workspace::{self, Workspace},
 };
 
@@ -28,13 +29,16 @@ const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices",
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
     browsers::npm(workspace)?;
-    page::build(workspace, None)?;
+    page::build(workspace, Build::RELEASE)?;
     let package = npm::package(workspace, "lighthouse", LIGHTHOUSE)?;
     let judge = Judge {
         node: workspace::on_path(&["node"]).context("no node on the PATH")?,
         script: package.join("cli").join("index.js"),
         chromium: browsers::chromium_program().context("no Chromium on the PATH")?,
-        port: server::start(&workspace.dist(), 0)?,
+        // Web hosts compress, and the scores depend on it.
+        server: page::serve_with(&workspace.dist(), 0, |request, response| {
+            response.compressed_for(request)
+        })?,
     };
     println!("{:<10}{:<18}{:>8}{:>8}  of {RUNS}", "preset", "category", "median", "asked");
     for (preset, flags, speed) in PRESETS {
@@ -65,7 +69,7 @@ struct Judge {
     node: PathBuf,
     script: PathBuf,
     chromium: PathBuf,
-    port: u16,
+    server: server::Server,
 }
 
 impl Judge {
@@ -73,7 +77,7 @@ impl Judge {
     fn report(&self, workspace: &Workspace, preset: &str, flags: &[&str]) -> Result<String> {
         let report = workspace.target().join(format!("lighthouse-{preset}.json"));
         let mut command = workspace.command(&self.node);
-        command.arg(&self.script).arg(format!("http://127.0.0.1:{}/", self.port)).args(flags);
+        command.arg(&self.script).arg(self.server.url()).args(flags);
         command.args(["--quiet", "--output=json"]);
         command.arg("--chrome-flags=--headless=new --no-sandbox");
         command.arg(format!("--only-categories={}", CATEGORIES.join(",")));

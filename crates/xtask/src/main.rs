@@ -8,14 +8,15 @@ mod workspace;
 
 mod page;
 
-mod site;
-mod split;
+mod bundle;
+
+mod folder;
 
 mod optimise;
 
 mod sizes;
 
-mod server;
+mod javascript;
 
 mod serve;
 
@@ -39,20 +40,23 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
-use crate::workspace::Workspace;
+use crate::{bundle::Profile, page::Build, workspace::Workspace};
 
 const USAGE: &str = "\
 The project's tasks
 
 cargo xtask serve [--port 8080]  build the page, serve it on this machine, rebuild on change
-cargo xtask test [CHECK…]        run everything that CI runs, or only the named checks
+cargo xtask test [CHECK…] [--release] [-- TEST…]
+                                 run everything that CI runs, or only the named checks and tests;
+                                 with --release on the page as it is published
+cargo xtask third-party FOLDER   compare with the tests of PD and TiKV, and read operators' pastes
 cargo xtask build [--address https://HOST/PATH/]
                                  leave the static site in dist/ and print its sizes; the address is
                                  for search engines and previews
 cargo xtask screenshots          take pictures of the page in every size, theme and language
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
-cargo xtask bench                print the design's budgets beside what is measured
+cargo xtask bench                print the budgets beside what is measured
 cargo xtask sweep [--seeds N] [--tikv 8.5.2] [--from S] [--scripts] [--table FIDELITY.md]
                                  try random clusters and faults; name and shorten what fails
 cargo xtask fuzz [--seeds N] [--from S]
@@ -80,13 +84,19 @@ fn run(arguments: &[String]) -> Result<()> {
         }
         ["test", names @ ..] => checks::run(&workspace, names),
         ["build"] => {
-            page::build(&workspace, None)?;
+            page::build(&workspace, Build::RELEASE)?;
             sizes::report(&workspace)
         }
         ["build", "--address", address] => {
-            page::build(&workspace, Some(address))?;
+            page::build(&workspace, Build { address: Some(address), ..Build::RELEASE })?;
             sizes::report(&workspace)
         }
+        // For the program's build script.
+        ["bundle"] => {
+            bundle::build(&workspace, Profile::Release, &workspace.target().join("bundle"))
+        }
+        ["third-party", folder] => checks::third_party(&workspace, folder),
+        ["third-party"] => bail!("name the folder that has `cases` and `corpus`"),
         ["bench"] => bench::run(&workspace),
         ["embed"] => embed::run(&workspace),
         ["lighthouse"] => lighthouse::run(&workspace),

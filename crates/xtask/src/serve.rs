@@ -4,7 +4,11 @@ use std::{collections::BTreeMap, fs, path::PathBuf, thread, time::Duration};
 
 use anyhow::Result;
 
-use crate::{page, server, sizes, workspace::Workspace};
+use crate::{
+    folder,
+    page::{self, Build},
+    workspace::Workspace,
+};
 
 /// Where the page is served unless asked otherwise.
 pub(crate) const DEFAULT_PORT: u16 = 8080;
@@ -18,9 +22,10 @@ const SOURCES: [&str; 5] = ["Cargo.toml", "Cargo.lock", "crates", "web", "public
 /// Builds and serves the page at `port` or one after it, until the program is ended.
 pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
     let mut seen = snapshot(workspace);
-    page::build(workspace, None)?;
-    let port = server::start(&workspace.dist(), port)?;
-    println!("\nRegionScope is at http://127.0.0.1:{port}/ and is rebuilt on change");
+    page::build(workspace, Build::QUICK)?;
+    let server = page::serve(&workspace.dist(), port)?;
+    let url = server.url();
+    println!("\nRegionScope is at {url} and is rebuilt on change");
     loop {
         thread::sleep(POLL);
         let current = snapshot(workspace);
@@ -29,8 +34,8 @@ pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
         }
         seen = current;
         println!("\na source has changed, building");
-        match page::build(workspace, None) {
-            Ok(()) => println!("done, reload http://127.0.0.1:{port}/"),
+        match page::build(workspace, Build::QUICK) {
+            Ok(()) => println!("done, reload {url}"),
             Err(error) => println!("{error:#}\nthe last page that was built is still served"),
         }
     }
@@ -41,7 +46,7 @@ fn snapshot(workspace: &Workspace) -> BTreeMap<PathBuf, (u128, u64)> {
     let places = SOURCES.iter().map(|source| workspace.root().join(source));
     let files = places.flat_map(|place| {
         // A file may vanish while one looks: then it is as if it had not been there.
-        if place.is_dir() { sizes::files(&place).unwrap_or_default() } else { vec![place] }
+        if place.is_dir() { folder::files(&place).unwrap_or_default() } else { vec![place] }
     });
     let stamped = files.filter_map(|path| {
         let data = fs::metadata(&path).ok()?;

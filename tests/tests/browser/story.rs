@@ -186,7 +186,7 @@ fn speaker_leaves_for_the_lab_and_returns_with_a_clickers_key() -> Result<()> {
     leave_and_return(&browser).context("on the site")?;
     // The same from one file, with nothing beside it and no server.
     let scenario = library::load("tikv-18440").context("the incident is in the library")?;
-    let lab = project::root().join("dist/lab");
+    let lab = site::Bundle::of_site(&project::root().join("dist"))?;
     let file = std::env::temp_dir().join(format!("regionscope-{}.html", std::process::id()));
     fs::write(&file, site::single_file(&Story::tell(&scenario), Lang::En, &lab)?)?;
     browser.go(&format!("file://{}", file.display()))?;

@@ -1,0 +1,97 @@
+//! Puts the site's compiled files into the program, which renders the pages itself.
+//!
+//! With the feature `site`, a release build has xtask compile them in a target folder of its own:
+//! Cargo holds the lock of the outer one. Development builds skip this. `REGIONSCOPE_BUNDLE` names a
+//! folder in which they are built already.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs, io};
+
+type Result<T> = std::result::Result<T, Box<dyn Error>>;
+
+const WASM: &str = "wasm32-unknown-unknown";
+
+/// The sources of the site, relative to the workspace's root.
+const SOURCES: [&str; 5] = ["Cargo.toml", "Cargo.lock", "crates", "public", "web"];
+
+/// Prefixes of the variables that describe the outer build and would mislead the inner one.
+const OUTER: [&str; 7] = [
+    "CARGO_BUILD_BUILD_DIR",
+    "CARGO_BUILD_TARGET",
+    "CARGO_CFG_",
+    "CARGO_ENCODED_RUSTFLAGS",
+    "CARGO_FEATURE_",
+    "OUT_DIR",
+    "RUSTC_WORKSPACE_WRAPPER",
+];
+
+fn main() {
+    println!("cargo::rerun-if-env-changed=REGIONSCOPE_BUNDLE");
+    if let Err(error) = embed() {
+        println!("cargo::error={error}");
+        // Cargo shows the output of the inner build only after a failure.
+        std::process::exit(1);
+    }
+}
+
+/// Writes the list of files that `src/bundle.rs` includes.
+fn embed() -> Result<()> {
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    let mut entries = Vec::new();
+    if let Some(bundle) = bundle(&out)? {
+        for file in fs::read_dir(bundle)? {
+            let file = file?;
+            entries.push(format!("({:?}, include_bytes!({:?})),", file.file_name(), file.path()));
+        }
+    }
+    entries.sort();
+    Ok(fs::write(out.join("bundle.rs"), format!("&[{}]", entries.concat()))?)
+}
+
+/// The folder of the compiled files, if this build is to have them.
+fn bundle(out: &Path) -> Result<Option<PathBuf>> {
+    if let Ok(folder) = env::var("REGIONSCOPE_BUNDLE") {
+        println!("cargo::rerun-if-changed={folder}");
+        return Ok(Some(std::path::absolute(folder)?));
+    }
+    if !cfg!(feature = "site") || env::var("PROFILE")? != "release" {
+        return Ok(None);
+    }
+    let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
+    if !root.join("crates/xtask").is_dir() {
+        println!("cargo::warning=built without the site, whose sources are only in the repository");
+        return Ok(None);
+    }
+    for source in SOURCES {
+        println!("cargo::rerun-if-changed={}", root.join(source).display());
+    }
+    require_wasm_target()?;
+    let target = out.join("target");
+    let mut cargo = Command::new(env::var("CARGO")?);
+    cargo.args(["run", "--locked", "--package", "xtask", "--", "bundle"]).current_dir(root);
+    for (name, _) in env::vars_os() {
+        if OUTER.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
+            cargo.env_remove(name);
+        }
+    }
+    if !cargo.env("CARGO_TARGET_DIR", &target).stdout(io::stderr()).status()?.success() {
+        return Err("the site does not build; --no-default-features leaves it out".into());
+    }
+    Ok(Some(target.join("bundle")))
+}
+
+/// Fails before any work is done. Unlike xtask, an installation does not change the toolchain.
+fn require_wasm_target() -> Result<()> {
+    let mut rustc = Command::new(env::var("RUSTC")?);
+    let printed = rustc.args(["--print", "target-libdir", "--target", WASM]).output()?.stdout;
+    if Path::new(String::from_utf8(printed)?.trim()).is_dir() {
+        return Ok(());
+    }
+    Err(format!(
+        "the site needs the target {WASM}: run `rustup target add {WASM}`, \
+         or leave the site out with --no-default-features"
+    )
+    .into())
+}

@@ -1,0 +1,38 @@
+//! `regionscope site`: the whole site as a folder for any static web host.
+
+use std::io::Write as _;
+use std::path::PathBuf;
+
+use anyhow::{Result, ensure};
+use clap::Args;
+
+use crate::folder::{self, Kind};
+use crate::{Ending, bundle, terminal};
+
+/// The options of `site`.
+#[derive(Args)]
+pub(crate) struct Options {
+    /// The folder to write to
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// The public address of the site, for embed codes, the 404 page and search engines
+    #[arg(long, value_name = "URL", value_parser = address)]
+    address: Option<String>,
+    #[command(flatten)]
+    source: bundle::Source,
+}
+
+/// Writes the site.
+pub(crate) fn site(options: &Options) -> Result<Ending> {
+    let files = site::build(&options.source.read()?, &site::stories(), options.address.as_deref())?;
+    folder::write(&options.out, &files, Kind::Site)?;
+    writeln!(terminal::stdout(), "{}", options.out.join("index.html").display())?;
+    Ok(Ending::AsExpected)
+}
+
+fn address(text: &str) -> Result<String> {
+    let rest = text.strip_prefix("https://").or(text.strip_prefix("http://")).unwrap_or_default();
+    let is_plain = !rest.is_empty() && !rest.contains([' ', '"', '<', '>', '&', '?', '#']);
+    ensure!(is_plain, "expected an address such as https://example.org/regionscope/");
+    Ok(text.to_owned())
+}

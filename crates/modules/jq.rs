@@ -1,0 +1,3 @@
+//! The wasm module that evaluates `--jq`.
+
+pub use jq::*;

@@ -1,0 +1,3 @@
+//! The wasm module of the plan's page.
+
+pub use planner::*;

@@ -1,0 +1,3 @@
+//! The wasm module for tests and benches.
+
+pub use probes::*;

@@ -1,0 +1,3 @@
+//! The wasm module of the lab.
+
+pub use web::*;

@@ -1,0 +1,174 @@
+// Serves kept pages when the host does not. The build puts `BUILD`, the content of build.json,
+// before this file.
+//
+// Each build has a cache of its own. A page enters it only after all of its assets, and an asset only
+// if it has the hash in its name, so a kept page is complete and of one build.
+/* global BUILD */
+
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+const ROOT = worker.registration.scope;
+// Several sites can share an origin, and with it the names of caches.
+const PREFIX = `regionscope ${ROOT} `;
+const CACHE = PREFIX + BUILD.id;
+// Caches of releases without content hashes.
+const LEGACY_CACHE = /^(pages|regionscope-[0-9a-f]{16})$/;
+// The wait for the host before a kept page is shown.
+const PAGE_TIMEOUT_MS = 4_000;
+// The longest download of one file.
+const DOWNLOAD_TIMEOUT_MS = 120_000;
+
+/**
+ * Finds the page at an address. Some hosts leave out `.html`.
+ * @param {string} address
+ * @returns {string | undefined} Its path in the site.
+ */
+const pageAt = (address) => {
+  const { origin, pathname } = new URL(address, ROOT);
+  if (!(origin + pathname).startsWith(ROOT)) return undefined;
+  const path = (origin + pathname).slice(ROOT.length);
+  const candidates = ["", "index.html", "/index.html", ".html"].map((ending) => path + ending);
+  return candidates.find((page) => Object.hasOwn(BUILD.pages, page));
+};
+
+/**
+ * Downloads a whole file.
+ * @param {string} path
+ * @param {RequestCache} cache
+ * @returns {Promise<Blob>}
+ */
+const download = async (path, cache) => {
+  const response = await fetch(ROOT + path, { cache, signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) });
+  if (!response.ok) throw new Error(`${path}: ${response.status}`);
+  return response.blob();
+};
+
+/**
+ * Downloads an asset, and checks it against the hash in its name.
+ * @param {string} path
+ * @param {RequestCache} cache
+ * @returns {Promise<Response>}
+ */
+const downloadAsset = async (path, cache) => {
+  const content = await download(path, cache);
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", await content.arrayBuffer()));
+  const hash = Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  if (!hash.startsWith(path.split(".").at(-2) ?? path)) throw new Error(`${path} is damaged`);
+  return new Response(content);
+};
+
+/**
+ * Downloads a page past the HTTP cache, and checks that it is complete and of this build.
+ * @param {string} path
+ * @returns {Promise<Response>}
+ */
+const downloadPage = async (path) => {
+  const content = await download(path, "reload");
+  const text = await content.text();
+  if (!text.includes("</html>")) throw new Error(`${path} is cut off`);
+  for (const [, asset] of text.matchAll(/"(?:\.\.\/)*(assets\/[\w.-]+)"/g)) {
+    if (!BUILD.pages[path].includes(asset)) throw new Error(`${path} is of another build`);
+  }
+  return new Response(content);
+};
+
+/**
+ * Keeps the pages at these addresses, with their assets.
+ * @param {string[]} addresses
+ * @returns {Promise<void>}
+ */
+const keep = async (addresses) => {
+  const cache = await caches.open(CACHE);
+  /** @type {(paths: string[], get: (path: string) => Promise<Response>) => Promise<void[]>} */
+  const add = (paths, get) =>
+    Promise.all(
+      [...new Set(paths)].map(async (path) => {
+        if (!(await cache.match(ROOT + path))) await cache.put(ROOT + path, await get(path));
+      }),
+    );
+  const pages = addresses.flatMap((address) => pageAt(address) ?? []);
+  const assets = pages.flatMap((page) => BUILD.pages[page]);
+  // The HTTP cache saves a second download of what the page has just loaded, if its copy is intact.
+  await add(assets, (path) => downloadAsset(path, "force-cache").catch(() => downloadAsset(path, "reload")));
+  await add(pages, downloadPage);
+};
+
+/**
+ * Lists the caches of other builds, oldest first, with the addresses of this site in them.
+ * @returns {Promise<{ name: string, cache: Cache, addresses: string[] }[]>}
+ */
+const earlierCaches = async () => {
+  const names = (await caches.keys()).filter((name) => name.startsWith(PREFIX) || LEGACY_CACHE.test(name));
+  return Promise.all(
+    names
+      .filter((name) => name !== CACHE)
+      .map(async (name) => {
+        const cache = await caches.open(name);
+        const addresses = (await cache.keys()).map(({ url }) => url).filter((url) => url.startsWith(ROOT));
+        return { name, cache, addresses };
+      }),
+  );
+};
+
+/**
+ * Keeps all that earlier builds have kept. If that fails, the earlier worker and its copy stay.
+ * @returns {Promise<void>}
+ */
+const install = async () => {
+  await keep((await earlierCaches()).flatMap(({ addresses }) => addresses));
+  await worker.skipWaiting();
+};
+
+/**
+ * Removes earlier builds, except the last complete one: open tabs may still need its assets.
+ * @returns {Promise<void>}
+ */
+const activate = async () => {
+  const earlier = await earlierCaches();
+  const last = earlier.findLast(({ name, addresses }) => name.startsWith(PREFIX) && addresses.some(pageAt));
+  for (const { name, cache, addresses } of earlier.filter((one) => one !== last)) {
+    await Promise.all(addresses.map((address) => cache.delete(address)));
+    if ((await cache.keys()).length === 0) await caches.delete(name);
+  }
+  await worker.clients.claim();
+};
+
+/**
+ * Answers with the host's current page, or with the kept one if the host fails or stalls.
+ * @param {Request} request
+ * @param {string} page
+ * @returns {Promise<Response>}
+ */
+const openPage = async (request, page) => {
+  // A page from the HTTP cache may name assets that an update has removed.
+  const current = () => fetch(request, { cache: "no-cache" });
+  const kept = await caches.match(ROOT + page, { cacheName: CACHE }).catch(() => undefined);
+  if (!kept) return current().catch(() => fetch(request));
+  const complete = current().then(async (response) => {
+    await response.clone().arrayBuffer();
+    return response.status < 500 ? response : kept;
+  });
+  /** @type {Promise<Response>} */
+  const late = new Promise((resolve) => setTimeout(resolve, PAGE_TIMEOUT_MS, kept));
+  return Promise.race([complete.catch(() => kept), late]);
+};
+
+worker.addEventListener("install", (event) => event.waitUntil(install()));
+worker.addEventListener("activate", (event) => event.waitUntil(activate()));
+worker.addEventListener("message", (event) => {
+  const outcome = keep(event.data.pages ?? Object.keys(BUILD.pages)).then(
+    () => ({}),
+    (error) => ({ error: String(error) }),
+  );
+  event.waitUntil(outcome.then((answer) => event.ports[0].postMessage(answer)));
+});
+worker.addEventListener("fetch", (event) => {
+  const { request } = event;
+  if (request.method !== "GET") return;
+  const page = pageAt(request.url);
+  if (page) {
+    event.respondWith(openPage(request, page));
+  } else if (request.url.startsWith(`${ROOT}assets/`)) {
+    const kept = caches.match(request.url).catch(() => undefined);
+    event.respondWith(kept.then((response) => response ?? fetch(request)));
+  }
+});

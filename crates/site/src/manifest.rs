@@ -1,0 +1,61 @@
+//! The list of a build's files: `build.json`, and the service worker that is made from it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Result, ensure};
+use serde_json::{Value, json};
+
+use crate::assets::{self, Assets};
+use crate::{Files, digest};
+
+/// The name of the list, in the site's root.
+pub const FILE: &str = "build.json";
+
+/// The version mark of `build.json`.
+const FORMAT: u32 = 1;
+
+/// Adds `build.json` and the service worker to an otherwise complete site.
+pub(crate) fn add(files: &mut Files, assets: &Assets) {
+    let mut pages = BTreeMap::new();
+    let mut digests = String::new();
+    for (path, content) in files.iter().filter(|(path, _)| path.ends_with(".html")) {
+        pages.insert(path, needs(&String::from_utf8_lossy(content), assets));
+        digests.push_str(&digest(content));
+    }
+    // A page names its assets by their hashes, so the pages identify the whole build.
+    let id = digest(digests.as_bytes());
+    let paths: BTreeMap<_, _> = assets.0.iter().map(|(name, asset)| (name, &asset.path)).collect();
+    let build = json!({ "format": FORMAT, "id": id, "files": paths, "pages": pages });
+    let worker = format!("const BUILD = {build};\n{}", include_str!("../assets/service-worker.js"));
+    files.insert("worker.js".to_owned(), worker.into_bytes());
+    files.insert(FILE.to_owned(), format!("{build:#}\n").into_bytes());
+}
+
+/// Reads from `build.json` where each file of the bundle lies.
+pub(crate) fn bundled(manifest: &[u8]) -> Result<BTreeMap<String, String>> {
+    let mut build: Value = serde_json::from_slice(manifest)?;
+    ensure!(build["format"] == FORMAT, "{FILE} has the unknown format {}", build["format"]);
+    let paths: BTreeMap<String, String> = serde_json::from_value(build["files"].take())?;
+    for (name, path) in &paths {
+        let file = path.strip_prefix("assets/").or(path.strip_prefix("lab/"));
+        let is_plain = |name: &str| !name.contains(['/', '\\']);
+        ensure!(
+            is_plain(name) && file.is_some_and(is_plain),
+            "{FILE} names {path}, outside the site"
+        );
+    }
+    Ok(paths)
+}
+
+/// The paths of all hashed files that a page loads.
+fn needs<'a>(page: &str, assets: &'a Assets) -> BTreeSet<&'a str> {
+    let named = assets::named_by_page(page);
+    let mut paths = BTreeSet::new();
+    for asset in assets.0.values().filter(|asset| asset.is_hashed()) {
+        if named.iter().any(|link| link.ends_with(&asset.path)) {
+            paths.insert(asset.path.as_str());
+            paths.extend(asset.needs.iter().map(|name| assets.path(name)));
+        }
+    }
+    paths
+}

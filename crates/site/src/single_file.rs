@@ -1,0 +1,68 @@
+//! A story and the lab as one HTML file that fetches nothing: for a talk, or where there is no web
+//! host. `unpack-lab.js` opens the lab.
+
+use anyhow::Result;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use figure::Story;
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use text::Lang;
+
+use crate::assets::{Assets, FIGURE_CSS, FIGURE_JS, LAB_PAGE};
+use crate::{Bundle, pages};
+
+const UNPACK_JS: &str = include_str!("../assets/unpack-lab.js");
+
+/// The start of the element that holds the lab. Every release has written it.
+const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
+
+/// The level of compression, of 10.
+const LEVEL: u8 = 7;
+
+/// Makes the single file of a story.
+///
+/// # Errors
+/// If the bundle is incomplete.
+pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
+    let assets = Assets::of(bundle)?;
+    let hash = |inline: &str| format!("'sha256-{}'", STANDARD.encode(Sha256::digest(inline)));
+    // The unpacked lab inherits this policy, and loads its files from `data:` addresses.
+    let policy = format!(
+        "default-src 'none'; script-src {} {} data: 'wasm-unsafe-eval'; style-src {} data:; \
+         img-src data: blob:; connect-src data:; worker-src data:; frame-src 'self' file:; \
+         base-uri 'none'; form-action 'none'",
+        hash(UNPACK_JS),
+        hash(FIGURE_JS),
+        hash(FIGURE_CSS),
+    );
+    let head = format!(
+        "<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\
+         <style>{FIGURE_CSS}</style></head>"
+    );
+    let end = format!(
+        "{PACKED_LAB}{}</script><script>{UNPACK_JS}</script><script>{FIGURE_JS}</script></body>",
+        packed_lab(&assets)
+    );
+    Ok(pages::alone(story, lang, &assets)
+        .replacen("</head>", &head, 1)
+        .replacen("</body>", &end, 1))
+}
+
+/// Whether RegionScope wrote this content as a single file.
+pub fn is_single_file(content: &[u8]) -> bool {
+    String::from_utf8_lossy(content).contains(PACKED_LAB)
+}
+
+/// The lab's files as JSON, each compressed and after those that it needs. The page is the last.
+fn packed_lab(assets: &Assets) -> String {
+    let page = &assets.0[LAB_PAGE];
+    let mut files: Vec<_> = page.needs.iter().map(|name| &assets.0[name]).collect();
+    // `needs` is transitive, so a file needs more than any file that it refers to.
+    files.sort_by_key(|asset| asset.needs.len());
+    let packed = files.into_iter().chain([page]).map(|asset| {
+        [asset.path.clone(), STANDARD.encode(compress_to_vec_zlib(&asset.content, LEVEL))]
+    });
+    json!(packed.collect::<Vec<_>>()).to_string()
+}

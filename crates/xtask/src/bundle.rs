@@ -1,0 +1,149 @@
+//! Builds the bundle: the wasm modules with their scripts, the lab's styles and `public/`, in one
+//! flat folder. The crate `site` makes the site of it, and the program carries it inside.
+
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Command,
+    thread,
+};
+
+use anyhow::{Context, Result};
+use wasm_bindgen_cli_support::Bindgen;
+
+use crate::{
+    folder,
+    optimise::WasmOpt,
+    workspace::{self, WASM, Workspace},
+};
+
+/// The modules that visitors load; see `crates/modules`.
+const MODULES: [&str; 3] = ["regionscope", "planner", "jq"];
+
+/// The module that only tests and benches load.
+pub(crate) const PROBES: &str = "probes";
+
+/// How the wasm modules are compiled.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Profile {
+    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] for wasm: under a
+    /// name of its own, Cargo would compile all macros and build scripts a second time.
+    Quick,
+    /// As published: Cargo's profile `page`, then wasm-opt.
+    Release,
+}
+
+const QUICK_FLAGS: [&str; 3] = ["-Copt-level=1", "-Cdebug-assertions=off", "-Cstrip=debuginfo"];
+
+/// Builds the bundle into `out`, which is emptied first.
+pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Result<()> {
+    folder::remove(out)?;
+    modules(workspace, profile, &MODULES, out)?;
+    folder::copy(&workspace.root().join("public"), out)?;
+    join_styles(workspace.root(), &out.join("style.css"))
+}
+
+/// Compiles and binds the named modules, and copies their files to `out`.
+pub(crate) fn modules(
+    workspace: &Workspace,
+    profile: Profile,
+    names: &[&str],
+    out: &Path,
+) -> Result<()> {
+    let mut cargo = cargo(workspace, "build", profile)?;
+    for name in names {
+        cargo.args(["--example", &format!("{name}_module")]);
+    }
+    if names.contains(&PROBES) {
+        cargo.args(["--features", PROBES]);
+    }
+    workspace::run(&mut cargo).context("the page does not compile")?;
+    let (built, wasm_opt) = match profile {
+        Profile::Quick => ("debug", None),
+        Profile::Release => ("page", WasmOpt::find(workspace)),
+    };
+    let built = workspace.target().join(WASM).join(built);
+    let finish = |name| folder::copy(&bind(&built, name, wasm_opt.as_ref())?, out);
+    thread::scope(|scope| {
+        let threads: Vec<_> = names.iter().map(|name| scope.spawn(|| finish(name))).collect();
+        threads.into_iter().try_for_each(|thread| thread.join().expect("binding does not panic"))
+    })
+}
+
+/// A Cargo command, such as `build` or `clippy`, for the wasm modules.
+pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> Result<Command> {
+    let mut cargo = workspace.cargo(&[command, "--package", "modules", "--features", "site"]);
+    cargo.args(["--target", WASM, "--target-dir"]).arg(workspace.target());
+    // In wasm raft-rs speaks prost, whose build runs `protoc`.
+    if env::var_os("PROTOC").is_none() {
+        cargo.env("PROTOC", protoc_bin_vendored::protoc_bin_path()?);
+    }
+    let (name, flags) = match profile {
+        Profile::Quick => ("dev", QUICK_FLAGS.map(String::from).into()),
+        Profile::Release => ("page", path_flags(workspace)),
+    };
+    // Cargo separates encoded flags by this control character.
+    cargo.args(["--profile", name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
+    Ok(cargo)
+}
+
+/// Adds the wasm target to the toolchain where it is missing.
+pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
+    let mut library = workspace.command(env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+    library.args(["--print", "target-libdir", "--target", WASM]);
+    if workspace::answer(&mut library).is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+        return Ok(());
+    }
+    println!("adding the target {WASM}");
+    workspace::run(workspace.command("rustup").args(["target", "add", WASM]))
+        .with_context(|| format!("the target {WASM} is missing, and rustup could not add it"))
+}
+
+/// Flags that keep this machine's folders out of the panic messages in a published module.
+fn path_flags(workspace: &Workspace) -> Vec<String> {
+    let home = env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(|| env::home_dir().map(|home| home.join(".cargo")));
+    let sources = home.unwrap_or_default().join("registry").join("src");
+    let folders = fs::read_dir(&sources).into_iter().flatten().flatten().map(|entry| entry.path());
+    let from = folders.chain([workspace.root().to_path_buf()]);
+    from.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect()
+}
+
+/// Binds a compiled module to JavaScript, unless that is done already. Returns the result's folder.
+fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf> {
+    let module = built.join("examples").join(format!("{name}_module.wasm"));
+    let bound = built.join(if wasm_opt.is_some() { "optimised" } else { "bound" }).join(name);
+    let stamp = bound.with_extension("done");
+    let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
+    if modified(&stamp) > modified(&module).max(modified(&env::current_exe()?)) {
+        return Ok(bound);
+    }
+    let mut bindgen = Bindgen::new();
+    bindgen.input_path(module).out_name(name).typescript(false).demangle(false);
+    bindgen.remove_name_section(true).remove_producers_section(true);
+    // The site's scripts name the file of their module themselves.
+    bindgen.omit_default_module_path(name != PROBES).web(true)?;
+    bindgen.generate(&bound).with_context(|| format!("wasm-bindgen cannot bind {name}"))?;
+    if let Some(wasm_opt) = wasm_opt {
+        wasm_opt.optimise(&bound.join(format!("{name}_bg.wasm")))?;
+    }
+    fs::write(stamp, name)?;
+    Ok(bound)
+}
+
+/// Joins the lab's style sheets, in the order of their names: one file is one request. Last comes
+/// that of the figure's table, for where the lab shows it.
+fn join_styles(root: &Path, joined: &Path) -> Result<()> {
+    let mut sheets = folder::files(&root.join("web/style"))?;
+    sheets.push(root.join("crates/site/assets/table.css"));
+    let mut texts: Vec<String> = sheets
+        .iter()
+        .map(|sheet| {
+            fs::read_to_string(sheet).with_context(|| format!("cannot read {}", sheet.display()))
+        })
+        .collect::<Result<_>>()?;
+    if let Some(table) = texts.last_mut() {
+        *table = format!(".replicas {{\n{table}}}\n");
+    }
+    fs::write(joined, texts.concat()).with_context(|| format!("cannot write {}", joined.display()))
+}

@@ -1,0 +1,3 @@
+// The script that wasm-bindgen writes for the crate `jq`.
+export default function init(options: { module_or_path: string | URL }): Promise<{ memory: WebAssembly.Memory }>;
+export function filter(json: string, filter: string): string;
