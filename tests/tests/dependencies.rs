@@ -40,20 +40,6 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
 /// All that `sim` may use: raft-rs and what that forces upon it.
 const SIM_MAY_USE: [&str; 4] = ["getrandom", "protobuf", "raft", "slog"];
 
-/// Licences under which code may come along with ours.
-const LICENCES: [&str; 10] = [
-    "Apache-2.0",
-    "Apache-2.0 WITH LLVM-exception",
-    "BSD-2-Clause",
-    "BSD-3-Clause",
-    "CC0-1.0",
-    "ISC",
-    "MIT",
-    "Unicode-3.0",
-    "Unlicense",
-    "Zlib",
-];
-
 /// Crates of which the page may hold one version only: a second would double what it costs.
 const ONCE: [&str; 8] =
     ["getrandom", "gloo", "gloo-utils", "js-sys", "raft", "wasm-bindgen", "web-sys", "yew"];
@@ -96,16 +82,6 @@ fn versions_are_exact_and_from_the_registry() -> Result<()> {
             continue;
         };
         ensure!(source.starts_with("registry+"), "{} is not from a registry", name(package));
-    }
-    Ok(())
-}
-
-#[test]
-fn licences_allow_ours() -> Result<()> {
-    let metadata = metadata()?;
-    for package in packages(&metadata) {
-        let licence = package["license"].as_str().unwrap_or("none");
-        ensure!(is_allowed(licence), "{} is under {licence}", name(package));
     }
     Ok(())
 }
@@ -169,20 +145,4 @@ fn name(value: &Value) -> &str {
 
 fn requirement(dependency: &Value) -> &str {
     dependency["req"].as_str().unwrap_or_default()
-}
-
-/// Whether each clause of `licence` leaves us a choice that we may take.
-fn is_allowed(licence: &str) -> bool {
-    let plain = licence.replace(['(', ')'], "").replace('/', " OR ");
-    plain.split(" AND ").all(|clause| clause.split(" OR ").any(|l| LICENCES.contains(&l.trim())))
-}
-
-#[test]
-fn licences_with_a_choice_are_allowed_by_any_of_it() {
-    for licence in ["MIT/Apache-2.0", "(MIT OR GPL-3.0) AND Unicode-3.0"] {
-        assert!(is_allowed(licence), "{licence}");
-    }
-    for licence in ["GPL-3.0", "MIT AND GPL-3.0", "none"] {
-        assert!(!is_allowed(licence), "{licence}");
-    }
 }

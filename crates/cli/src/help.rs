@@ -179,6 +179,8 @@ mod tests {
     fn every_example_is_read_by_the_definitions_it_explains() {
         let all = [
             ALL,
+            SERVE,
+            SITE,
             RUN,
             CONTRAST,
             PRECHECK,

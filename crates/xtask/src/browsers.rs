@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 
 use crate::{
-    npm,
+    npm, tools,
     workspace::{self, Workspace},
 };
 
@@ -47,7 +47,7 @@ const MINIBROWSER: [&str; 2] = ["webkit2gtk-4.1/MiniBrowser", "webkitgtk-6.0/Min
 /// The font is for the page's Chinese: without it a screenshot shows boxes.
 const FONT: &str = "fonts-noto-cjk";
 
-/// The version of geckodriver that is built where none is on the PATH.
+/// The version of geckodriver that is installed where none is on the PATH.
 const GECKODRIVER: &str = "0.37.1";
 
 /// The version of the npm package `axe-core`.
@@ -76,19 +76,7 @@ pub(crate) fn chromium_program() -> Option<PathBuf> {
 /// Sees to Firefox, and returns where geckodriver is.
 pub(crate) fn firefox(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &FIREFOX)?;
-    if let Some(driver) = workspace::on_path(&["geckodriver"]) {
-        return Ok(driver);
-    }
-    let root = workspace.target().join(format!("geckodriver-{GECKODRIVER}"));
-    let driver = root.join("bin").join("geckodriver");
-    if !driver.is_file() {
-        println!("no geckodriver here: building {GECKODRIVER} from crates.io");
-        let mut cargo = workspace.cargo(&["install", "geckodriver", "--locked", "--version"]);
-        // Its build is shared by nobody; a debug build is as good a driver, and sooner there.
-        cargo.args([GECKODRIVER, "--debug", "--root"]).arg(&root);
-        workspace::run(&mut cargo).context("geckodriver cannot be built")?;
-    }
-    Ok(driver)
+    tools::provide(workspace, "geckodriver", GECKODRIVER)
 }
 
 /// Sees to WebKit, and returns where MiniBrowser is.

@@ -80,7 +80,7 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
     }
     let (name, flags) = match profile {
         Profile::Quick => ("dev", QUICK_FLAGS.map(String::from).into()),
-        Profile::Release => ("page", path_flags(workspace)),
+        Profile::Release => ("page", path_flags()),
     };
     // Cargo separates encoded flags by this control character.
     cargo.args(["--profile", name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
@@ -100,13 +100,12 @@ pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
 }
 
 /// Flags that keep this machine's folders out of the panic messages in a published module.
-fn path_flags(workspace: &Workspace) -> Vec<String> {
+fn path_flags() -> Vec<String> {
     let home = env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| env::home_dir().map(|home| home.join(".cargo")));
     let sources = home.unwrap_or_default().join("registry").join("src");
     let folders = fs::read_dir(&sources).into_iter().flatten().flatten().map(|entry| entry.path());
-    let from = folders.chain([workspace.root().to_path_buf()]);
-    from.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect()
+    folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect()
 }
 
 /// Binds a compiled module to JavaScript, unless that is done already. Returns the result's folder.

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail};
 use crate::{
     browsers,
     bundle::{self, Profile},
-    javascript,
+    javascript, licences,
     page::{self, Build},
     workspace::{self, Workspace},
 };
@@ -32,12 +32,17 @@ struct Options<'a> {
     filters: &'a [&'a str],
 }
 
-const CHECKS: [Check; 12] = [
+const CHECKS: [Check; 13] = [
     Check { name: "format", claim: "the sources are formatted", run: format },
     Check {
         name: "js",
         claim: "ESLint and tsc accept the JavaScript",
         run: |workspace, _| javascript::check(workspace),
+    },
+    Check {
+        name: "licences",
+        claim: "cargo-deny accepts each licence",
+        run: |workspace, _| licences::check(workspace),
     },
     Check { name: "lint", claim: "clippy has nothing to say", run: lint },
     Check { name: "lint-wasm", claim: "nor has it in the page for wasm32", run: lint_wasm },

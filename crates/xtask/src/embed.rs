@@ -11,6 +11,7 @@ use anyhow::{Context, Result};
 use crate::{
     browsers, checks, folder, npm,
     page::{self, Build},
+    tools,
     workspace::{self, Workspace},
 };
 
@@ -85,14 +86,7 @@ fn lay(
 }
 
 fn mdbook(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
-    let root = workspace.target().join(format!("mdbook-{MDBOOK}"));
-    let program = root.join("bin").join("mdbook");
-    if !program.is_file() {
-        println!("building mdBook {MDBOOK} from crates.io");
-        let mut cargo = workspace.cargo(&["install", "mdbook", "--locked", "--version", MDBOOK]);
-        cargo.args(["--no-default-features", "--debug", "--root"]).arg(&root);
-        workspace::run(&mut cargo).context("mdBook cannot be built")?;
-    }
+    let program = tools::provide(workspace, "mdbook", MDBOOK)?;
     workspace::run(workspace.command(program).arg("build").arg(sources).arg("--dest-dir").arg(site))
 }
 

@@ -26,6 +26,12 @@ mod browsers;
 
 mod npm;
 
+mod tools;
+
+mod licences;
+
+mod dist;
+
 mod lighthouse;
 
 mod embed;
@@ -53,6 +59,8 @@ cargo xtask third-party FOLDER   compare with the tests of PD and TiKV, and read
 cargo xtask build [--address https://HOST/PATH/]
                                  leave the static site in dist/ and print its sizes; the address is
                                  for search engines and previews
+cargo xtask dist                 pack the program with the site inside into target/archives/
+cargo xtask try-install          install the last commit both ways, and play an incident with each
 cargo xtask screenshots          take pictures of the page in every size, theme and language
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
@@ -97,6 +105,8 @@ fn run(arguments: &[String]) -> Result<()> {
         }
         ["third-party", folder] => checks::third_party(&workspace, folder),
         ["third-party"] => bail!("name the folder that has `cases` and `corpus`"),
+        ["dist"] => dist::run(&workspace),
+        ["try-install"] => dist::try_install(&workspace),
         ["bench"] => bench::run(&workspace),
         ["embed"] => embed::run(&workspace),
         ["lighthouse"] => lighthouse::run(&workspace),

@@ -1,0 +1,99 @@
+//! `cargo xtask dist` packs the program for this machine; `try-install` tries both ways to install it.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use anyhow::{Context, Result};
+
+use crate::{
+    browsers, bundle, checks, folder, licences,
+    workspace::{self, Workspace},
+};
+
+const PROGRAM: &str = "regionscope";
+
+/// Each shell, and the name under which it looks for completions.
+const COMPLETIONS: [(&str, &str); 3] =
+    [("bash", "regionscope.bash"), ("fish", "regionscope.fish"), ("zsh", "_regionscope")];
+
+/// Builds the program with the site inside, and prints the path of its archive.
+pub(crate) fn run(workspace: &Workspace) -> Result<()> {
+    bundle::add_wasm_target(workspace)?;
+    workspace::run(&mut workspace.cargo(&[
+        "build",
+        "--release",
+        "--locked",
+        "--package",
+        PROGRAM,
+    ]))?;
+    let program = program_in(&workspace.target().join("release"));
+    println!("{}", pack(workspace, &program, &workspace.target().join("archives"))?.display());
+    Ok(())
+}
+
+/// Installs the last commit with Cargo and from an archive, each into an empty folder outside the
+/// checkout, and runs the test `installed` on both.
+pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
+    browsers::chromium(workspace)?;
+    bundle::add_wasm_target(workspace)?;
+    let scratch = tempfile::tempdir()?;
+    let [installed, unpacked] = ["installed", "unpacked"].map(|name| scratch.path().join(name));
+    let repository = format!("file://{}", workspace.root().display());
+    let mut cargo = workspace.cargo(&["install", "--locked", "--git", &repository, PROGRAM]);
+    cargo.arg("--root").arg(&installed).arg("--target-dir").arg(workspace.target());
+    workspace::run(cargo.current_dir(&scratch))?;
+    // `dist` builds the same program, so it is not compiled a second time.
+    let program = program_in(&installed.join("bin"));
+    let archive = pack(workspace, &program, scratch.path())?;
+    fs::create_dir(&unpacked)?;
+    let mut tar = workspace.command("tar");
+    workspace::run(tar.args(["--strip-components=1", "-xzf"]).arg(archive).current_dir(&unpacked))?;
+    for program in [program, program_in(&unpacked)] {
+        println!("\n== {}", program.display());
+        let mut test = checks::browser_test(workspace, "installed", "about:blank");
+        workspace::run(test.env("REGIONSCOPE_PROGRAM", program))?;
+    }
+    Ok(())
+}
+
+/// Writes the archive of `program` into `out`, and returns its path.
+fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
+    let version = env!("CARGO_PKG_VERSION");
+    let name = format!("{PROGRAM}-{version}-{}-{}", env::consts::ARCH, env::consts::OS);
+    let content = out.join(&name);
+    folder::remove(&content)?;
+    folder::copy(&workspace.root().join("docs"), &content.join("docs"))?;
+    fs::copy(program, program_in(&content))?;
+    for file in ["README.md", "FIDELITY.md", "LICENSE"] {
+        fs::copy(workspace.root().join(file), content.join(file))?;
+    }
+    fs::write(content.join("THIRD-PARTY-LICENSES.txt"), licences::notices(workspace)?)?;
+
+    let ask = |arguments: &[&str]| {
+        let printed = workspace::answer(workspace.command(program).args(arguments));
+        printed.with_context(|| format!("`{PROGRAM} {}` fails", arguments.join(" ")))
+    };
+    let [completions, manual] = ["completions", "man"].map(|name| content.join(name));
+    fs::create_dir(&completions)?;
+    for (shell, file) in COMPLETIONS {
+        fs::write(completions.join(file), ask(&["completions", shell])?)?;
+    }
+    fs::create_dir(&manual)?;
+    let page = ask(&["man"])?;
+    // The main page refers to that of each command as `regionscope\-NAME(1)`.
+    for command in
+        page.lines().filter_map(|line| line.strip_prefix("regionscope\\-")?.strip_suffix("(1)"))
+    {
+        fs::write(manual.join(format!("{PROGRAM}-{command}.1")), ask(&["man", command])?)?;
+    }
+    fs::write(manual.join(format!("{PROGRAM}.1")), page)?;
+
+    let archive = format!("{name}.tar.gz");
+    workspace::run(workspace.command("tar").args(["-czf", &archive, &name]).current_dir(out))?;
+    folder::remove(&content)?;
+    Ok(out.join(archive))
+}
+
+fn program_in(folder: &Path) -> PathBuf {
+    folder.join(PROGRAM).with_extension(env::consts::EXE_EXTENSION)
+}

@@ -1,0 +1,33 @@
+//! Programs from crates.io that the checks run.
+
+use std::path::PathBuf;
+
+use anyhow::{Context, Result};
+
+use crate::workspace::{self, Workspace};
+
+/// Finds a program on the PATH, or installs this version below the target folder.
+///
+/// To compile one takes minutes, so conda-forge's build is preferred where micromamba is at hand.
+pub(crate) fn provide(workspace: &Workspace, name: &str, version: &str) -> Result<PathBuf> {
+    if let Some(program) = workspace::on_path(&[name]) {
+        return Ok(program);
+    }
+    let root = workspace.target().join(format!("{name}-{version}"));
+    let program = root.join("bin").join(name);
+    if let Some(micromamba) = workspace::on_path(&["micromamba"]).filter(|_| !program.is_file()) {
+        println!("installing {name} {version} from conda-forge");
+        let mut create = workspace.command(micromamba);
+        create.args(["create", "--quiet", "--yes", "--override-channels", "--channel=conda-forge"]);
+        create.arg("--prefix").arg(&root).arg(format!("{name}={version}"));
+        workspace::run(&mut create).unwrap_or_else(|error| println!("{error:#}"));
+    }
+    if !program.is_file() {
+        println!("building {name} {version} from crates.io");
+        let mut cargo = workspace.cargo(&["install", name, "--locked", "--version", version]);
+        // A debug build does the job as well, and is there sooner.
+        cargo.args(["--debug", "--root"]).arg(&root).env("CARGO_PROFILE_DEV_DEBUG", "false");
+        workspace::run(&mut cargo).with_context(|| format!("{name} cannot be built"))?;
+    }
+    Ok(program)
+}
