@@ -1,0 +1,91 @@
+# Tests every change. After the tests, main is deployed to GitHub Pages and a tag is released.
+name: CI
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # Ubuntu has its browsers only as snaps; .ci/run installs Debian's.
+    container: rust:1.95-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: bash .ci/run
+
+  install:
+    if: github.event_name != 'pull_request'
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # Cargo cannot install from a shallow clone.
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: cargo package --locked --no-default-features --package 'regionscope*'
+      - run: cargo xtask try-install
+
+  pages:
+    if: github.ref == 'refs/heads/main'
+    needs: [test, install]
+    runs-on: ubuntu-latest
+    concurrency: pages
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - uses: actions/checkout@v7
+      - run: |
+          address=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)
+          echo "ADDRESS=$address" >> "$GITHUB_ENV"
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: cargo xtask build --address "$ADDRESS"
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+      - id: deployment
+        uses: actions/deploy-pages@v5
+
+  archive:
+    if: github.ref_type == 'tag'
+    needs: [test, install]
+    strategy:
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest]
+    runs-on: ${{ matrix.os }}
+    steps:
+      - uses: actions/checkout@v7
+      - run: cargo xtask dist
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archive-${{ matrix.os }}
+          path: target/archives/*.tar.gz
+          if-no-files-found: error
+
+  release:
+    needs: archive
+    runs-on: ubuntu-latest
+    permissions:
+      actions: read
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - run: |
+          gh run download "$GITHUB_RUN_ID" --pattern 'archive-*'
+          mv archive-*/*.tar.gz .
+          sha256sum -- *.tar.gz > SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes ./*.tar.gz SHA256SUMS
