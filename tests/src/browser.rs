@@ -47,13 +47,19 @@ impl Browser {
     /// profile. Errors where `cargo xtask test` has not said by REGIONSCOPE_PAGE at which address
     /// the page is served.
     pub fn open(test: &str) -> Result<Browser> {
+        let browser = Browser::blank(test)?;
+        browser.visit("")?;
+        Ok(browser)
+    }
+
+    /// Like [`Browser::open`], without loading the lab.
+    pub fn blank(test: &str) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test page browser`")?;
         let engine = Engine::asked_for()?;
         let folder = target().join("browser").join(format!("{}-{test}", engine.name()));
         let browser = Browser { running: Running::start(engine, &folder)?, address };
         browser.resize(1440, 900)?;
-        browser.visit("")?;
         Ok(browser)
     }
 

@@ -41,7 +41,6 @@ const copy = async (text) => {
 };
 const answer = {
   ready() {
-    page.dataset.ready = "";
     keepOffline([location.href]).catch(() => {});
   },
   // The next request starts a new worker.

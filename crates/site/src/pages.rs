@@ -90,7 +90,12 @@ pub(crate) fn all(stories: &[Story], assets: &Assets, address: Option<&str>) -> 
     }
     put(&mut files, "embed.js", include_str!("../assets/embed.js"));
     put(&mut files, "404.html", &missing(stories, assets, address));
-    files.insert(PLAN_EXAMPLE.to_owned(), assets.0[PLAN_EXAMPLE].content.clone());
+    // Earlier releases had these in the root.
+    for (name, asset) in &assets.0 {
+        if name == PLAN_EXAMPLE || name.ends_with(".png") || name.ends_with(".svg") {
+            files.insert(name.clone(), asset.content.clone());
+        }
+    }
     if let Some(address) = address {
         add_map(&mut files, stories, address);
     }

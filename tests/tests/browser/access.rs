@@ -27,10 +27,12 @@ impl Axe {
     }
 
     fn look_for(&self, what: &str, browser: &Browser, view: &str) -> Result<()> {
-        let script = format!(
-            "{}; return axe.run(document, {what}).then(found => found.violations);",
-            self.0
-        );
+        // Half a megabyte of script: once for each page is enough.
+        if browser.execute("return 'axe' in window", &[])? == false {
+            browser.execute(&self.0, &[])?;
+        }
+        let script =
+            format!("return window.axe.run(document, {what}).then(found => found.violations);");
         let found = browser.execute(&script, &[json!(null)])?;
         let found = found.as_array().context("axe answers with a list")?;
         // A tooltip belongs to the term that it describes, wherever it stands in the document.

@@ -9,6 +9,7 @@ mod alone;
 mod controls;
 mod determinism;
 mod exercise;
+mod exported;
 mod graph;
 mod input;
 mod kept;

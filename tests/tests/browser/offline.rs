@@ -1,67 +1,192 @@
-//! After the first load the page can be loaded without a network.
+//! The site works without its host, and an update never mixes two builds. The host of these tests
+//! lets the browser cache every file for ten minutes.
 
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use tests::{browser::Browser, engine::Engine, site::Site};
+use serde_json::json;
+use site::{Bundle, Files};
+use tests::site::{Failure, Site};
+use tests::{browser::Browser, engine::Engine, project};
 
 use crate::page::{elapsed, state};
+use crate::plan::plan_the_example;
 
-/// Whether the worker is in charge of the page and has kept its files.
-const KEPT: &str = "if (!navigator.serviceWorker?.controller) return false;
-    return caches.keys().then(names => names.length === 1);";
+const LONG: Duration = Duration::from_secs(60);
 
-/// Whether there is anything to be tested here; says so where there is not.
-fn keeps_pages(browser: &Browser) -> bool {
-    let keeps = browser.engine() != Engine::WebKit;
-    if !keeps {
+/// Runs a test with a browser and a host of its own.
+fn with_host(name: &str, test: impl FnOnce(&Browser, Site, &str) -> Result<()>) -> Result<()> {
+    if Engine::asked_for()? == Engine::WebKit {
         eprintln!("left out: under automation WebKit keeps no page");
-    }
-    keeps
-}
-
-#[test]
-fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
-    let browser = Browser::open("offline")?;
-    if !keeps_pages(&browser) {
         return Ok(());
     }
     let site = Site::start()?;
     let address = site.address();
-    browser.go(&address)?;
-    browser.test_id("play-all")?;
-    browser.wait_longer(Duration::from_secs(60), "a worker that has kept the page", || {
-        Ok(browser.execute(KEPT, &[])? == true)
-    })?;
-    browser.press('.')?;
-    browser.wait_until("a second", || Ok(elapsed(&browser)? == "1000"))?;
-    let before = state(&browser)?;
+    test(&Browser::blank(name)?, site, &address)
+}
+
+/// Waits until the worker is in charge, and so many builds have kept the page at `address`.
+fn wait_until_kept(browser: &Browser, address: &str, builds: usize) -> Result<()> {
+    let count = "return (async () => {
+        const { installing, waiting } = await navigator.serviceWorker.getRegistration() ?? {};
+        if (!navigator.serviceWorker.controller || installing || waiting) return 0;
+        const found = (await caches.keys())
+            .map(cacheName => caches.match(arguments[0], { cacheName }));
+        return (await Promise.all(found)).filter(Boolean).length;
+    })();";
+    browser.wait_longer(LONG, format!("{address} in {builds} caches"), || {
+        Ok(browser.execute(count, &[json!(address)])? == builds)
+    })
+}
+
+/// Stops the host. Only the worker's copy is left, where the browser can empty its HTTP cache.
+fn disconnect(browser: &Browser, site: Site) -> Result<()> {
     drop(site);
-    let asked = "return fetch('card.png', { cache: 'no-store' }).then(() => true, () => false)";
+    let asked = "return fetch('card.png', { cache: 'no-store' }).then(r => r.ok, () => false)";
     ensure!(browser.execute(asked, &[])? == false, "the server still answers");
-    browser.execute("location.reload()", &[])?;
-    browser.test_id("notice")?;
-    browser.wait_until("the run as it was", || Ok(state(&browser)? == before))?;
-    browser.go(&format!("{address}?incident=pd-9624"))?;
-    browser.wait_until("the incident of the address", || {
-        Ok(browser.test_id("incident")?.property("value")?.as_str() == Some("pd-9624"))
+    expire_http_cache(browser)
+}
+
+fn expire_http_cache(browser: &Browser) -> Result<()> {
+    match browser.engine() {
+        Engine::Chromium => browser.devtools("Network.clearBrowserCache", &json!({})),
+        Engine::Firefox | Engine::WebKit => Ok(()),
+    }
+}
+
+/// Runs a filter, whose module the lab fetches only now.
+pub(crate) fn use_jq(browser: &Browser) -> Result<()> {
+    browser.type_all("console-input", "pd-ctl store --jq='.count * 0 + 12345 * 2'")?;
+    browser.test_id("console-input")?.send_keys("\u{e007}")?;
+    browser.wait_until("the filter's result", || {
+        Ok(browser.test_id("console-output")?.text()?.contains("24690"))
+    })
+}
+
+/// A build whose modules work with no script of another build: an export has another name.
+fn build(number: u8) -> Result<Files> {
+    const EXPORT: &[u8] = b"__wbindgen_malloc";
+    let mut bundle = Bundle::of_site(&project::root().join("dist"))?;
+    for name in ["regionscope.js", "regionscope_bg.wasm", "jq.js", "jq_bg.wasm"] {
+        let content = bundle.0.entry(name.to_owned()).or_default();
+        let places: Vec<_> =
+            (0..content.len()).filter(|at| content[*at..].starts_with(EXPORT)).collect();
+        ensure!(!places.is_empty(), "{name} has no such export");
+        for at in places {
+            content[at + 1] = b'0' + number;
+        }
+    }
+    let script = bundle.0.entry("regionscope.js".to_owned()).or_default();
+    script.extend(format!("\nwindow.build = {number};").bytes());
+    site::build(&bundle, &[], None)
+}
+
+/// Opens the lab, and checks that this build has started.
+fn open_build(browser: &Browser, root: &str, number: u8) -> Result<()> {
+    // Going to the same address would be a reload, which bypasses the HTTP cache.
+    browser.go("about:blank")?;
+    browser.go(&format!("{root}lab/"))?;
+    browser.test_id("play")?;
+    let running = browser.execute("return window.build", &[])?;
+    ensure!(running == number, "build {running} runs instead of {number}");
+    Ok(())
+}
+
+#[test]
+fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
+    with_host("offline", |browser, site, root| {
+        browser.go(&format!("{root}lab/"))?;
+        wait_until_kept(browser, "index.html", 1)?;
+        browser.press('.')?;
+        browser.wait_until("a second", || Ok(elapsed(browser)? == "1000"))?;
+        let before = state(browser)?;
+        disconnect(browser, site)?;
+        browser.execute("location.reload()", &[])?;
+        browser.test_id("notice")?;
+        browser.wait_until("the run as it was", || Ok(state(browser)? == before))?;
+        browser.go(&format!("{root}lab/?incident=pd-9624"))?;
+        browser.wait_until("the incident of the address", || {
+            Ok(browser.test_id("incident")?.property("value")?.as_str() == Some("pd-9624"))
+        })
     })
 }
 
 #[test]
-fn what_is_kept_gives_way_to_what_the_network_has() -> Result<()> {
-    let browser = Browser::open("fresh")?;
-    if !keeps_pages(&browser) {
-        return Ok(());
-    }
-    browser.test_id("play-all")?;
-    browser.wait_longer(Duration::from_secs(60), "a worker that has kept the page", || {
-        Ok(browser.execute(KEPT, &[])? == true)
-    })?;
-    let spoil = "return caches.keys().then(([name]) => caches.open(name))
-        .then(cache => cache.put('start.js', new Response('throw new Error(\"old\")',
-            { headers: { 'Content-Type': 'text/javascript' } })));";
-    browser.execute(spoil, &[])?;
-    browser.visit("")?;
-    browser.test_id("play-all").map(drop)
+fn update_never_mixes_two_builds() -> Result<()> {
+    with_host("update", |browser, site, root| {
+        site.publish(build(1)?);
+        open_build(browser, root, 1)?;
+        wait_until_kept(browser, "index.html", 1)?;
+
+        // The update arrives although the HTTP cache and the worker have the first build.
+        site.publish(build(2)?);
+        open_build(browser, root, 2)?;
+        wait_until_kept(browser, "index.html", 2)?;
+
+        // An open tab gets the parts of its own build, which the host no longer has.
+        site.publish(build(3)?);
+        expire_http_cache(browser)?;
+        use_jq(browser)?;
+
+        // An update that cannot be downloaded whole leaves the offline copy alone.
+        site.fail("regionscope_bg", Failure::Cut);
+        let update = "return navigator.serviceWorker.getRegistration().then(async (found) => {
+            await found.update();
+            const worker = found.installing;
+            return new Promise(done => worker.onstatechange = () => done(worker.state));
+        });";
+        ensure!(browser.execute(update, &[])? == "redundant", "half a build was installed");
+        disconnect(browser, site)?;
+        open_build(browser, root, 2)
+    })
+}
+
+#[test]
+fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()> {
+    with_host("offline-all", |browser, site, root| {
+        browser.go(root)?;
+        let press_and_read =
+            |expected: &str| {
+                browser.find(".offline:not([hidden])")?.click()?;
+                browser.wait_longer(LONG, expected, || {
+                    Ok(browser.find(".offline")?.text()? == expected)
+                })
+            };
+        site.fail("pd-5044", Failure::Cut);
+        press_and_read("The download failed. Try again")?;
+        site.mend();
+        press_and_read("Available offline")?;
+        for failure in [Failure::Status(503), Failure::Cut, Failure::Stall] {
+            site.fail("pd-5044", failure);
+            browser.go(&format!("{root}zh/incidents/pd-5044.html"))?;
+            browser.find("body:has(.live) footer")?;
+            let waited = browser.execute("return performance.now()", &[])?;
+            ensure!(waited.as_f64() < Some(LONG.as_secs_f64() * 1e3), "it waited for the host");
+        }
+        disconnect(browser, site)?;
+        browser.go(&format!("{root}plan.html"))?;
+        plan_the_example(browser)?;
+        browser.go(&format!("{root}lab/"))?;
+        use_jq(browser)
+    })
+}
+
+#[test]
+fn planner_explains_a_failed_download_and_then_works_without_a_network() -> Result<()> {
+    with_host("offline-plan", |browser, site, root| {
+        for (part, failure) in [("plan-worker", Failure::Status(503)), ("planner_bg", Failure::Cut)]
+        {
+            site.fail(part, failure);
+            browser.go(&format!("{root}plan.html"))?;
+            browser.wait_until("an explanation", || {
+                Ok(browser.find("[role=status]")?.text()?.contains("could not be downloaded"))
+            })?;
+        }
+        site.mend();
+        plan_the_example(browser)?;
+        wait_until_kept(browser, "plan.html", 1)?;
+        disconnect(browser, site)?;
+        browser.go(&format!("{root}plan.html"))?;
+        plan_the_example(browser)
+    })
 }

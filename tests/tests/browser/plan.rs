@@ -20,12 +20,16 @@ fn wait_for(browser: &Browser, headline: &str) -> Result<()> {
     })
 }
 
+pub(crate) fn plan_the_example(browser: &Browser) -> Result<()> {
+    browser.find("[data-do=example]")?.click()?;
+    wait_for(browser, "Start store 4 or store 8")
+}
+
 #[test]
 fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<()> {
-    let browser = Browser::open("plan")?;
+    let browser = Browser::blank("plan")?;
     browser.visit(PAGE)?;
-    browser.find("[data-do=example]")?.click()?;
-    wait_for(&browser, "Start store 4 or store 8")?;
+    plan_the_example(&browser)?;
     let axe = Axe::load()?;
     for (width, height) in [(1280, 800), (390, 844)] {
         browser.resize(width, height)?;
@@ -68,7 +72,7 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
 
 #[test]
 fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
-    let browser = Browser::open("plan-live")?;
+    let browser = Browser::blank("plan-live")?;
     browser.visit(PAGE)?;
     // The lab would be in another tab, which has a copy of this one's storage.
     let paste = "window.open = () => {
@@ -99,7 +103,7 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
 
 #[test]
 fn folder_is_read_with_the_folders_in_it() -> Result<()> {
-    let browser = Browser::open("plan-folder")?;
+    let browser = Browser::blank("plan-folder")?;
     browser.visit(PAGE)?;
     let drop = "const folder = (...entries) =>
             ({ createReader: () => ({ readEntries: (found) => found(entries.splice(0)) }) });

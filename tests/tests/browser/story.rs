@@ -32,7 +32,7 @@ fn press(browser: &Browser, button: &str) -> Result<()> {
 
 #[test]
 fn story_is_stepped_through_without_webassembly() -> Result<()> {
-    let browser = Browser::open("story")?;
+    let browser = Browser::blank("story")?;
     browser.requests()?;
     browser.visit(FRONT)?;
     browser.find(".live")?;
@@ -57,7 +57,7 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
 
 #[test]
 fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Result<()> {
-    let browser = Browser::open("story-sizes")?;
+    let browser = Browser::blank("story-sizes")?;
     let axe = Axe::load()?;
     for page in ["../incidents/tikv-18440.html", "../zh/incidents/tikv-18440.html"] {
         for (width, height) in SIZES {
@@ -84,7 +84,7 @@ fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Resu
 /// `embed.js` and the examples for documentation give a frame one height for all steps.
 #[test]
 fn no_step_scrolls_in_a_frame() -> Result<()> {
-    let browser = Browser::open("story-frame")?;
+    let browser = Browser::blank("story-frame")?;
     for page in ["../embed/tikv-18440.html", "../zh/embed/tikv-18440.html"] {
         for (width, height) in [(700, 420), (320, 760)] {
             browser.resize(width, height)?;
@@ -122,7 +122,7 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
 
 #[test]
 fn every_incident_can_be_read_on_a_stage() -> Result<()> {
-    let browser = Browser::open("story-readable")?;
+    let browser = Browser::blank("story-readable")?;
     for page in library::ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
     {
         browser.visit(&format!("../{page}.html"))?;
@@ -143,7 +143,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
 
 #[test]
 fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
-    let browser = Browser::open("story-unknown")?;
+    let browser = Browser::blank("story-unknown")?;
     browser.visit("../embed/tikv-18440.html?step=99")?;
     let note = browser.find("[role=alert]")?.text()?;
     ensure!(note.contains("step=99") && note.contains("8"), "it says {note:?}");
@@ -152,7 +152,7 @@ fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
 
 #[test]
 fn picture_in_documentation_becomes_the_figure_whatever_the_page_around_it_does() -> Result<()> {
-    let browser = Browser::open("story-embedded")?;
+    let browser = Browser::blank("story-embedded")?;
     browser.resize(1024, 768)?;
     browser.visit("../404.html")?;
     // The server allows no inline script or style, as strict hosts do.
@@ -181,7 +181,7 @@ fn picture_in_documentation_becomes_the_figure_whatever_the_page_around_it_does(
 
 #[test]
 fn speaker_leaves_for_the_lab_and_returns_with_a_clickers_key() -> Result<()> {
-    let browser = Browser::open("story-stage")?;
+    let browser = Browser::blank("story-stage")?;
     browser.visit("../incidents/tikv-18440.html")?;
     leave_and_return(&browser).context("on the site")?;
     // The same from one file, with nothing beside it and no server.

@@ -1,0 +1,148 @@
+//! `figure` and `site` replace only what they wrote, and `serve` hands out the site.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use anyhow::{Context, Result};
+use site::{Bundle, Files};
+use tempfile::TempDir;
+
+/// A working folder with a site in `dist`, as `cargo xtask build` leaves it.
+struct Folder(TempDir);
+
+impl Folder {
+    fn new() -> Result<Folder> {
+        let folder = Folder(tempfile::tempdir()?);
+        folder.build("first")?;
+        Ok(folder)
+    }
+
+    /// Writes a site whose compiled files are placeholders: nothing here runs them.
+    fn build(&self, module: &str) -> Result<()> {
+        let files = [
+            ("index.html", "<script src=\"planner.js\"></script>"),
+            ("planner.js", "fetch(\"./planner_bg.wasm\")"),
+            ("planner_bg.wasm", module),
+        ];
+        let bundle = Bundle(files.map(|(name, text)| (name.to_owned(), text.into())).into());
+        let files = site::build(&bundle, &[], None)?;
+        files.iter().try_for_each(|(name, content)| self.put(&format!("dist/{name}"), content))
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    fn put(&self, name: &str, content: impl AsRef<[u8]>) -> Result<()> {
+        fs::create_dir_all(self.path(name).with_file_name(""))?;
+        Ok(fs::write(self.path(name), content)?)
+    }
+
+    fn command(&self, arguments: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
+        command.args(arguments.split(' ')).args(["--site", "dist"]).current_dir(&self.0);
+        command
+    }
+
+    fn succeeds(&self, arguments: &str) -> Result<()> {
+        let output = self.command(arguments).output()?;
+        assert!(output.status.success(), "{arguments}: {output:?}");
+        Ok(())
+    }
+
+    /// Checks that a call fails for this reason and changes no file.
+    fn refuses(&self, arguments: &str, reason: &str) -> Result<()> {
+        let before = contents(self.0.path())?;
+        let output = self.command(arguments).output()?;
+        assert_eq!(output.status.code(), Some(64), "{arguments}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains(reason), "{output:?}");
+        assert!(contents(self.0.path())? == before, "{arguments} has changed files");
+        Ok(())
+    }
+}
+
+fn contents(folder: &Path) -> Result<Files> {
+    let mut files = Files::new();
+    for entry in fs::read_dir(folder)? {
+        let path = entry?.path();
+        if path.is_dir() {
+            files.extend(contents(&path)?);
+        } else {
+            files.insert(path.display().to_string(), fs::read(path)?);
+        }
+    }
+    Ok(files)
+}
+
+#[test]
+fn files_of_others_are_kept() -> Result<()> {
+    let folder = Folder::new()?;
+    folder.put("docs/worker.js", "theirs")?;
+    folder.refuses("figure 10350 --out docs", "worker.js was not written by")?;
+    folder.refuses("figure 10350 --out dist", "was not written by")?;
+    folder.put("talk.html", "theirs")?;
+    folder.refuses("figure 10350 --single-file --out talk", "already exists")?;
+    for _ in 0..2 {
+        folder.succeeds("figure 10350 --single-file --out talk.v2")?;
+    }
+    assert!(folder.path("talk.v2.html").is_file());
+    assert_eq!(fs::read(folder.path("talk.html"))?, b"theirs");
+    Ok(())
+}
+
+#[test]
+fn own_files_are_updated_until_somebody_edits_them() -> Result<()> {
+    let folder = Folder::new()?;
+    for module in ["first", "second"] {
+        folder.build(module)?;
+        folder.succeeds("figure 10350 --out docs")?;
+        let lab = |site: &str| fs::read_to_string(folder.path(site).join("lab/index.html"));
+        assert_eq!(lab("docs")?, lab("dist")?);
+    }
+    folder.put("docs/index.html", "edited")?;
+    folder.refuses("figure 10350 --out docs", "index.html was not written by")
+}
+
+#[test]
+fn a_folder_of_the_release_without_a_record_is_updated() -> Result<()> {
+    let folder = Folder::new()?;
+    folder.put("old/lab/split_lazy.wasm", "")?;
+    folder.put("old/index.html", "<title>Theirs</title>")?;
+    folder.refuses("figure 10350 --out old", "index.html was not written by")?;
+    folder.put("old/index.html", "<title>An incident · RegionScope</title>")?;
+    folder.succeeds("figure 10350 --out old")
+}
+
+#[test]
+fn a_figure_does_not_replace_the_whole_site() -> Result<()> {
+    let folder = Folder::new()?;
+    folder.refuses("site --out www --address example.org", "expected an address")?;
+    folder.succeeds("site --out www --address https://example.org/a")?;
+    let map = fs::read_to_string(folder.path("www/sitemap.xml"))?;
+    assert!(map.contains("https://example.org/a/zh/incidents/pd-6107.html"), "{map}");
+    folder.refuses("figure 10350 --out www", "holds the whole site")
+}
+
+#[test]
+fn the_site_is_served_on_loopback() -> Result<()> {
+    let folder = Folder::new()?;
+    let taken = TcpListener::bind("127.0.0.1:0")?;
+    folder.refuses(&format!("serve --port {}", taken.local_addr()?.port()), "in use")?;
+    let mut server = folder.command("serve --port 0").stdout(Stdio::piped()).spawn()?;
+    let mut fetch = || {
+        let mut lines = BufReader::new(server.stdout.take().context("it is piped")?).lines();
+        let line = lines.next().context("it prints nothing")??;
+        let url = &line[line.find("http://127.0.0.1:").context("it is not on loopback")?..];
+        let request =
+            ureq::get(format!("{url}incidents/pd-6107.html")).config().proxy(None).build();
+        anyhow::Ok(request.call()?.body_mut().read_to_string()?)
+    };
+    let page = fetch();
+    server.kill()?;
+    server.wait()?;
+    assert!(page?.contains("data-story=\"pd-6107\""));
+    Ok(())
+}
