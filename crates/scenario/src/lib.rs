@@ -10,7 +10,9 @@
 
 mod file;
 pub mod library;
+pub mod migration;
 mod release_note;
+pub mod revision;
 
 pub mod divergence;
 mod run;
@@ -26,8 +28,11 @@ pub mod story {
     //! What a scenario's figure says: see `docs/scenario-format.md`.
     pub use crate::file::{Cause, Exercise, Health, Look, Subject};
 }
-pub use file::{Check, FileError, Line, Scenario, Step, Text};
-pub use link::{LinkError, MOST_WORLDS, QueryError, Saved, moment, release_notes};
-pub use release_note::release_note;
+pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Scenario, Step, Text};
+pub use link::{
+    LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
+    RecordedOutcome, Saved, moment, release_notes,
+};
+pub use release_note::{release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, Target, Waiting, World};

@@ -5,10 +5,19 @@ use sim::release::Likeness;
 use text::text;
 
 use crate::file::Text;
+use crate::migration::retired_release;
+
+/// The release that is simulated for a name in an address or a flag. Show its [`release_note`].
+pub fn release_named(name: &str) -> Option<Release> {
+    Release::from_name(name).or_else(|| Some(retired_release(name)?.0))
+}
 
 /// `8.5.3 behaves like 8.5.2`, or that the release is newer than what is known here. Nothing for
 /// one that is in the table, or that cannot be simulated.
 pub fn release_note(name: &str) -> Option<Text> {
+    if let Some((_, notice)) = retired_release(name) {
+        return Some(notice);
+    }
     let (release, likeness) = Release::closest(name)?;
     let given = name.strip_prefix('v').unwrap_or(name);
     if given == release.name() {

@@ -168,7 +168,6 @@ expect-world = a cluster of this run: `a`, `b`, `c` or `d`
 expect-run-part = `seed`, `cluster`, `at`, `until` or `look at`
 expect-run-seed = a number, such as `7`
 expect-worlds = at most four clusters
-expect-inputs = at most 10000 inputs
 expect-input = `step`, `knobs of`, `in` or a command
 expect-step-number = the number of a step, starting from `1`
 expect-command = a command

@@ -2,14 +2,43 @@
 
 ## Errors of links
 
-link-not-a-link = The link does not start with #v1.
+link-not-a-link = The link does not start with a version mark, such as #v2.
+link-too-long = The link is too long: the limit is { $characters } characters, and { $mib } MiB when unpacked. Ask for the run as a file
+link-too-large-to-share = This run is too large for a link: the limit is { $characters } characters, and { $mib } MiB when unpacked. Save it as a file instead
 link-newer = The link has version { $version } and requires a newer RegionScope. Reload the page
-link-too-long = The link is too long
 link-damaged = The link is incomplete or has been changed. Copy the whole link again
-query-unknown = Unknown parameter { $name }. Available: incident, a to d, at, seed
 query-twice = The parameter { $name } occurs twice
 query-no-incident = The parameter incident is missing. Available: { $incidents }
 query-unknown-incident = Unknown incident { $id }. Available: { $incidents }
 query-unknown-release = Unknown release { $found } for { $world }. Available: { $releases }
 query-gap = The parameter { $world } requires the one before it
 query-not-a-number = { $name } must be an integer up to { $most }, not { $found }
+query-unknown-revision = Revision { $revision } of this incident is unknown. It may require a newer RegionScope
+expect-revision = a known revision of the scenario (a later one requires a newer RegionScope)
+
+## Notices about earlier versions
+
+migration-format = This was saved in an earlier format of RegionScope. The simulation has been corrected since, so results may differ.
+migration-release = { $given } is no longer simulated. It opens as { $known }.
+migration-id-zero = These commands were left out, because 0 is not an ID: { $commands }.
+link-earlier-revision = This run uses the cluster and steps of revision { $revision } of { $id }. The library now has revision { $current }.
+
+## The outcome in a link
+
+outcome-differs = In this version of RegionScope, the run ends differently than when the link was made.
+outcome-change = Cluster { $cluster }, { $what }: was { $before }, now { $now }.
+outcome-yes = yes
+outcome-no = no
+outcome-solved = exercise solved
+outcome-recovered = unsafe recovery finished
+outcome-recovery-failed = unsafe recovery failed
+outcome-leaderless = Regions without a leader
+outcome-lost = tables with lost writes
+outcome-empty = Regions created empty
+outcome-tiflash = tables waiting for TiFlash
+outcome-dead-peers = dead peers
+outcome-loops = orphaned resolve loops
+outcome-running = running stores
+outcome-offline = Offline stores
+outcome-tombstone = Tombstone stores
+outcome-refused = refused commands

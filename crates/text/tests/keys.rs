@@ -72,7 +72,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 21] = [
+const NOT_OURS: [&str; 22] = [
     // What the real tools print and log.
     "view/src/answer/",
     "view/src/log",
@@ -93,6 +93,7 @@ const NOT_OURS: [&str; 21] = [
     "sim/src/proto/refusal.rs",
     // The words of a command.
     "commands/src/waits.rs",
+    "scenario/src/migration/phrases.rs",
     // Files for other programs.
     "view/src/export/",
     // Reports of broken invariants, which are for programmers, as an assertion is.

@@ -162,7 +162,6 @@ expect-world = 此次运行中的集群：`a`、`b`、`c` 或 `d`
 expect-run-part = `seed`、`cluster`、`at`、`until` 或 `look at`
 expect-run-seed = 数字，如 `7`
 expect-worlds = 最多四个集群
-expect-inputs = 最多 10000 个输入
 expect-input = `step`、`knobs of`、`in` 或命令
 expect-step-number = 步骤编号，从 `1` 开始
 expect-command = 命令

@@ -2,14 +2,43 @@
 
 ## Errors of links
 
-link-not-a-link = 链接不是以 #v1. 开头
+link-not-a-link = 链接开头没有 #v2. 这样的版本标记
+link-too-long = 链接过长：最多 { $characters } 个字符，解压后最多 { $mib } MiB。请改用文件
+link-too-large-to-share = 本次运行过大，无法生成链接：链接最多 { $characters } 个字符，解压后最多 { $mib } MiB。请保存为文件
 link-newer = 链接的版本为 { $version }，需要更新的 RegionScope，请刷新页面
-link-too-long = 链接过长
 link-damaged = 链接不完整或已被修改，请重新复制整个链接
-query-unknown = 未知参数 { $name }。可用：incident、a 至 d、at、seed
 query-twice = 参数 { $name } 出现了两次
 query-no-incident = 缺少参数 incident。可用：{ $incidents }
 query-unknown-incident = 未知的 incident { $id }。可用：{ $incidents }
 query-unknown-release = { $world } 的版本 { $found } 未知。可用：{ $releases }
 query-gap = 参数 { $world } 需要同时指定其前一个参数
 query-not-a-number = { $name } 须为不超过 { $most } 的整数，而不是 { $found }
+query-unknown-revision = 该故障案例没有修订版 { $revision }，可能需要更新的 RegionScope
+expect-revision = 场景的已知修订版（更高的修订版需要更新的 RegionScope）
+
+## Notices about earlier versions
+
+migration-format = 此内容以 RegionScope 的旧格式保存。此后模拟已有修正，结果可能与当时不同。
+migration-release = 已不再模拟 { $given }，现以 { $known } 打开。
+migration-id-zero = 0 不是有效的 ID，已略过以下命令：{ $commands }。
+link-earlier-revision = 本次运行使用 { $id } 修订版 { $revision } 的集群和步骤，案例库中现为修订版 { $current }。
+
+## The outcome in a link
+
+outcome-differs = 在当前版本的 RegionScope 中，本次运行的结果与生成链接时不同。
+outcome-change = 集群 { $cluster }，{ $what }：{ $before } → { $now }。
+outcome-yes = 是
+outcome-no = 否
+outcome-solved = 练习是否完成
+outcome-recovered = Unsafe Recovery 是否完成
+outcome-recovery-failed = Unsafe Recovery 是否失败
+outcome-leaderless = 没有 leader 的 Region 数
+outcome-lost = 丢失写入的表数
+outcome-empty = 新建的空 Region 数
+outcome-tiflash = 等待 TiFlash 副本的表数
+outcome-dead-peers = 失效的副本数
+outcome-loops = 无用的地址解析循环数
+outcome-running = 运行中的 store 数
+outcome-offline = Offline 状态的 store 数
+outcome-tombstone = Tombstone 状态的 store 数
+outcome-refused = 被拒绝的命令数

@@ -64,7 +64,7 @@ fn a_link_brings_back_the_moment_that_was_looked_at() {
     replay(&mut model);
     drop(model.update(Msg::Seek(Seek::Moment(Millis(20_000)))));
     drop(model.update(Msg::Share(ShareMsg::Show)));
-    assert!(model.share.link.starts_with("https://example.org/#v1."));
+    assert!(model.share.link.starts_with("https://example.org/#v2."));
     let link = model.share.link.clone();
     let (_, fragment) = link.split_once('#').expect("it has a fragment");
     let mut other = page();

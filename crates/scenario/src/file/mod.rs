@@ -47,7 +47,7 @@
 
 mod cluster;
 mod layout;
-mod reader;
+pub(crate) mod reader;
 mod story;
 mod writer;
 
@@ -59,6 +59,8 @@ use text::Lang;
 use commands::ParseError;
 use commands::{Condition, Request};
 
+use crate::migration;
+pub use reader::MAX_FILE_BYTES;
 pub use story::{Cause, Exercise, Health, Look, Subject};
 
 /// A cluster, and what is done to it.
@@ -215,11 +217,11 @@ impl fmt::Display for FileError {
 impl std::error::Error for FileError {}
 
 impl Scenario {
-    /// Reads a scenario file; `file` is its name, for errors.
+    /// Reads a scenario file of this or an earlier version; `file` is its name, for errors.
     ///
     /// # Errors
     /// The first thing that is wrong, with its line and column.
     pub fn parse(file: &str, text: &str) -> Result<Scenario, FileError> {
-        reader::read(text).map_err(|error| FileError { file: file.to_owned(), error })
+        migration::read(file, text, reader::read).map(|(scenario, _)| scenario)
     }
 }

@@ -12,14 +12,20 @@ use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
 
 /// The largest file that is read, in bytes: some twenty thousand regions.
-const LARGEST: usize = 8 << 20;
+pub const MAX_FILE_BYTES: usize = 8 << 20;
 
-/// Reads a whole file.
-pub(super) fn read(text: &str) -> Result<Scenario, ParseError> {
-    if LARGEST < text.len() {
-        let problem = Problem::Limit { what: "limit-file", most: LARGEST };
+/// Refuses a scenario file or run file that is too large.
+pub(crate) fn check_size(text: &str) -> Result<(), ParseError> {
+    if MAX_FILE_BYTES < text.len() {
+        let problem = Problem::Limit { what: "limit-file", most: MAX_FILE_BYTES };
         return Err(ParseError { line: 1, column: 1, problem });
     }
+    Ok(())
+}
+
+/// Reads a whole file of the current format.
+pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
+    check_size(text)?;
     let mut reader = Reader::default();
     let mut lines = content(text).peekable();
     while let Some((number, line)) = lines.next() {

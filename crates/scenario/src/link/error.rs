@@ -4,10 +4,11 @@ use std::fmt;
 
 use text::text;
 
+use super::{MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES};
 use crate::file::{FileError, Text};
 use commands::words::is_invisible;
 
-/// Why a link cannot be opened.
+/// Why a link cannot be opened or made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LinkError {
     /// It does not begin as a link does.
@@ -16,6 +17,8 @@ pub enum LinkError {
     Newer(u64),
     /// It is longer than a link may be, or its text is.
     TooLong,
+    /// The run does not fit into a link that could be opened.
+    TooLargeToShare,
     /// Characters are missing or were changed.
     Damaged,
     /// Its text is not that of a run.
@@ -25,10 +28,12 @@ pub enum LinkError {
 impl LinkError {
     /// What is wrong. What the grammar says of a line is in its own words.
     pub fn text(&self) -> Text {
+        let (characters, mib) = (MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES >> 20);
         Text::of(|lang| match self {
             Self::NotALink => lang.text("link-not-a-link").to_owned(),
             Self::Newer(version) => text!(lang, "link-newer", version),
-            Self::TooLong => lang.text("link-too-long").to_owned(),
+            Self::TooLong => text!(lang, "link-too-long", characters, mib),
+            Self::TooLargeToShare => text!(lang, "link-too-large-to-share", characters, mib),
             Self::Damaged => lang.text("link-damaged").to_owned(),
             Self::File(error) => error.to_string(),
         })

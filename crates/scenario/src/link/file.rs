@@ -17,16 +17,16 @@
 //! ```
 //!
 //! Without the line `run` and what follows, it is a scenario at its beginning. A scenario of the
-//! library can be given by its first line alone, as links do.
+//! library can be given by one line, as links do: `scenario tikv-18440 revision 2`.
 
 use sim::{Knobs, Millis, Release};
 
 use super::world::{Difference, difference, knob_named, world};
-use super::{LONGEST_RUN_MS, MOST_INPUTS, MOST_WORLDS, Saved};
-use crate::file::{FileError, Scenario};
-use crate::library;
+use super::{LONGEST_RUN_MS, MOST_WORLDS, Opened, Saved};
+use crate::file::{FileError, reader};
 use crate::run::Target;
 use crate::run::record::{Input, Record, RunInput, check};
+use crate::{library, migration, revision};
 use commands::parse_line;
 use commands::words::Span;
 use commands::words::{Word, Words};
@@ -48,11 +48,11 @@ impl Saved {
         self.below(incident.map_or_else(|| self.scenario.to_string(), str::to_owned))
     }
 
-    /// The same run, with only the id of a scenario that is in the library.
+    /// The same run, with only the ID and revision of a scenario that is in the library.
     pub(super) fn short_file(&self) -> String {
-        self.below(match library::has(&self.scenario) {
-            true => format!("scenario {}\n", self.scenario.id),
-            false => self.scenario.to_string(),
+        self.below(match revision::of(&self.scenario) {
+            Some(revision) => format!("scenario {} revision {revision}\n", self.scenario.id),
+            None => self.scenario.to_string(),
         })
     }
 
@@ -89,36 +89,61 @@ impl Saved {
         out
     }
 
-    /// Reads such a file, or that of a scenario; `file` is its name, for errors.
+    /// The run of [`Opened::from_file`], without notices.
     ///
     /// # Errors
     /// The first thing that is wrong, with its line and column. Nothing is opened then.
     pub fn from_file(file: &str, text: &str) -> Result<Saved, FileError> {
-        let lines = || text.split_inclusive('\n').enumerate();
-        let Some((above, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
-            return read_scenario(file, text).map(Saved::opening);
-        };
-        let head = &text[..lines().take(above).map(|(_, line)| line.len()).sum()];
-        let lines = lines().skip(above + 1);
-        let mut saved = Saved::opening(read_scenario(file, head)?);
-        let read = Section::default().read(&mut saved, above + 1, lines);
-        read.map_err(|error| FileError { file: file.to_owned(), error })?;
-        Ok(saved)
+        Opened::from_file(file, text).map(|opened| opened.saved)
     }
 }
 
-/// A scenario that is written out, or one of the library by its first line alone.
-fn read_scenario(file: &str, text: &str) -> Result<Scenario, FileError> {
-    if let Some(id) = text.trim().strip_prefix("scenario ").filter(|id| !id.contains('\n')) {
-        if let Some(scenario) = library::load(id) {
-            return Ok(scenario);
-        }
-        let what = "expect-incident";
-        let problem = Problem::Expected { what: what.into(), found: Some(id.to_owned()) };
-        let error = ParseError { line: 1, column: "scenario ".len() + 1, problem };
-        return Err(FileError { file: file.to_owned(), error });
+impl Opened {
+    /// Reads a run file or a scenario file of any version; `file` is its name, for errors.
+    ///
+    /// # Errors
+    /// The first thing that is wrong, with its line and column. Nothing is opened then.
+    pub fn from_file(file: &str, text: &str) -> Result<Opened, FileError> {
+        let (opened, notices) = migration::read(file, text, read)?;
+        Ok(Opened { notices: [notices, opened.notices].concat(), ..opened })
     }
-    Scenario::parse(file, text)
+}
+
+fn read(text: &str) -> Result<Opened, ParseError> {
+    reader::check_size(text)?;
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let lines = || text.split_inclusive('\n').enumerate();
+    let Some((above, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {
+        return read_scenario(text, None);
+    };
+    let head = &text[..lines().take(above).map(|(_, line)| line.len()).sum()];
+    let mut opened = read_scenario(head, Some(revision::UNMARKED))?;
+    Section::default().read(&mut opened.saved, above + 1, lines().skip(above + 1))?;
+    Ok(opened)
+}
+
+/// A scenario that is written out, or the line `scenario ID [revision N]` for one of the library.
+/// Without a number it has `default_revision`, or else the current one.
+fn read_scenario(text: &str, default_revision: Option<u64>) -> Result<Opened, ParseError> {
+    let line = text.trim();
+    if !line.starts_with("scenario ") || line.contains('\n') {
+        return Ok(Saved::opening(reader::read(text)?).into());
+    }
+    let mut words = Words::of(1, line);
+    words.skip("scenario");
+    let id = words.word("expect-incident")?;
+    let mut number = default_revision.unwrap_or_else(|| revision::current(id.text));
+    if words.skip("revision") {
+        let word = words.clone().word("expect-revision")?;
+        number = words.count("expect-revision")?;
+        if !(1..=revision::current(id.text)).contains(&number) {
+            return Err(word.expected("expect-revision"));
+        }
+    }
+    words.finish()?;
+    let scenario = revision::load(id.text, number).ok_or_else(|| id.expected("expect-incident"))?;
+    let notices = revision::notice(id.text, number).into_iter().collect();
+    Ok(Opened { saved: Saved::opening(scenario), notices, outcome: None })
 }
 
 /// `8.5.2`, or `like 8.5.2 not_found 3`.
@@ -207,9 +232,6 @@ impl Section {
     ) -> Result<(), ParseError> {
         let at = next_moment(&mut words)?;
         let word = words.word("expect-input")?;
-        if MOST_INPUTS <= self.inputs.len() {
-            return Err(word.expected("expect-inputs"));
-        }
         let action = match word.text {
             "step" => {
                 let what = "expect-step-number";

@@ -1,12 +1,14 @@
 //! A run as text: in a file, in a link, and as an address that people can read.
 //!
-//! A link is `#v1.` and the text of the file, compressed by zlib and written as base64url. It names
-//! a scenario of the library by its id only. The text is read as strictly as a file: the first
-//! error is reported, and nothing is opened. From the first published page on, a later edition
-//! opens every link that an earlier one made; `tests/links` has one of each kind.
+//! A link is `#v2.` and a text, compressed by zlib and written as base64url. The text is the run
+//! file, which names a library scenario by ID and revision, and then the outcome. It is read as
+//! strictly as a file: the first error is reported, and nothing is opened. Links of every earlier
+//! version open too: see `docs/compatibility.md`.
 
+mod address;
 mod error;
 mod file;
+mod outcome;
 mod query;
 mod world;
 
@@ -16,22 +18,23 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 use sim::Millis;
 
-use crate::file::Scenario;
+use crate::file::{Scenario, Text};
+use crate::migration;
+use crate::run::Run;
 use crate::run::record::Record;
 pub use error::LinkError;
 pub use file::moment;
+pub use outcome::RecordedOutcome;
 pub use query::{QueryError, release_notes};
 
-/// What a link begins with.
-const PREFIX: &str = "v1.";
+/// The version of the links that are written.
+const VERSION: u64 = 2;
 /// The longest link that is read, in characters: browsers take more, but e-mail does not.
-const LONGEST: usize = 131_072;
+pub const MAX_LINK_CHARS: usize = 131_072;
 /// The longest text that a link may hold, in bytes. Some kilobytes could stand for gigabytes.
-const MOST_TEXT: usize = 1 << 20;
+pub const MAX_LINK_TEXT_BYTES: usize = 1 << 20;
 /// The level of compression, of 10.
 const LEVEL: u8 = 9;
-/// The most inputs that a saved run may have.
-const MOST_INPUTS: usize = 10_000;
 /// The longest run: 31 days, in milliseconds.
 const LONGEST_RUN_MS: u64 = 31 * 24 * sim::ids::HOUR;
 /// The most worlds there are side by side.
@@ -61,48 +64,113 @@ impl Saved {
         Saved { scenario, record, looked_at: None }
     }
 
-    /// The link, from `v1.` on: what follows the `#` of an address.
+    /// The link without an outcome, from `v2.` on: what follows the `#` of an address. It may be
+    /// too long to open; users get [`Saved::share_link`].
     pub fn link(&self) -> String {
-        let packed = compress_to_vec_zlib(self.short_file().as_bytes(), LEVEL);
-        format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))
+        encode(&self.short_file())
+    }
+
+    /// The link to hand out. It carries the outcome if `run` stands at the end of this record.
+    ///
+    /// # Errors
+    /// If the link could not be opened again.
+    pub fn share_link(&self, run: &Run) -> Result<String, LinkError> {
+        let link = encode(&(self.short_file() + &outcome::write(run, &self.record)));
+        match Opened::from_link(&link) {
+            Ok(_) => Ok(link),
+            Err(LinkError::TooLong) => Err(LinkError::TooLargeToShare),
+            Err(error) => Err(error),
+        }
     }
 
     /// Whether a text is a link of some version, right or wrong: the fragment of an address can be
     /// something else.
     pub fn is_link(text: &str) -> bool {
-        version(text.strip_prefix('#').unwrap_or(text)).is_some()
+        address::link(text).is_some()
     }
 
-    /// Reads a link, with or without what precedes its `v1.`.
+    /// The run of [`Opened::from_link`], without notices.
     ///
     /// # Errors
     /// The first thing that is wrong. Nothing is opened then.
     pub fn from_link(text: &str) -> Result<Saved, LinkError> {
-        let link = text.trim();
-        let link = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
-        if LONGEST < link.len() {
-            return Err(LinkError::TooLong);
-        }
-        let code = link.strip_prefix(PREFIX).ok_or_else(|| match version(link) {
-            Some(version) => LinkError::Newer(version),
-            None => LinkError::NotALink,
-        })?;
-        let packed = URL_SAFE_NO_PAD.decode(code).map_err(|_| LinkError::Damaged)?;
-        let text = decompress_to_vec_zlib_with_limit(&packed, MOST_TEXT);
-        let text = text.map_err(|error| {
-            let is_too_long = error.status == TINFLStatus::HasMoreOutput;
-            if is_too_long { LinkError::TooLong } else { LinkError::Damaged }
-        })?;
-        let text = String::from_utf8(text).map_err(|_| LinkError::Damaged)?;
-        Saved::from_file("link", &text).map_err(LinkError::File)
+        Opened::from_link(text).map(|opened| opened.saved)
     }
 }
 
-/// The version of what begins as a link of some version does.
-fn version(link: &str) -> Option<u64> {
-    let (version, _) = link.strip_prefix('v')?.split_once('.')?;
-    let is_number = !version.is_empty() && version.bytes().all(|byte| byte.is_ascii_digit());
-    version.parse().ok().filter(|_| is_number)
+/// A run that was read from a link, an address or a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Opened {
+    /// The run.
+    pub saved: Saved,
+    /// Sentences to show to the user: an old format, a replaced release, an earlier revision.
+    pub notices: Vec<Text>,
+    /// The outcome to compare with once the run is replayed.
+    pub outcome: Option<RecordedOutcome>,
+}
+
+impl From<Saved> for Opened {
+    fn from(saved: Saved) -> Opened {
+        Opened { saved, notices: Vec::new(), outcome: None }
+    }
+}
+
+impl Opened {
+    /// Reads a link, with or without the address before its `#`.
+    ///
+    /// # Errors
+    /// The first thing that is wrong. Nothing is opened then.
+    pub fn from_link(text: &str) -> Result<Opened, LinkError> {
+        let text = decode(text)?;
+        let parts = text.rsplit_once(outcome::SEPARATOR);
+        let file = parts.map_or(text.as_str(), |(file, _)| file);
+        let mut opened = Opened::from_file("link", file).map_err(LinkError::File)?;
+        if let Some((_, outcome)) = parts {
+            let outcome = RecordedOutcome::read(outcome, &opened.saved.record);
+            opened.outcome = Some(outcome.ok_or(LinkError::Damaged)?);
+        }
+        Ok(opened)
+    }
+
+    /// Reads pasted text that is a link or a short address. `None` if it is neither.
+    pub fn from_address(text: &str) -> Option<Result<Opened, Text>> {
+        // A scenario file may mention an address in a comment or a text.
+        let mut lines = text.trim_start_matches('\u{feff}').lines();
+        if lines.any(|line| line.split_whitespace().next() == Some("scenario")) {
+            return None;
+        }
+        if Saved::is_link(text) {
+            return Some(Opened::from_link(text).map_err(|error| error.text()));
+        }
+        let (_, query) = text.split_once('?')?;
+        Opened::from_query(query).map_err(|error| error.text()).transpose()
+    }
+}
+
+fn encode(text: &str) -> String {
+    let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
+    format!("v{VERSION}.{}", URL_SAFE_NO_PAD.encode(packed))
+}
+
+/// The text in a link.
+fn decode(link: &str) -> Result<String, LinkError> {
+    let (version, code) = address::link(link).ok_or(LinkError::NotALink)?;
+    match version {
+        0 => return Err(LinkError::NotALink),
+        1..=VERSION => {}
+        _ => return Err(LinkError::Newer(version)),
+    }
+    if MAX_LINK_CHARS < "v2.".len() + code.len() {
+        return Err(LinkError::TooLong);
+    }
+    let packed = URL_SAFE_NO_PAD.decode(code).map_err(|_| LinkError::Damaged)?;
+    match decompress_to_vec_zlib_with_limit(&packed, MAX_LINK_TEXT_BYTES) {
+        Ok(text) => String::from_utf8(text).map_err(|_| LinkError::Damaged),
+        Err(error) if error.status == TINFLStatus::HasMoreOutput => Err(LinkError::TooLong),
+        // Two formats say `v1.`. Each has a checksum, which tells them apart.
+        Err(_) if version == 1 => migration::unpack(&packed).ok_or(LinkError::Damaged),
+        Err(_) => Err(LinkError::Damaged),
+    }
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 //! `a` to `d` are the worlds' releases, any patch release from 5.0 on, or the incident's own pair
 //! where none is given; `at` is a moment in milliseconds up to which every step that is not
 //! optional is played; `cure=1` begins the first optional step where the exercise begins; `seed` is
-//! another seed than the incident's. Nothing else is read, and nothing that is wrong is passed
-//! over.
+//! another seed than the incident's; `rev` is the revision of the incident. Other parameters are
+//! ignored, since mail and chat programs add their own. A wrong value is an error.
 
 use std::fmt;
 
@@ -13,11 +13,11 @@ use sim::{Millis, Release};
 use text::text;
 
 use super::error::quoted;
-use super::{LONGEST_RUN_MS, MOST_WORLDS, Saved};
+use super::{LONGEST_RUN_MS, MOST_WORLDS, Opened, Saved, address};
 use crate::file::{Scenario, Text};
-use crate::library;
-use crate::release_note::release_note;
+use crate::release_note::{release_named, release_note};
 use crate::run::record::{Input, RunInput};
+use crate::{library, revision};
 
 /// The names of the worlds' releases.
 const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
@@ -25,8 +25,8 @@ const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
 /// Why such an address cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueryError {
-    /// It names something that is not read.
-    UnknownName(String),
+    /// This version does not have that revision of the incident.
+    NoRevision(u64),
     /// It names the same thing twice.
     Twice(String),
     /// It does not say which incident.
@@ -59,7 +59,7 @@ impl QueryError {
         let incidents = || library::ids().collect::<Vec<_>>().join(", ");
         let releases = || Release::ALL.map(Release::name).join(", ");
         Text::of(|lang| match self {
-            Self::UnknownName(name) => text!(lang, "query-unknown", name = quoted(name)),
+            Self::NoRevision(revision) => text!(lang, "query-unknown-revision", revision),
             Self::Twice(name) => text!(lang, "query-twice", name = quoted(name)),
             Self::NoneNamed => text!(lang, "query-no-incident", incidents = incidents()),
             Self::NoIncident(id) => {
@@ -85,19 +85,26 @@ impl fmt::Display for QueryError {
 
 impl std::error::Error for QueryError {}
 
-impl Saved {
-    /// Reads the part of an address from its `?` on; `None` if there is nothing in it.
+impl Opened {
+    /// Reads the part of an address from its `?` on; `None` if it has none of our parameters.
     ///
     /// # Errors
     /// The first thing that is wrong. Nothing is opened then.
-    pub fn from_query(query: &str) -> Result<Option<Saved>, QueryError> {
-        let query = query.strip_prefix('?').unwrap_or(query);
-        if query.is_empty() {
+    pub fn from_query(query: &str) -> Result<Option<Opened>, QueryError> {
+        let parameters = address::parameters(query);
+        let given = Given::read(&parameters)?;
+        if given == Given::default() {
             return Ok(None);
         }
-        let given = Given::read(query)?;
         let id = given.incident.ok_or(QueryError::NoneNamed)?;
-        let scenario = library::load(id).ok_or_else(|| QueryError::NoIncident(id.to_owned()))?;
+        let revision = match given.revision {
+            Some(revision) => number("rev", revision, u64::MAX)?,
+            None => default_revision(id, given.at.or(given.cure).is_some()),
+        };
+        let scenario = revision::load(id, revision).ok_or_else(|| match library::text(id) {
+            Some(_) => QueryError::NoRevision(revision),
+            None => QueryError::NoIncident(id.to_owned()),
+        })?;
         let mut saved = Saved::opening(scenario);
         let worlds = given.releases()?;
         if !worlds.is_empty() {
@@ -120,7 +127,19 @@ impl Saved {
             let step = place.and_then(|place| cures.get(place)).ok_or_else(none)?;
             saved.record.inputs = with_cure(&saved.scenario, *step);
         }
-        Ok(Some(saved))
+        let notices = given.worlds.into_iter().flatten().filter_map(release_note);
+        let notices = notices.chain(revision::notice(id, revision)).collect();
+        Ok(Some(Opened { saved, notices, outcome: None }))
+    }
+}
+
+impl Saved {
+    /// The run of [`Opened::from_query`], without notices.
+    ///
+    /// # Errors
+    /// The first thing that is wrong. Nothing is opened then.
+    pub fn from_query(query: &str) -> Result<Option<Saved>, QueryError> {
+        Ok(Opened::from_query(query)?.map(|opened| opened.saved))
     }
 
     /// Whether the last thing that is done is one of the cures.
@@ -137,8 +156,8 @@ impl Saved {
         let cure = cures.position(|step| record.inputs == with_cure(scenario, step));
         let is_played = record.inputs == every_step(scenario) || cure.is_some();
         let is_untouched = record.inputs.is_empty() && record.until == Millis::ZERO;
-        let is_known = library::has(scenario);
-        if !is_known || MOST_WORLDS < record.worlds.len() || !(is_played || is_untouched) {
+        let revision = revision::of(scenario)?;
+        if MOST_WORLDS < record.worlds.len() || !(is_played || is_untouched) {
             return None;
         }
         let mut query = format!("?incident={}", scenario.id);
@@ -155,14 +174,22 @@ impl Saved {
         if let Some(cure) = cure {
             query.push_str(&format!("&cure={}", cure + 1));
         }
+        if revision != default_revision(&scenario.id, is_played) {
+            query.push_str(&format!("&rev={revision}"));
+        }
         Some(query)
     }
 }
 
 /// What is to be said of the releases that such an address names. See [`release_note`].
 pub fn release_notes(query: &str) -> Vec<Text> {
-    let given = Given::read(query.strip_prefix('?').unwrap_or(query)).unwrap_or_default();
-    given.worlds.into_iter().flatten().filter_map(release_note).collect()
+    Opened::from_query(query).ok().flatten().map(|opened| opened.notices).unwrap_or_default()
+}
+
+/// The revision of an address without `rev`. Times and cures belong to the steps that they were
+/// written for; an address that only opens an incident follows the library.
+fn default_revision(id: &str, is_played: bool) -> u64 {
+    if is_played { revision::UNMARKED } else { revision::current(id) }
 }
 
 /// What is done where `at` is given: every step, each when the one before it is done.
@@ -186,20 +213,21 @@ fn with_cure(scenario: &Scenario, cure: usize) -> Vec<Input> {
 }
 
 /// What an address says, as it stands there.
-#[derive(Default)]
+#[derive(Default, PartialEq)]
 struct Given<'a> {
     incident: Option<&'a str>,
     worlds: [Option<&'a str>; MOST_WORLDS],
     at: Option<&'a str>,
     cure: Option<&'a str>,
     seed: Option<&'a str>,
+    revision: Option<&'a str>,
 }
 
 impl<'a> Given<'a> {
-    fn read(query: &'a str) -> Result<Given<'a>, QueryError> {
+    fn read(parameters: &'a [(String, String)]) -> Result<Given<'a>, QueryError> {
         let mut given = Given::default();
-        for part in query.split('&') {
-            let (name, value) = part.split_once('=').unwrap_or((part, ""));
+        for (name, value) in parameters {
+            let name = name.as_str();
             let world = WORLDS.iter().position(|world| *world == name);
             let place = match (name, world) {
                 (_, Some(world)) => &mut given.worlds[world],
@@ -207,7 +235,8 @@ impl<'a> Given<'a> {
                 ("at", None) => &mut given.at,
                 ("cure", None) => &mut given.cure,
                 ("seed", None) => &mut given.seed,
-                (_, None) => return Err(QueryError::UnknownName(name.to_owned())),
+                ("rev", None) => &mut given.revision,
+                (_, None) => continue,
             };
             if place.replace(value).is_some() {
                 return Err(QueryError::Twice(name.to_owned()));
@@ -224,7 +253,7 @@ impl<'a> Given<'a> {
                 return Err(QueryError::Gap(world));
             }
             let none = || QueryError::NoRelease { world, found: found.to_owned() };
-            releases.push(Release::from_name(found).ok_or_else(none)?);
+            releases.push(release_named(found).ok_or_else(none)?);
         }
         Ok(releases)
     }
@@ -257,7 +286,7 @@ mod tests {
         let query = "?incident=tikv-18440&a=8.5.3&b=8.5.8";
         let saved = Saved::from_query(query).expect("it is right").expect("it says something");
         assert_eq!(saved.record.worlds[0].0, Some(Release::V8_5_2));
-        let notes = release_notes(query);
+        let notes = Opened::from_query(query).ok().flatten().expect("it opens").notices;
         assert_eq!(notes.len(), 1);
         assert_eq!(notes[0].en, "8.5.3 behaves like 8.5.2.");
     }
@@ -305,7 +334,7 @@ mod tests {
             ("a=8.5.2", "The parameter incident is missing"),
             ("incident", "Unknown incident ``"),
             ("incident=pd-9624&b=8.5.2", "The parameter b requires the one before it"),
-            ("incident=pd-9624&a=4.0.16", "Unknown release `4.0.16` for a"),
+            ("incident=pd-9624&a=4.0.15", "Unknown release `4.0.15` for a"),
             ("incident=pd-9624&at=-1", "at must be an integer up to 2678400000, not `-1`"),
             ("incident=pd-9624&at=2678400001", "at must be an integer"),
             ("incident=pd-9624&at=", "at must be an integer"),
@@ -313,8 +342,7 @@ mod tests {
             ("incident=pd-9624&at=1&cure=0", "cure must be an integer up to 3, not `0`"),
             ("incident=pd-9624&at=1&cure=4", "cure must be an integer up to 3, not `4`"),
             ("incident=pd-9624&at=1&at=2", "The parameter `at` occurs twice"),
-            ("incident=pd-9624&", "Unknown parameter ``"),
-            ("<b>=1", "Unknown parameter `<b>`"),
+            ("incident=pd-9624&rev=99", "Revision 99 of this incident is unknown"),
             ("incident=\u{202e}x", "Unknown incident `\\u{202e}x`"),
         ];
         for (query, printed) in wrong {

@@ -81,31 +81,25 @@ fn a_link_brings_back_the_very_state() {
 fn damaged_links_are_refused() {
     let link = busy().link();
     assert!(link.len() < 400, "{} characters", link.len());
-    for at in PREFIX.len()..link.len() {
+    for at in "v2.".len()..link.len() {
         assert!(Saved::from_link(&link[..at]).is_err(), "cut at {at}");
         let other = if link[at..].starts_with('A') { "B" } else { "A" };
         let changed = format!("{}{other}{}", &link[..at], &link[at + 1..]);
         assert_eq!(Saved::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
     }
-    assert_eq!(Saved::from_link(&link.replacen("v1", "v2", 1)), Err(LinkError::Newer(2)));
+    assert_eq!(Saved::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Newer(3)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(Saved::from_link(other), Err(LinkError::NotALink), "{other}");
     }
-    let long = format!("v1.{}", "A".repeat(LONGEST));
+    let long = format!("v1.{}", "A".repeat(MAX_LINK_CHARS));
     assert_eq!(Saved::from_link(&long), Err(LinkError::TooLong));
-}
-
-/// A link of any text.
-fn link_of(text: &str) -> String {
-    let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
-    format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))
 }
 
 #[test]
 fn links_of_a_wrong_text_are_refused() {
-    let refused = |text: &str| Saved::from_link(&link_of(text)).expect_err("it is wrong");
+    let refused = |text: &str| Saved::from_link(&encode(text)).expect_err("it is wrong");
     let message = |text: &str| refused(text).to_string();
-    assert_eq!(refused(&"#\n".repeat(MOST_TEXT)), LinkError::TooLong);
+    assert_eq!(refused(&"#\n".repeat(MAX_LINK_TEXT_BYTES)), LinkError::TooLong);
     let other = message("scenario tikv-1\nrun\ncluster 8.5.2\nuntil 1s");
     assert!(other.ends_with("but found `tikv-1`"), "{other}");
     // raft-rs panics on a region that nobody can lead.

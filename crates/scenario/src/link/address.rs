@@ -1,0 +1,46 @@
+//! Finds links and parameters in addresses that mail and chat programs have altered: wrapped,
+//! escaped, enclosed in punctuation, or extended by tracking parameters.
+
+use percent_encoding::percent_decode_str;
+
+/// Punctuation that a sentence puts around an address, and base64 padding.
+const PUNCTUATION: &str = ".,;:!?=*'\"`()[]{}<>。，、；：！？（）【】《》「」“”‘’…";
+
+/// The version and the code of the link in a text: `2` and `eNp…` for `https://…#v2.eNp…`.
+pub(super) fn link(text: &str) -> Option<(u64, String)> {
+    let text = unescape(&unwrap(text));
+    let fragment = text.split_once('#').map_or(text.as_str(), |(_, fragment)| fragment);
+    let marked = fragment.trim_start_matches(is_punctuation).strip_prefix('v')?;
+    let (version, rest) = marked.split_once('.')?;
+    let is_number = version.bytes().all(|byte| byte.is_ascii_digit());
+    let code = rest.split(['&', '?']).next()?.trim_end_matches(is_punctuation);
+    Some((version.parse().ok().filter(|_| is_number)?, code.to_owned()))
+}
+
+/// The names, in lower case, and values of the parameters in a query or a whole address.
+pub(super) fn parameters(text: &str) -> Vec<(String, String)> {
+    let text = unwrap(text);
+    let query = text.split('#').next().unwrap_or_default();
+    // Escapes are decoded after splitting: a foreign value may hold an escaped `&at=`.
+    let parameter = |part: &str| {
+        let (name, value) = part.split_once('=').unwrap_or((part, ""));
+        let name = unescape(name).trim_start_matches("amp;").to_ascii_lowercase();
+        (name, unescape(value).trim_end_matches(is_punctuation).to_owned())
+    };
+    query.split(['?', '&']).map(parameter).collect()
+}
+
+/// Joins wrapped lines, without the `>` of a quoted mail.
+fn unwrap(text: &str) -> String {
+    text.lines().map(|line| line.trim_start_matches(['>', ' ']).trim_end()).collect()
+}
+
+/// Decodes percent escapes, and drops spaces and invisible hints for line breaking.
+fn unescape(text: &str) -> String {
+    let is_gap = |c: char| c.is_whitespace() || matches!(c, '\u{ad}' | '\u{200b}' | '\u{feff}');
+    percent_decode_str(text).decode_utf8_lossy().replace(is_gap, "")
+}
+
+fn is_punctuation(c: char) -> bool {
+    PUNCTUATION.contains(c)
+}
