@@ -44,7 +44,9 @@ struct Report<'a> {
     scenario: &'a str,
     seed: u64,
     divergence: Option<Difference>,
-    clusters: Vec<WorldSummary>,
+    clusters: &'a [WorldSummary],
+    /// Deprecated name of `clusters`.
+    worlds: &'a [WorldSummary],
     expected: &'a [Expected],
 }
 
@@ -66,6 +68,7 @@ struct Difference {
 /// Carries it out.
 pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     let mut saved = options.source.load()?;
+    source::keep_clusters(&mut saved.record, 2);
     let [faulty, fixed] = saved.scenario.releases.map(source::world);
     let mut worlds = saved.record.worlds.into_iter();
     let (a, b) = (worlds.next().unwrap_or(faulty), worlds.next().unwrap_or(fixed));
@@ -79,7 +82,14 @@ pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     let mut out = terminal::stdout();
     if options.json {
         let (scenario, seed) = (run.scenario().id.as_str(), run.seed());
-        let report = Report { scenario, seed, divergence, clusters: worlds, expected: &expected };
+        let report = Report {
+            scenario,
+            seed,
+            divergence,
+            clusters: &worlds,
+            worlds: &worlds,
+            expected: &expected,
+        };
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {

@@ -1,5 +1,6 @@
 //! Where a scenario comes from, and how it is played.
 
+use std::fs::File;
 use std::io;
 use std::path::Path;
 
@@ -7,14 +8,15 @@ use anyhow::{Context, Result, anyhow, bail};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
-    FileError, Input, Replay, Run, RunInput, Saved, Scenario, Target, library, release_note,
+    FileError, Input, Opened, Record, RecordedOutcome, Replay, Run, RunInput, Saved, Scenario,
+    Target, library, release_named, release_note,
 };
 use sim::ids::SECOND;
 use sim::{Knobs, Millis, Release};
 use view::Lang;
 
-use crate::help;
 use crate::progress::Progress;
+use crate::{help, terminal};
 
 /// What to run, and how long.
 #[derive(Args)]
@@ -63,17 +65,23 @@ impl Source {
     /// The same in one world: of this release, or else of the first one that it has.
     pub(crate) fn load_in(&self, release: Option<Release>) -> Result<Saved> {
         let mut saved = self.load()?;
-        saved.record.worlds.truncate(1);
-        saved.record.inputs.retain(|input| match input.action {
-            RunInput::Issue { target: Target::One(world), .. }
-            | RunInput::SetKnobs { world, .. } => world == 0,
-            RunInput::Issue { target: Target::All, .. } | RunInput::StartStep(_) => true,
-        });
+        keep_clusters(&mut saved.record, 1);
         if let Some(release) = release {
             saved.record.worlds = vec![world(release)];
         }
         Ok(saved)
     }
+}
+
+/// Drops all but the first `count` clusters of a run, with the inputs that were only for them.
+pub(crate) fn keep_clusters(record: &mut Record, count: usize) {
+    record.worlds.truncate(count);
+    record.inputs.retain(|input| match input.action {
+        RunInput::Issue { target: Target::One(world), .. } | RunInput::SetKnobs { world, .. } => {
+            world < count
+        }
+        RunInput::Issue { target: Target::All, .. } | RunInput::StartStep(_) => true,
+    });
 }
 
 /// A run on its way to where it ends.
@@ -134,25 +142,70 @@ pub(crate) fn is_whole(run: &Run) -> bool {
     has_ended && run.record().inputs.iter().all(is_of_scenario)
 }
 
-/// What a name stands for: an incident or a cluster of the library, a link, or a file.
+/// The run of [`open`], after a notice if a link's run now ends differently.
+///
+/// The comparison needs a replay of its own: commands change the clusters, the seed or the end, and
+/// even dropping a cluster changes when a wait ends.
 pub(crate) fn saved(name: &str) -> Result<Saved> {
+    let Opened { saved, outcome, .. } = open(name)?;
+    if outcome.is_some() {
+        let (run, replay) = Replay::begin(saved.scenario.clone(), saved.record.clone())?;
+        let run = Playback { run, replay, awaits_script: false }.finish(|_| {});
+        compare_outcome(outcome.as_ref(), &run);
+    }
+    Ok(saved)
+}
+
+/// Prints a notice if the replay of a link ended differently than the link says.
+pub(crate) fn compare_outcome(outcome: Option<&RecordedOutcome>, run: &Run) {
+    if let Some(notice) = outcome.and_then(|outcome| outcome.notice(run)) {
+        terminal::print_note(&notice.en);
+    }
+}
+
+/// Opens a scenario of the library, a link or a file, and prints its notices.
+pub(crate) fn open(name: &str) -> Result<Opened> {
+    let opened = find(name)?;
+    opened.notices.iter().for_each(|notice| terminal::print_note(&notice.en));
+    Ok(opened)
+}
+
+/// The text on standard input.
+pub(crate) fn standard_input() -> Result<String> {
+    read_text(io::stdin()).context("cannot read standard input")
+}
+
+/// Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes for `>`.
+fn read_text(mut input: impl io::Read) -> Result<String> {
+    let mut bytes = Vec::new();
+    input.read_to_end(&mut bytes)?;
+    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
+        let (pairs, []) = bytes.as_chunks() else { return None };
+        char::decode_utf16(pairs.iter().copied().map(unit)).collect::<Result<String, _>>().ok()
+    };
+    let text = match bytes.as_slice() {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
+    };
+    text.context("the encoding is unknown; save the text as UTF-8")
+}
+
+fn find(name: &str) -> Result<Opened> {
     if name == "-" {
-        let text = io::read_to_string(io::stdin()).context("cannot read standard input")?;
-        return read("standard input", &text);
+        return read("standard input", &standard_input()?);
     }
     if let Some(scenario) = incident(name) {
-        return Ok(Saved::opening(scenario));
+        return Ok(Saved::opening(scenario).into());
     }
-    if name.contains("#v") || Saved::is_link(name) {
-        return Saved::from_link(name).context("the link cannot be opened");
+    // A file may be named like a link: `v2.scn`.
+    let exists = Path::new(name).exists();
+    if !exists && let Some(opened) = Opened::from_address(name) {
+        return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
-    if let Some(query) = name.find("?incident=").map(|at| &name[at..]) {
-        let saved = Saved::from_query(query).map_err(|error| anyhow!("{}", error.text().en))?;
-        return saved.context("the link names no incident");
-    }
-    if Path::new(name).exists() || name.ends_with(".scn") || name.contains(['/', '\\']) {
-        let text = std::fs::read_to_string(name).with_context(|| format!("cannot read {name}"))?;
-        return read(name, &text);
+    if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
+        let text = File::open(name).map_err(Into::into).and_then(read_text);
+        return read(name, &text.with_context(|| format!("cannot read {name}"))?);
     }
     let known = library::ids().chain(library::clusters().map(|(id, _)| id));
     let known: Vec<&str> = known.collect();
@@ -160,8 +213,8 @@ pub(crate) fn saved(name: &str) -> Result<Saved> {
 }
 
 /// Reads a file; an error shows the line that it is in.
-fn read(name: &str, text: &str) -> Result<Saved> {
-    Saved::from_file(name, text).map_err(|error| {
+fn read(name: &str, text: &str) -> Result<Opened> {
+    Opened::from_file(name, text).map_err(|error| {
         let FileError { error: place, .. } = &error;
         let line = text.lines().nth(place.line - 1).unwrap_or_default();
         anyhow!("{error}{}", pointed_at(line, place.column))
@@ -196,10 +249,10 @@ fn incident(name: &str) -> Option<Scenario> {
 /// Reads `8.5.2` for clap, and says so if another release stands for the one that was asked for.
 pub(crate) fn release(name: &str) -> Result<Release, String> {
     if let Some(note) = release_note(name) {
-        eprintln!("{}", note.en);
+        terminal::print_note(&note.en);
     }
     let known = || Release::ALL.map(Release::range).join(", ");
-    Release::from_name(name).ok_or_else(|| format!("available releases: {}", known()))
+    release_named(name).ok_or_else(|| format!("available releases: {}", known()))
 }
 
 /// Reads `90s` or `1h30m` for clap.

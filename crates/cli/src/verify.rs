@@ -1,10 +1,10 @@
 //! `regionscope verify`: whether a run solves the exercise of its incident.
 
-use std::io::{self, Write as _};
+use std::io::Write as _;
 
 use anyhow::Result;
 use clap::Args;
-use scenario::{Attempt, Run, library};
+use scenario::{Attempt, MAX_LINK_CHARS, Opened, Run, revision};
 use sim::Release;
 use view::Lang;
 
@@ -25,16 +25,17 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     let mut names = Vec::new();
     for run in &options.runs {
         match run.as_str() {
-            "-" => names
-                .extend(io::read_to_string(io::stdin())?.split_whitespace().map(ToOwned::to_owned)),
+            "-" => names.extend(listed(&source::standard_input()?)),
             _ => names.push(run.clone()),
         }
     }
     let (mut out, mut all_solved) = (terminal::stdout(), true);
     for name in names {
-        let saved = source::saved(&name)?;
+        let Opened { saved, outcome, .. } = source::open(&name)?;
         let title = saved.scenario.title.get(Lang::En).to_owned();
         let run = Playback::begin(saved, None)?.finish(|_| {});
+        out.flush()?;
+        source::compare_outcome(outcome.as_ref(), &run);
         match fault(&run) {
             None => {
                 let commands = run.attempt(0).map_or(0, |attempt| attempt.commands);
@@ -49,13 +50,29 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     Ok(Ending::of(all_solved))
 }
 
+/// The names in a list. White space separates them, except within a link that a mail program has
+/// broken into pieces: a link that does not open takes in the words up to the next link.
+fn listed(text: &str) -> Vec<String> {
+    let is_cut = |name: &str| {
+        name.len() < MAX_LINK_CHARS && matches!(Opened::from_address(name), Some(Err(_)))
+    };
+    let mut names: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match names.last_mut() {
+            Some(last) if Opened::from_address(word).is_none() && is_cut(last) => *last += word,
+            _ => names.push(word.to_owned()),
+        }
+    }
+    names
+}
+
 /// What is missing; `None` where the exercise is solved.
 fn fault(run: &Run) -> Option<String> {
     let scenario = run.scenario();
     let Some(exercise) = &scenario.exercise else {
         return Some("this incident has no exercise".to_owned());
     };
-    if !library::has(scenario) {
+    if revision::of(scenario).is_none() {
         return Some("the scenario was changed".to_owned());
     }
     let release = scenario.releases[0];

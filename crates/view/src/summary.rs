@@ -35,6 +35,8 @@ pub struct WorldSummary {
     pub tables: Vec<TableSummary>,
     /// Members that will never answer.
     pub dead_peers: Vec<DeadPeerSummary>,
+    /// Deprecated name of `dead_peers`.
+    ghost_peers: Vec<DeadPeerSummary>,
     /// Resolve attempts that gave no address.
     pub failed_resolves: u64,
     /// PD's counts of regions by what is the matter, under the names by which it exports them.
@@ -62,6 +64,8 @@ pub struct ResolveSummary {
     pub not_found: u64,
     /// For whom it goes on asking although no region of it has a member there.
     pub orphaned_resolve_loops: Vec<u64>,
+    /// Deprecated name of `orphaned_resolve_loops`.
+    needless_loops: Vec<u64>,
 }
 
 /// How one knob is set.
@@ -142,6 +146,7 @@ impl WorldSummary {
         let knobs = cluster.knobs();
         let broken =
             cluster.broken_invariants().iter().map(ToString::to_string).collect::<Vec<_>>();
+        let dead_peers = dead_peers(cluster);
         WorldSummary {
             release: release.map(Release::name),
             knobs: Knob::ALL.iter().map(|knob| knob_summary(*knob, cluster)).collect(),
@@ -151,7 +156,8 @@ impl WorldSummary {
             leaderless: leaderless(cluster),
             recovery: recovery(cluster),
             tables: tables(cluster),
-            dead_peers: dead_peers(cluster),
+            ghost_peers: dead_peers.clone(),
+            dead_peers,
             failed_resolves: cluster.failed_resolves(),
             regions: region_counts(cluster),
             resolves: resolves(cluster),
@@ -217,16 +223,14 @@ fn resolves(cluster: &Cluster) -> BTreeMap<u64, ResolveSummary> {
     let running = cluster.stores().filter(|store| store.is_running());
     let summary = |store: &sim::raftstore::Store| {
         let counts = store.client().metrics().resolves;
+        let loops: Vec<u64> = store.orphaned_resolve_loops().into_iter().map(|id| id.0).collect();
         ResolveSummary {
             success: counts.success,
             failed: counts.failed,
             tombstone: counts.tombstone,
             not_found: counts.not_found,
-            orphaned_resolve_loops: store
-                .orphaned_resolve_loops()
-                .into_iter()
-                .map(|store| store.0)
-                .collect(),
+            needless_loops: loops.clone(),
+            orphaned_resolve_loops: loops,
         }
     };
     running.map(|store| (store.id().0, summary(store))).collect()
