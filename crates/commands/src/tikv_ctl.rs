@@ -74,6 +74,8 @@ fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> 
             "-r" | "--region" | "--regions" => {
                 region = Some(RegionId(id(value, value.text, "expect-region")?));
             }
+            // No limit, which is how the simulation always answers.
+            "--limit" if value.text == "0" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
     }
