@@ -21,6 +21,7 @@ mod pd_control_jq;
 mod pd_ctl;
 mod pd_placement;
 mod pd_unsafe_recovery;
+mod plan_advice;
 mod plan_commands;
 mod plan_page;
 mod precheck;

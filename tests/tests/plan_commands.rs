@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use plan::commands::PlannedCommand;
 use plan::warning::Warning;
 use plan::{Forecast, Plan, Reader, Report, Snapshot, Verdict};
-use scenario::Run;
+use scenario::{Run, Scenario};
 use sim::health::Scope;
 use sim::store::StoreState;
-use sim::{Release, StoreId, TableId};
+use sim::{Millis, Release, StoreId, TableId};
 use tests::console::type_line;
 use tests::script::cluster_of;
 use view::Lang;
@@ -142,6 +142,43 @@ region 30 after test.t leader 3 voters 3 4 5";
         assert!(steps.contains(&PlannedCommand::CheckTable("test.t".to_owned())), "{steps:?}");
         assert_eq!(run.worlds()[0].cluster.health_of(table), [], "{release:?}, {steps:?}");
     }
+}
+
+/// The cluster of tikv#18440 after `pd-recover`: TiFlash is ahead of TiKV in two tables.
+fn after_pd_recover() -> Run {
+    let file = include_str!("../plans/after-pd-recover/cluster.scn");
+    let scenario = Scenario::parse("cluster.scn", file).expect("it is a scenario");
+    let mut run = Run::of_releases(scenario, &[Release::V8_5_2], None).expect("it can run");
+    run.start_all();
+    run.advance(Millis(100_000));
+    run
+}
+
+#[test]
+fn tiflash_replicas_come_back_after_auto_detect() {
+    let mut run = after_pd_recover();
+    let steps = recover(&mut run);
+    assert!(steps.contains(&PlannedCommand::AutoDetect), "{steps:?}");
+    for table in (104..=107).map(TableId) {
+        assert_eq!(run.worlds()[0].cluster.health_of(Scope::Table(table)), [], "{table}");
+    }
+}
+
+#[test]
+fn a_store_without_a_record_gives_every_region_a_leader_again() {
+    let mut run = after_pd_recover();
+    assert_eq!(Plan::of(&snapshot(&mut run), None).bring_back.sets[0], [StoreId(1)]);
+    type_line(&mut run, "start store 1");
+    type_line(&mut run, "wait 3m");
+    let after = snapshot(&mut run);
+    assert_eq!((Plan::of(&after, None).regions.lost(), after.leaders.len()), (0, 30));
+}
+
+#[test]
+fn a_dead_offline_store_is_given_up_with_the_others() {
+    let lines = ["stop store 1,2", "pd-ctl store delete 2", "wait 1m"];
+    let steps = recover(&mut after(CLUSTER, Release::V8_5_7, &lines));
+    assert_eq!(steps[1], PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into()));
 }
 
 /// Three TiKV stores and one of TiFlash: the smallest cluster that can lose its majority.

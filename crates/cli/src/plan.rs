@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, DirEntry, File};
-use std::io::{self, BufReader, BufWriter, Read, Write};
+use std::io::{self, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use clap::Args;
 use plan::commands;
 use plan::report::Section;
@@ -15,6 +15,7 @@ use textwrap::core::display_width;
 use view::Lang;
 
 use crate::Ending;
+use crate::output;
 use crate::plan_json::PlanJson;
 use crate::progress::Progress;
 use crate::source::{self, Language};
@@ -30,7 +31,7 @@ pub(crate) struct Options {
     /// order, folders, or `-` for standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// The IDs of the failed stores [default: those that PD calls Disconnected or Down]
+    /// The IDs of the failed stores [default: those that PD does not hear from]
     #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = store)]
     failed: Option<Vec<StoreId>>,
     /// The releases of TiKV and PD to simulate the recovery on [default: that of the stores, and
@@ -53,8 +54,7 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let (snapshot, unread) = read(&options.files);
     if let Some(path) = &options.save_masked {
-        save_masked(&snapshot, path, lang)
-            .with_context(|| format!("cannot save {}", path.display()))?;
+        output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
     let failed: Option<BTreeSet<StoreId>> =
         options.failed.as_ref().map(|failed| failed.iter().copied().collect());
@@ -67,20 +67,26 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let too_old = options.tikv.iter().filter(|_| 0 < plan.regions.lost());
     let too_old = too_old.filter_map(|release| plan::not_simulated(*release, lang));
     let problems: Vec<String> = unread.iter().cloned().chain(too_old).collect();
+    let verdict = match plan.verdict(&snapshot) {
+        Verdict::NoMajorityLost if !unread.is_empty() => Verdict::NotEnoughData,
+        verdict @ (Verdict::NoMajorityLost | Verdict::MajorityLost | Verdict::NotEnoughData) => {
+            verdict
+        }
+    };
     let mut out = terminal::stdout();
     if options.json {
         serde_json::to_writer(
             &mut out,
-            &PlanJson::of(&snapshot, &plan, &forecasts, &problems, lang),
+            &PlanJson::of(&snapshot, &plan, verdict, &forecasts, &problems, lang),
         )?;
         writeln!(out)?;
     } else {
         print(&mut out, &Report::of(&snapshot, &plan, &forecasts, &problems, lang), lang)?;
     }
     out.flush()?;
-    Ok(match plan.verdict(&snapshot) {
-        Verdict::NoMajorityLost if unread.is_empty() => Ending::AsExpected,
-        Verdict::NoMajorityLost | Verdict::NotEnoughData => Ending::NotEnoughData,
+    Ok(match verdict {
+        Verdict::NoMajorityLost => Ending::AsExpected,
+        Verdict::NotEnoughData => Ending::NotEnoughData,
         Verdict::MajorityLost => Ending::NotAsExpected,
     })
 }
@@ -136,11 +142,9 @@ fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<
 }
 
 /// What a ticket gets. Its first line says so, which the reader skips.
-fn save_masked(snapshot: &Snapshot, path: &Path, lang: Lang) -> io::Result<()> {
-    let mut file = BufWriter::new(File::create_new(path)?);
+fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io::Result<()> {
     writeln!(file, "# {}", lang.text("plan-masked"))?;
-    snapshot.clone().masked().write(&mut file)?;
-    file.flush()
+    snapshot.clone().masked().write(&mut file)
 }
 
 /// What the files say, and why some cannot be read.

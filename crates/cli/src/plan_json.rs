@@ -1,11 +1,11 @@
 //! The plan as `regionscope plan --json` prints it. Fields may be added; these keep their meaning.
 
-use plan::commands::PlannedCommand;
+use plan::commands::{self, PlannedCommand};
 use plan::forecast::{Forecast, Frequency, LossCounts};
 use plan::rehearsal::TiflashRepair;
-use plan::tolerance::{self, Level, Loss};
+use plan::tolerance::{Level, Loss};
 use plan::warning::Warning;
-use plan::{Plan, Progress, Snapshot};
+use plan::{Plan, Progress, Snapshot, Verdict, tiflash};
 use serde::Serialize;
 use sim::{RegionId, StoreId};
 use view::Lang;
@@ -13,6 +13,8 @@ use view::Lang;
 #[derive(Serialize)]
 pub(crate) struct PlanJson<'a> {
     format: u32,
+    /// The exit status in a word.
+    verdict: &'static str,
     read: Read,
     failed: Vec<u64>,
     regions: Regions,
@@ -23,6 +25,15 @@ pub(crate) struct PlanJson<'a> {
     /// Those of which only witnesses are alive: no living store has their data.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     only_witnesses: Vec<u64>,
+    /// Regions that have their majority, but no leader in the files.
+    without_leader: Vec<u64>,
+    /// Regions with a voter that is down, or pending, on a living store.
+    with_down_voter: Vec<u64>,
+    with_pending_voter: Vec<u64>,
+    /// Tables whose rows lack a working TiFlash replica.
+    tiflash_missing: Vec<u64>,
+    /// Unlisted stores that may be started only if no earlier recovery has removed them.
+    may_return: Vec<u64>,
     bring_back: Vec<Group>,
     /// What each failed store would do if it alone came back.
     alone: Vec<Alone>,
@@ -34,6 +45,8 @@ pub(crate) struct PlanJson<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     recovery: Vec<String>,
     commands: Vec<Command>,
+    /// The problems that keep the recovery out of `commands`.
+    withheld: Vec<String>,
     /// What the loss of more would cost; only where every Region has its majority.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     tolerance: Vec<Tolerance>,
@@ -148,6 +161,7 @@ impl PlanJson<'_> {
     pub(crate) fn of<'a>(
         snapshot: &'a Snapshot,
         plan: &Plan,
+        verdict: Verdict,
         forecasts: &[Forecast],
         more: &[String],
         lang: Lang,
@@ -157,9 +171,7 @@ impl PlanJson<'_> {
         let problems = problems.chain(snapshot.problems.iter().map(|problem| problem.text(lang)));
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();
-        let groups = plan
-            .bring_back
-            .sets
+        let groups = commands::sets(snapshot, plan)
             .iter()
             .map(|set| Group { stores: stores(set), regions_regained: plan.regions.lost() });
         let alone = plan.bring_back.alone.iter();
@@ -174,12 +186,14 @@ impl PlanJson<'_> {
         });
         let outside = plan.outside_tables;
         let steps = PlannedCommand::all(snapshot, plan, forecasts.first()).into_iter();
-        let levels = match plan.regions.lost() {
-            0 if !snapshot.regions.is_empty() => tolerance::levels(snapshot, &plan.failed),
-            _ => Vec::new(),
-        };
+        let withheld = Warning::against_recovery(snapshot, plan);
         PlanJson {
             format: 1,
+            verdict: match verdict {
+                Verdict::NoMajorityLost => "no-majority-lost",
+                Verdict::MajorityLost => "majority-lost",
+                Verdict::NotEnoughData => "not-enough-data",
+            },
             read: Read {
                 stores: snapshot.stores.len(),
                 regions: snapshot.regions.len(),
@@ -196,6 +210,11 @@ impl PlanJson<'_> {
             all_voters_lost: regions(&plan.all_voters_lost),
             emptied: regions(&plan.emptied),
             only_witnesses: regions(&plan.only_witnesses),
+            without_leader: regions(&plan.without_leader),
+            with_down_voter: regions(&plan.with_down_voter),
+            with_pending_voter: regions(&plan.with_pending_voter),
+            tiflash_missing: tiflash::missing(snapshot, plan).iter().map(|id| id.0).collect(),
+            may_return: stores(&plan.may_return),
             bring_back: groups.collect(),
             alone: alone
                 .map(|(store, regained)| Alone { store: store.0, regions_regained: *regained })
@@ -211,7 +230,8 @@ impl PlanJson<'_> {
             commands: steps
                 .map(|step| Command { command: step.command(), note: step.note(lang) })
                 .collect(),
-            tolerance: levels.into_iter().map(Tolerance::of).collect(),
+            withheld: withheld.iter().map(|warning| warning.text(lang)).collect(),
+            tolerance: plan.tolerance(snapshot).into_iter().map(Tolerance::of).collect(),
         }
     }
 }

@@ -3,16 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::event::RecoveryStage;
-use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 use text::{Lang, text};
 
-use crate::rehearsal::{Chance, TiflashRepair};
-use crate::stores::Stores;
-use crate::tables::TableIds;
+use crate::rehearsal::Chance;
+use crate::shell::start;
+use crate::tiflash::Resets;
 use crate::warning::Warning;
-use crate::{Forecast, Plan, Progress, Snapshot, Store, mask};
+use crate::{Forecast, Plan, Progress, Snapshot, Store};
 
 /// A command to copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +78,7 @@ impl PlannedCommand {
         }
         if snapshot.stores.is_empty()
             || forecast.is_some_and(|forecast| forecast.fails == Chance::Always)
-            || Warning::all(snapshot, plan).iter().any(Warning::forbids_recovery)
+            || !Warning::against_recovery(snapshot, plan).is_empty()
             || shown.is_some_and(|shown| shown.stage.is_running())
         {
             return Vec::new();
@@ -104,15 +103,12 @@ impl PlannedCommand {
         steps.extend(missing.map(|(left, wanted)| PlannedCommand::AddTikvStores { left, wanted }));
         let left = left(snapshot, plan, Engine::TiFlash).count() as u64;
         let with_tiflash = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| 0 < **wanted);
+        let resets = Resets::of(snapshot, plan, forecast);
         // All tables wait for their learners to go at the same time.
         let mut set_again = Vec::new();
         for (table, ids) in by_sql_name(snapshot, with_tiflash.map(|(id, _)| *id)) {
             let before = ids.iter().map(|id| snapshot.tiflash_replicas[id]).max().unwrap_or(0);
-            let is_reset = ids.iter().any(|id| {
-                let table = forecast.and_then(|forecast| forecast.tables.get(id));
-                let repair = table.and_then(|table| table.tiflash);
-                matches!(repair, Some(TiflashRepair::Reset | TiflashRepair::ResetAndWait))
-            });
+            let is_reset = ids.iter().any(|id| resets.contains(id));
             if is_reset || left == 0 {
                 steps.push(PlannedCommand::RemoveTiflashReplicas(table.clone()));
             }
@@ -255,22 +251,6 @@ pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<(Vec<StoreId>, Strin
     sets.into_iter().map(|set| (set.clone(), start(snapshot, &set))).collect()
 }
 
-/// What starts these stores again where TiUP has deployed the cluster. TiUP knows a TiKV node by
-/// its address: `BaseInstance.ID`. It knows one of TiFlash by a port that PD does not show.
-fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
-    let node = |id: &StoreId| {
-        let meta = snapshot.stores.get(id).map(|store| &store.meta);
-        let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-_:[]".contains(c);
-        let known = meta.filter(|meta| {
-            let can_be_typed = !meta.address.is_empty() && meta.address.chars().all(is_plain);
-            can_be_typed && meta.engine == Engine::TiKv
-        });
-        known.map_or_else(|| mask::address(*id), |meta| meta.address.clone())
-    };
-    let nodes: Vec<String> = stores.iter().map(node).collect();
-    format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))
-}
-
 /// The stores that a recovery has to name, ascending: the failed ones, and Tombstones on which
 /// Regions have members. PD refuses a command that names a store without a record. `pd-ctl store`
 /// leaves out Tombstones, but a recovery that was begun has named them.
@@ -320,25 +300,6 @@ fn offline(snapshot: &Snapshot, named: &[StoreId]) -> Vec<StoreId> {
         store.status == Some(StoreStatus::Offline) && named.binary_search(id).is_err()
     });
     stores.map(|(id, _)| *id).collect()
-}
-
-/// The tables of which a Region has fewer TiFlash replicas than the table wants and there are
-/// stores for.
-pub(crate) fn without_tiflash(snapshot: &Snapshot, plan: &Plan) -> Vec<TableId> {
-    let stores = Stores::of(snapshot, &plan.failed.iter().copied().collect());
-    let left = left(snapshot, plan, Engine::TiFlash).count() as u64;
-    let ids = TableIds::of(snapshot);
-    let mut tables = BTreeSet::new();
-    for region in snapshot.with_ranges() {
-        let is_there = |peer: &&Peer| stores.is_alive(peer.store) && !stores.can_lead(peer.store);
-        let there = region.peers.iter().filter(is_there).count() as u64;
-        let lacks = |table: &&TableId| {
-            let wanted = snapshot.tiflash_replicas.get(table);
-            wanted.is_some_and(|wanted| there < left.min(*wanted))
-        };
-        tables.extend(ids.of_region(region).iter().filter(lacks));
-    }
-    tables.into_iter().collect()
 }
 
 /// Tables as SQL takes their names, each once with its ids: the partitions of a table have ids of

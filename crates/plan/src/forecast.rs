@@ -9,6 +9,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 
 use crate::rehearsal::{self, Chance, Condition, Outlook, Rehearsal, TiflashRepair};
 use crate::tables::TableIds;
+use crate::warning::Warning;
 use crate::{Plan, Snapshot, commands};
 
 /// What comes of the recovery that a plan is about, on one release.
@@ -72,10 +73,12 @@ pub struct TableForecast {
 
 impl Forecast {
     /// Simulates the recovery that the plan's commands begin. `None` where there is none, or PD
-    /// refuses it, or a witness may lead: the simulation has none.
+    /// refuses it, or the living stores are not known, or a witness may lead: the simulation has
+    /// none.
     pub fn of(snapshot: &Snapshot, plan: &Plan, release: Release) -> Option<Forecast> {
         let has_witness = !plan.only_witnesses.is_empty() || !plan.with_witness.is_empty();
-        if plan.regions.lost() == 0 || has_witness {
+        let is_unfounded = || Warning::all(snapshot, plan).iter().any(Warning::forbids_forecast);
+        if plan.regions.lost() == 0 || has_witness || is_unfounded() {
             return None;
         }
         let has_record = |store: &StoreId| snapshot.stores.contains_key(store);

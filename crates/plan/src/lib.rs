@@ -19,6 +19,8 @@ pub mod forecast;
 pub mod tolerance;
 pub mod warning;
 pub mod commands;
+mod shell;
+pub mod tiflash;
 pub mod progress;
 pub mod report;
 

@@ -222,6 +222,9 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::StoresDiffer { .. }
         | Problem::RegionsDiffer { .. }
         | Problem::Outdated { .. }
+        | Problem::ErasedStores { .. }
+        | Problem::ShortDump { .. }
+        | Problem::UnknownEngines { .. }
         | Problem::Keyspaces { .. } => &mut [],
     }
 }

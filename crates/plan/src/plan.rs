@@ -2,27 +2,32 @@
 
 use std::collections::BTreeSet;
 
-use sim::region::Peer;
-use sim::{RegionId, StoreId};
+use sim::region::{Peer, PeerRole};
+use sim::{RegionId, StoreId, TableId};
 
-use crate::bring_back::{BringBack, Patterns};
+use crate::bring_back::{BringBack, Patterns, WithoutSet};
 use crate::quorum::{self, Standing};
 use crate::stores::{StoreState, Stores};
 use crate::tables::{self, OutsideLoss, TableLoss};
+use crate::tolerance::{self, Level};
 use crate::warning::Warning;
-use crate::{Problem, Snapshot};
+use crate::{Problem, Progress, Snapshot};
 
 /// What follows from the members of the Regions alone, while some stores have failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The failed stores, ascending.
     pub failed: Vec<StoreId>,
+    /// Whether the operator has named the failed stores.
+    pub is_explicit: bool,
     /// Stores that PD does not hear from and that are not among the failed ones: the plan holds if
     /// they come back. Ascending.
     pub assumed_to_return: Vec<StoreId>,
-    /// Stores that are gone for good although Regions have members there: Tombstones, and stores
-    /// that PD has no record of. Ascending.
+    /// Tombstones and unlisted stores on which Regions have members. Ascending.
     pub gone: Vec<StoreId>,
+    /// Unlisted stores that [`Plan::bring_back`] counts on, because the listed ones are not enough.
+    /// PD lets a store without a record register again. Ascending. PD: `checkStore`.
+    pub may_return: Vec<StoreId>,
     /// How many Regions stand how.
     pub regions: RegionCounts,
     /// The Regions in [`Standing::MajorityLost`], ascending.
@@ -48,6 +53,12 @@ pub struct Plan {
     /// The Regions without a majority whose living TiKV replicas are all down or pending: they may
     /// lack more than the last writes, or have no data yet. Ascending.
     pub data_in_doubt: Vec<RegionId>,
+    /// The Regions that have their majority, but no leader in the files. Ascending.
+    pub without_leader: Vec<RegionId>,
+    /// The Regions with a voter that is down although its store is alive. Ascending.
+    pub with_down_voter: Vec<RegionId>,
+    /// The Regions with a pending voter that is not down, on a living store. Ascending.
+    pub with_pending_voter: Vec<RegionId>,
     /// Which stores to bring back instead.
     pub bring_back: BringBack,
     /// Every table that has a Region, by its id.
@@ -76,8 +87,8 @@ pub enum Verdict {
     NoMajorityLost,
     /// A Region has lost its majority.
     MajorityLost,
-    /// Stores or Regions are missing, or dead stores were not named, so nobody can say that no
-    /// Region has.
+    /// Stores, Regions or leaders are missing, or dead stores were not named, so nobody can say
+    /// that no Region has.
     NotEnoughData,
 }
 
@@ -98,6 +109,10 @@ pub enum RecoveryAction {
 /// Prints the names of all tables.
 pub const TABLE_NAMES: &str =
     "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID FROM information_schema.tables";
+
+/// Prints the names of all partitions, whose IDs are in the keys of partitioned tables.
+pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \
+    TIDB_PARTITION_ID FROM information_schema.partitions";
 
 impl RecoveryAction {
     /// Whether no data of the Region is left.
@@ -127,7 +142,8 @@ impl Plan {
     /// The plan for a cluster in which exactly the stores `failed` have failed. Without them they
     /// are those that PD does not hear from.
     pub fn of(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Plan {
-        let failed = failed.cloned().unwrap_or_else(|| snapshot.unheard());
+        let (is_explicit, unheard) = (failed.is_some(), snapshot.unheard());
+        let failed = failed.unwrap_or(&unheard).clone();
         let stores = Stores::of(snapshot, &failed);
         let mut regions = RegionCounts::default();
         let (mut majority_lost, mut all_voters_lost) = (Vec::new(), Vec::new());
@@ -135,6 +151,8 @@ impl Plan {
         let (mut only_witnesses, mut with_witness) = (Vec::new(), Vec::new());
         let (mut majority_in_doubt, mut data_in_doubt) = (Vec::new(), Vec::new());
         let (mut actions, mut patterns) = (Vec::new(), Patterns::new());
+        let (mut with_down_voter, mut with_pending_voter) = (Vec::new(), Vec::new());
+        let is_running = |store| stores.is_alive(store) && !unheard.contains(&store);
         for region in &snapshot.regions {
             let (standing, shortages) = quorum::standing(region, |store| !stores.is_alive(store));
             match standing {
@@ -153,8 +171,14 @@ impl Plan {
             };
             let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
             let is_late = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
+            let votes = |peer: &&Peer| peer.role != PeerRole::Learner && is_running(peer.store);
+            let late = || region.peers.iter().filter(|peer| is_late(peer)).filter(votes);
+            with_down_voter.extend(late().any(is_down).then_some(region.id));
+            with_pending_voter.extend((!late().all(is_down)).then_some(region.id));
             match action {
                 RecoveryAction::None if living().any(is_down) => {
+                    // A dead store that is assumed to return brings its peers back.
+                    let is_down = |peer: &Peer| is_down(peer) && is_running(peer.store);
                     let is_silent = |store| {
                         !stores.is_alive(store)
                             || region.peer_on(store).as_ref().is_some_and(is_down)
@@ -177,7 +201,14 @@ impl Plan {
             let is_gone = |store: &StoreId| stores.state(*store) == StoreState::Gone;
             gone.extend(region.peers.iter().map(|peer| peer.store).filter(is_gone));
         }
+        let without_leader = snapshot.with_ranges().iter().filter(|region| {
+            !snapshot.leaders.contains_key(&region.id) && quorum::has_majority(region, is_running)
+        });
+        let mut without_leader: Vec<RegionId> = without_leader.map(|region| region.id).collect();
         for list in [
+            &mut without_leader,
+            &mut with_down_voter,
+            &mut with_pending_voter,
             &mut majority_lost,
             &mut all_voters_lost,
             &mut emptied,
@@ -198,8 +229,20 @@ impl Plan {
                 let end = region.end.bytes();
                 region.start.bytes() < b"n".as_slice() && (end.is_empty() || b"m".as_slice() < end)
             });
+        let mut returnable = stores.returnable();
+        let mut bring_back = BringBack::of(&patterns, &returnable);
+        let mut may_return = Vec::new();
+        if matches!(bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
+            let unlisted = gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
+            may_return = Progress::not_removed(snapshot, unlisted.collect());
+            returnable.extend(&may_return);
+            returnable.sort_unstable();
+            bring_back = BringBack::of(&patterns, &returnable);
+        }
         Plan {
-            assumed_to_return: snapshot.unheard().difference(&failed).copied().collect(),
+            is_explicit,
+            may_return,
+            assumed_to_return: unheard.difference(&failed).copied().collect(),
             gone: gone.into_iter().collect(),
             regions,
             majority_lost,
@@ -210,7 +253,10 @@ impl Plan {
             with_witness,
             majority_in_doubt,
             data_in_doubt,
-            bring_back: BringBack::of(&patterns, &stores.returnable()),
+            without_leader,
+            with_down_voter,
+            with_pending_voter,
+            bring_back,
             tables,
             outside_tables,
             failed: failed.into_iter().collect(),
@@ -236,6 +282,20 @@ impl Plan {
     /// back. Until then the verdict is [`Verdict::NotEnoughData`].
     pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
         !self.assumed_to_return.is_empty() && self.regions.lost() == 0 && self.knows_all(snapshot)
+    }
+
+    /// The cost of further failures; empty unless every Region is known to have its majority.
+    pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<Level> {
+        match self.regions.lost() == 0 && self.knows_all(snapshot) {
+            true => tolerance::levels(snapshot, &self.failed),
+            false => Vec::new(),
+        }
+    }
+
+    /// The IDs of the tables or partitions that are hit and have no name, so no SQL is given.
+    pub(crate) fn unnamed(&self, snapshot: &Snapshot) -> Vec<TableId> {
+        let hit = self.tables.iter().filter(|table| 0 < table.hit).map(|table| table.id);
+        hit.filter(|id| !snapshot.table_names.contains_key(id)).collect()
     }
 
     fn knows_all(&self, snapshot: &Snapshot) -> bool {

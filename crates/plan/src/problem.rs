@@ -63,8 +63,19 @@ pub enum Problem {
         /// The stores.
         stores: Vec<StoreId>,
     },
+    /// The same where the Tombstones were listed, too: PD has no record of these stores.
+    ErasedStores {
+        /// The stores.
+        stores: Vec<StoreId>,
+    },
     /// Nobody gave the states of these stores, so they may be dead.
     UnknownStates {
+        /// The stores.
+        stores: Vec<StoreId>,
+    },
+    /// These stores were given without labels and have only learners. They are taken for TiFlash,
+    /// which is the worse case: its replicas do not save a Region's data.
+    UnknownEngines {
         /// The stores.
         stores: Vec<StoreId>,
     },
@@ -112,6 +123,15 @@ pub enum Problem {
         file: String,
         /// The stores.
         stores: Vec<StoreId>,
+    },
+    /// The output of `tikv-ctl` covers only some of a store's Regions.
+    ShortDump {
+        /// The store.
+        store: StoreId,
+        /// How many Regions it covers.
+        read: usize,
+        /// How many the store has.
+        count: usize,
     },
     /// Nothing in some files could be used.
     NotUsed {
@@ -168,6 +188,15 @@ impl Problem {
             Problem::UnknownStates { stores } => {
                 text!(lang, "plan-unknown-states", stores = list(lang, stores))
             }
+            Problem::ErasedStores { stores } => {
+                text!(lang, "plan-erased-stores", stores = list(lang, stores))
+            }
+            Problem::UnknownEngines { stores } => {
+                text!(lang, "plan-unknown-engines", stores = list(lang, stores))
+            }
+            Problem::ShortDump { store, read, count } => {
+                text!(lang, "plan-short-dump", store, read, count)
+            }
             Problem::StoresDiffer { stores } => {
                 text!(lang, "plan-stores-differ", stores = list(lang, stores))
             }
@@ -205,6 +234,7 @@ impl Problem {
             | Problem::UnknownStates { .. }
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
+            | Problem::UnknownEngines { .. }
             | Problem::StoresDiffer { .. } => Some("pd-ctl store"),
             Problem::CountTooHigh { of, .. }
             | Problem::Cut { of, .. }
@@ -222,8 +252,29 @@ impl Problem {
             | Problem::Outdated { .. }
             | Problem::Keyspaces { .. }
             | Problem::WhichStore { .. }
+            | Problem::ErasedStores { .. }
+            | Problem::ShortDump { .. }
             | Problem::NotUsed { .. } => None,
         }
+    }
+
+    /// Whether entries of this list were lost when it was read.
+    pub(crate) fn cuts(&self, list: ListOf) -> bool {
+        use Problem::{CountTooHigh, Cut, Unreadable};
+        let (CountTooHigh { of, .. } | Cut { of, .. } | Unreadable { of, .. }) = self else {
+            return false;
+        };
+        *of == list
+    }
+
+    /// Whether it leaves open which stores are alive, or which of them vote. A recovery cannot be
+    /// undone, and has to name every failed store.
+    pub(crate) fn hides_stores(&self) -> bool {
+        self.cuts(ListOf::Stores)
+            || matches!(
+                self,
+                Problem::NoStores | Problem::UnknownStates { .. } | Problem::NoRoles { .. }
+            )
     }
 
     /// Whether stores or Regions may be missing, or dead without anybody knowing: then nobody can
@@ -248,6 +299,9 @@ impl Problem {
             | Problem::Outdated { .. }
             | Problem::Keyspaces { .. }
             | Problem::WhichStore { .. }
+            | Problem::ErasedStores { .. }
+            | Problem::ShortDump { .. }
+            | Problem::UnknownEngines { .. }
             | Problem::NotUsed { .. } => false,
         }
     }

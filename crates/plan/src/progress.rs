@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::event::RecoveryStage as Stage;
+use sim::release::RecoveryTimeout;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
@@ -33,7 +34,7 @@ pub struct Progress {
     /// The Regions whose TiFlash replica was ahead of TiKV, and was destroyed.
     pub tiflash_ahead: Vec<RegionId>,
     /// Whether PD has marked stores as Tombstone since the files were saved: it does so with all
-    /// that a command names, at once. They can never come back. PD: `RemoveFailedStores`.
+    /// that a command names, at once. PD: `RemoveFailedStores`.
     pub has_given_up: bool,
     /// The tables that PD calls affected when it has finished. It leaves out those in the middle of
     /// an emptied range.
@@ -49,6 +50,8 @@ pub struct Progress {
 pub enum Departure {
     /// PD waits for dead stores, which the command did not name: it will fail.
     Overlooked(Vec<StoreId>),
+    /// The same on a release that ignores the timeout: it waits for ever (pd#6107).
+    Hangs(Vec<StoreId>),
     /// PD waits for longer than usual.
     Slow(Vec<StoreId>),
     /// Regions got a leader by force that had a majority when the files were written.
@@ -60,6 +63,24 @@ pub enum Departure {
 impl Progress {
     /// How far the recovery is that `show` printed last; `None` if nothing of one was read.
     pub fn of(snapshot: &Snapshot) -> Option<Progress> {
+        let (mut progress, actions) = Progress::parse(snapshot)?;
+        progress.compare(snapshot, &actions);
+        Some(progress)
+    }
+
+    /// Those of these unlisted stores that the recovery in the files has not removed. A recovery
+    /// that names no store (`--auto-detect`) removes them all.
+    pub(crate) fn not_removed(snapshot: &Snapshot, mut unlisted: Vec<StoreId>) -> Vec<StoreId> {
+        if let Some((shown, _)) = Progress::parse(snapshot)
+            && shown.stage != Stage::Idle
+        {
+            unlisted.retain(|store| !shown.failed.is_empty() && !shown.failed.contains(store));
+        }
+        unlisted
+    }
+
+    /// PD's account alone, not yet compared with the plan.
+    fn parse(snapshot: &Snapshot) -> Option<(Progress, Actions)> {
         let begins = |entry: &RecoveryStage| stage(entry) == Some(Stage::CollectReport);
         let all = &snapshot.recovery;
         let first = all.iter().rposition(begins).unwrap_or(0);
@@ -99,7 +120,7 @@ impl Progress {
             ids
         };
         let actions = Actions::of(course.iter().flat_map(|entry| entry.actions.values().flatten()));
-        let mut progress = Progress {
+        let progress = Progress {
             stage: now,
             error,
             failed,
@@ -112,8 +133,7 @@ impl Progress {
             affected_meta: affected("affected meta regions").into_iter().map(RegionId).collect(),
             departures: Vec::new(),
         };
-        progress.compare(snapshot, &actions);
-        Some(progress)
+        Some((progress, actions))
     }
 
     /// Looks where the files said something else.
@@ -144,8 +164,12 @@ impl Progress {
             Stage::ForceLeader < self.stage && self.error.is_none() && !actions.is_cut && !is_later;
         let not_led = &(&lost - &emptied) - &actions.forced;
         let not_led = not_led.into_iter().filter(|_| was_forced).collect();
+        let waits = match snapshot.release().map(|release| release.knobs().recovery_timeout) {
+            Some(RecoveryTimeout::Ignored) => Departure::Hangs,
+            Some(RecoveryTimeout::Kept) | None => Departure::Overlooked,
+        };
         let departures = [
-            (!overlooked.is_empty()).then_some(Departure::Overlooked(overlooked)),
+            some(overlooked).map(waits),
             (is_slow && !slow.is_empty()).then_some(Departure::Slow(slow)),
             some(unexpected).map(Departure::Unexpected),
             some(not_led).map(Departure::NotLed),
@@ -193,6 +217,7 @@ impl Departure {
             Departure::Overlooked(stores) => {
                 text!(lang, "progress-overlooked", stores = list(lang, stores))
             }
+            Departure::Hangs(stores) => text!(lang, "progress-hangs", stores = list(lang, stores)),
             Departure::Slow(stores) => text!(lang, "progress-slow", stores = list(lang, stores)),
             Departure::Unexpected(regions) => {
                 text!(lang, "progress-unexpected", regions = list(lang, regions))

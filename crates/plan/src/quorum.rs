@@ -41,6 +41,11 @@ pub fn standing(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> (Standing
     (standing, shortages)
 }
 
+/// Whether `region` can elect a leader with the living stores.
+pub(crate) fn has_majority(region: &Region, is_alive: impl Fn(StoreId) -> bool) -> bool {
+    shortages(region, |store| !is_alive(store)).is_empty()
+}
+
 /// What `region` lacks for a majority; nothing if it can elect a leader. In a joint state each of
 /// the two configurations needs a majority. Learners never count.
 /// PD: `unsafe_recovery_controller.go:canElectLeader`.

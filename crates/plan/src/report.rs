@@ -6,17 +6,18 @@ use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 use text::{Lang, text};
+use unicode_width::UnicodeWidthStr;
 
 use crate::bring_back::BringBack;
 use crate::commands::{self, PlannedCommand};
 use crate::forecast::{Forecast, Frequency};
 use crate::problem::list;
 use crate::rehearsal::{Chance, Condition, TiflashRepair};
-use crate::snapshot::log_command_for;
 use crate::tables::TableLoss;
+use crate::tiflash::{self, Resets};
 use crate::tolerance::{self, Level, Loss, Mislabeled};
 use crate::warning::Warning;
-use crate::{Plan, Progress, Snapshot, Verdict};
+use crate::{Plan, Problem, Progress, Snapshot, Verdict, shell};
 
 /// How many rows of a list are shown at once.
 const ROWS: usize = 20;
@@ -186,7 +187,7 @@ pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<S
     let first = decides.first().and_then(|store| snapshot.stores.get(store));
     let depends = first.map(|first| {
         let stores: Vec<String> = decides.iter().map(|store| format!("TiFlash {store}")).collect();
-        let command = log_command_for(&first.meta);
+        let command = shell::dump_logs(snapshot, &first.meta);
         text!(lang, "report-tiflash-depends", stores = list(lang, &stores), command)
     });
     meanings.map(|key| lang.text(key).to_owned()).chain(depends).collect()
@@ -274,7 +275,7 @@ impl Page<'_> {
                     text!(lang, "report-add-tikv-stores", left, wanted, more = wanted - left)
                 }));
             }
-            let without = commands::without_tiflash(snapshot, plan);
+            let without = tiflash::missing(snapshot, plan);
             if !without.is_empty() {
                 let tables = self.tables_named(&without);
                 lines.push(text!(lang, "report-tiflash-missing", tables));
@@ -284,9 +285,14 @@ impl Page<'_> {
             }
         }
         // Where the names are known, the commands check the tables.
-        let check = snapshot.table_names.is_empty().then_some("report-check-all");
-        let always = ["report-remove-tombstone", "report-restart"];
-        lines.extend(check.into_iter().chain(always).map(|key| lang.text(key).to_owned()));
+        let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
+        let check = is_unnamed.then_some("report-check-all");
+        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
+        let is_old = snapshot.is_before((7, 3));
+        let storage = (is_old != Some(true)).then_some("report-delete-from-storage");
+        let cache = (is_old != Some(false)).then_some("report-delete-from-cache");
+        let keys = [check, Some("report-remove-tombstone"), Some("report-restart"), storage, cache];
+        lines.extend(keys.into_iter().flatten().map(|key| lang.text(key).to_owned()));
         self.section("report-afterwards", lines)
     }
 
@@ -308,6 +314,7 @@ impl Page<'_> {
         let mut alone = alone.clone();
         alone.sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
         let heading = match sets.first().map(Vec::len) {
+            _ if !plan.may_return.is_empty() => "report-bring-back-unlisted",
             None if alone.iter().any(|(_, regained)| 0 < *regained) => "report-bring-back-some",
             None => "report-bring-back-none",
             Some(1) => "report-bring-back-one",
@@ -365,6 +372,9 @@ impl Page<'_> {
         let command = commands.next().unwrap_or_else(|| "unsafe remove-failed-stores".to_owned());
         let heading = match self.has_begun() {
             true => lang.text("report-recovery-begun").to_owned(),
+            false if !Warning::against_recovery(self.snapshot, plan).is_empty() => {
+                lang.text("report-recovery-withheld").to_owned()
+            }
             false => text!(lang, "report-recovery", command),
         };
         Section { heading, lines }
@@ -453,8 +463,17 @@ impl Page<'_> {
         }
         lines.extend(repairs);
         let found = tiflash_repairs(self.forecasts);
+        let resets = match plan.regions.lost() {
+            0 => Resets::default(),
+            _ => Resets::of(snapshot, plan, self.forecasts.first()),
+        };
+        let assumed = Vec::from_iter(resets.assumed);
+        if !assumed.is_empty() {
+            lines.push(text!(lang, "report-tiflash-assumed", tables = self.tables_named(&assumed)));
+        }
         let is_reset = [TiflashRepair::Reset, TiflashRepair::ResetAndWait];
-        if snapshot.tiflash_replicas.is_empty() && is_reset.iter().any(|one| found.contains(one)) {
+        let needs_reset = !assumed.is_empty() || is_reset.iter().any(|one| found.contains(one));
+        if snapshot.tiflash_replicas.is_empty() && needs_reset {
             lines.push(lang.text("report-tiflash-add-numbers").to_owned());
         }
         if snapshot.rules.is_empty() && !found.is_empty() {
@@ -480,6 +499,10 @@ impl Page<'_> {
             _ if !plan.majority_in_doubt.is_empty() => "report-loss-in-doubt",
             _ if plan.has_majorities_after_return(snapshot) => "report-no-loss-then",
             Verdict::NoMajorityLost => "report-no-loss",
+            _ if !plan.without_leader.is_empty() => "report-no-leader",
+            _ if snapshot.is_complete() || snapshot.problems.iter().any(Problem::hides_stores) => {
+                "report-loss-in-doubt"
+            }
             Verdict::MajorityLost | Verdict::NotEnoughData => "report-no-loss-seen",
         };
         let is_afterwards = self.finished().is_some();
@@ -490,10 +513,15 @@ impl Page<'_> {
         let mut sections = vec![self.section(heading, lines)];
         sections.extend(is_afterwards.then(|| self.afterwards()));
         sections.extend(self.tiflash(Vec::new()));
-        // What more could fail, only all Regions tell.
-        if snapshot.is_complete() {
-            let levels = tolerance::levels(snapshot, &plan.failed);
-            let lines = levels.iter().flat_map(|level| self.level(level)).collect();
+        let levels = plan.tolerance(snapshot);
+        if !levels.is_empty() {
+            let (down, pending) = (&plan.with_down_voter, &plan.with_pending_voter);
+            let down = (!down.is_empty())
+                .then(|| text!(lang, "report-down-voters", regions = list(lang, down)));
+            let pending = (!pending.is_empty())
+                .then(|| text!(lang, "report-pending-voters", regions = list(lang, pending)));
+            let late = down.into_iter().chain(pending).map(Line::from);
+            let lines = late.chain(levels.iter().flat_map(|level| self.level(level))).collect();
             sections.push(Section { heading: lang.text("report-tolerance").to_owned(), lines });
         }
         let labels = tolerance::mislabeled(snapshot);
@@ -535,21 +563,16 @@ impl Page<'_> {
 
     /// The rows with their columns below each other.
     fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Line> {
-        let widest = |column: usize| rows.iter().map(|row| width(&row[column])).max().unwrap_or(0);
+        let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
         let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
         let line = |row: &Vec<String>| {
             let cells = row.iter().zip(&widths);
             let cells =
-                cells.map(|(cell, widest)| format!("{cell}{}", " ".repeat(widest - width(cell))));
+                cells.map(|(cell, widest)| format!("{cell}{}", " ".repeat(widest - cell.width())));
             cells.collect::<Vec<_>>().join("   ").trim_end().to_owned()
         };
         self.first(ROWS, rows.iter().map(line).collect())
     }
-}
-
-/// How many columns of a terminal a text takes: Chinese characters are twice as wide.
-fn width(text: &str) -> usize {
-    text.chars().map(|c| if c < '\u{2E80}' { 1 } else { 2 }).sum()
 }
 
 impl Mislabeled {

@@ -8,7 +8,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::{PeerId, RegionId, StoreId, TableId};
 
-use crate::Problem;
+use crate::{Problem, shell};
 
 /// PD's default, where neither a rule nor a Region tells.
 const MAX_REPLICAS: u64 = 3;
@@ -57,8 +57,11 @@ pub struct Store {
     pub status: Option<StoreStatus>,
     /// The release that it runs, such as `8.5.2`; empty if it was not given.
     pub version: String,
-    /// When PD last heard from it, in milliseconds since the Unix epoch.
+    /// When PD last heard from it, in milliseconds since the Unix epoch. SQL prints no time
+    /// zone, so only differences between stores are meaningful.
     pub last_heartbeat: Option<u64>,
+    /// PD's `physically_destroyed`: it was deleted by force, which cannot be cancelled.
+    pub is_destroyed: bool,
     /// How many Regions have a peer on it, as it reported.
     pub region_count: Option<u64>,
     /// How many of them it leads.
@@ -133,13 +136,13 @@ impl Snapshot {
         let is_known = |id: StoreId| self.logs.keys().any(|(_, store)| *store == id);
         let lives = |store: &&Store| store.status == Some(StoreStatus::Up);
         let running = self.stores.values().filter(lives).map(|store| &store.meta);
-        let unknown = running.filter(|meta| !is_known(meta.id));
-        Some(log_command_for(unknown.min_by_key(|meta| meta.engine == Engine::TiFlash)?))
+        let is_short = |id: StoreId| {
+            self.problems
+                .iter()
+                .any(|it| matches!(it, Problem::ShortDump { store, .. } if *store == id))
+        };
+        let wanted = running.filter(|meta| !is_known(meta.id) || is_short(meta.id));
+        let next = wanted.min_by_key(|meta| (is_short(meta.id), meta.engine == Engine::TiFlash))?;
+        Some(shell::dump_logs(self, next))
     }
-}
-
-/// What prints how far the logs are on a running store.
-pub(crate) fn log_command_for(store: &StoreMeta) -> String {
-    let (id, address) = (store.id, store.peer_address());
-    format!("tikv-ctl --host {address} raft region --all-regions > {id}.json")
 }

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::release::{FailedStoresFrom, OnlineRecovery};
-use sim::store::{Engine, StoreStatus};
+use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
-use crate::Snapshot;
+use crate::{Snapshot, Store};
 
 /// The newest release with long-term support that can be simulated.
 const LATEST: Release = Release::V8_5_8;
@@ -26,14 +26,29 @@ pub fn not_simulated(release: Release, lang: Lang) -> Option<String> {
 }
 
 impl Snapshot {
-    /// The stores that PD does not hear from: those it calls Disconnected or Down.
+    /// The stores that PD does not hear from. An Offline store keeps that state when it dies, so
+    /// its heartbeat decides. PD: `BuildStoreInfo`.
     pub fn unheard(&self) -> BTreeSet<StoreId> {
-        let is_unheard = |status| match status {
+        let is_unheard = |store: &&Store| match store.status {
             Some(StoreStatus::Disconnected | StoreStatus::Down) => true,
-            Some(StoreStatus::Up | StoreStatus::Offline | StoreStatus::Tombstone) | None => false,
+            Some(StoreStatus::Offline) => store.is_destroyed || self.is_heard(store) == Some(false),
+            Some(StoreStatus::Up | StoreStatus::Tombstone) | None => false,
         };
-        let unheard = self.stores.iter().filter(|(_, store)| is_unheard(store.status));
-        unheard.map(|(id, _)| *id).collect()
+        self.stores.values().filter(is_unheard).map(|store| store.meta.id).collect()
+    }
+
+    /// Whether a store's heartbeat is recent; `None` if the files do not tell. They have no time of
+    /// their own, so the heartbeats of the stores that are Up stand for the present.
+    pub(crate) fn is_heard(&self, store: &Store) -> Option<bool> {
+        let up = self.stores.values().filter(|store| store.status == Some(StoreStatus::Up));
+        let now = up.filter_map(|store| store.last_heartbeat).max()?;
+        Some(now.saturating_sub(store.last_heartbeat?) <= DISCONNECTED_AFTER)
+    }
+
+    /// Whether the cluster is older than this major and minor version; `None` if unknown.
+    pub(crate) fn is_before(&self, version: (u32, u32)) -> Option<bool> {
+        let mut numbers = self.version()?.split('.').map(|number| number.parse::<u32>().ok());
+        Some((numbers.next()??, numbers.next()??) < version)
     }
 
     /// The release that most TiKV stores run, or the one that stands for it. `None` if it is not
@@ -80,7 +95,7 @@ pub(crate) enum StoreState {
     Alive,
     /// Dead, but it can come back.
     Failed,
-    /// A Tombstone, or PD has no record of it: PD would not let it register again.
+    /// A Tombstone, or a store that PD does not list.
     Gone,
 }
 

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::region::{PeerRole, Region};
+use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 
@@ -65,6 +65,8 @@ pub enum Mislabeled {
 /// The members of Regions that lie on the same stores in the same roles.
 struct Pattern<'a> {
     region: &'a Region,
+    /// The stores whose voter is down.
+    down: Vec<StoreId>,
     regions: usize,
     tables: BTreeSet<TableId>,
 }
@@ -73,16 +75,21 @@ struct Pattern<'a> {
 /// stores last.
 pub fn levels(snapshot: &Snapshot, failed: &[StoreId]) -> Vec<Level> {
     let stores = Stores::of(snapshot, &failed.iter().copied().collect());
-    let mut patterns: BTreeMap<Vec<(StoreId, PeerRole)>, Pattern<'_>> = BTreeMap::new();
+    // A dead store that is assumed to return brings its peers back.
+    let unheard = snapshot.unheard();
+    let is_down =
+        |peer: &Peer| snapshot.down_peers.contains(&peer.id) && !unheard.contains(&peer.store);
+    let mut patterns: BTreeMap<Vec<(StoreId, PeerRole, bool)>, Pattern<'_>> = BTreeMap::new();
     for region in &snapshot.regions {
-        let mut voters: Vec<(StoreId, PeerRole)> = region
+        let mut voters: Vec<(StoreId, PeerRole, bool)> = region
             .peers
             .iter()
             .filter(|peer| peer.role != PeerRole::Learner)
-            .map(|peer| (peer.store, peer.role))
+            .map(|peer| (peer.store, peer.role, is_down(peer)))
             .collect();
         voters.sort_unstable();
-        let new = || Pattern { region, regions: 0, tables: BTreeSet::new() };
+        let down = voters.iter().filter(|(.., down)| *down).map(|(store, ..)| *store).collect();
+        let new = || Pattern { region, down, regions: 0, tables: BTreeSet::new() };
         let pattern = patterns.entry(voters).or_insert_with(new);
         pattern.regions += 1;
         pattern.tables.extend(region.start.table());
@@ -126,6 +133,7 @@ fn level(
     for pattern in patterns {
         let loses = |lost: &[&String]| {
             let is_dead = |store| match groups.get(&store) {
+                _ if pattern.down.contains(&store) => true,
                 Some(group) => lost.contains(&group),
                 None => !stores.is_alive(store),
             };
@@ -195,7 +203,8 @@ fn location_labels(snapshot: &Snapshot) -> Vec<String> {
 /// The labels that do not fit.
 pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let is_tikv = |store: &&Store| {
-        store.meta.engine == Engine::TiKv && store.status != Some(StoreStatus::Tombstone)
+        store.meta.engine == Engine::TiKv
+            && store.status.is_some_and(|it| it != StoreStatus::Tombstone)
     };
     let stores = || snapshot.stores.values().filter(is_tikv);
     let mut machines: BTreeMap<&str, Vec<&Store>> = BTreeMap::new();

@@ -1,13 +1,15 @@
 //! What stands in the way of a recovery, or makes it worse, in words.
 
-use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
-use sim::{RegionId, StoreId};
+use std::collections::BTreeSet;
+
+use sim::store::{Engine, StoreStatus};
+use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 
 use crate::bring_back::WithoutSet;
-use crate::commands;
+use crate::plan::{PARTITION_NAMES, TABLE_NAMES};
 use crate::problem::list;
-use crate::{Plan, Snapshot};
+use crate::{Plan, Problem, Progress, Snapshot, commands, quorum};
 
 /// Something about the stores or the Regions that the operator has to know before a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,9 +26,28 @@ pub enum Warning {
     NoRecord(Vec<StoreId>),
     /// Regions have members on these Tombstones.
     Tombstones(Vec<StoreId>),
-    /// These stores are being taken offline, and PD no longer hears from them. It calls them
-    /// neither Disconnected nor Down.
+    /// These Offline stores are silent or marked as destroyed, and count as failed by default.
     SilentOffline(Vec<StoreId>),
+    /// These Offline stores do not count as failed, and nothing shows that they are alive.
+    OfflineInDoubt {
+        /// The stores.
+        stores: Vec<StoreId>,
+        /// How many Regions have no majority if they are dead.
+        lost: usize,
+    },
+    /// The files do not tell which stores are alive, or which of them vote.
+    StoresInDoubt,
+    /// These unlisted stores lead Regions. PD learns leaders only from stores that it has a record
+    /// of, so they are Tombstones or the list is filtered. `--auto-detect` helps in neither case.
+    UnlistedLeaders(Vec<StoreId>),
+    /// These stores may be able to register again. See [`Plan::may_return`].
+    MayReturn(Vec<StoreId>),
+    /// The running stores take a store without a record for a Tombstone (tikv#19980).
+    RestartAfterReturn,
+    /// These Regions may be unavailable despite their majority. See [`Plan::without_leader`].
+    NoLeader(Vec<RegionId>),
+    /// These IDs are hit and are not among the names that were given.
+    Unnamed(Vec<TableId>),
     /// These stores are being taken offline and are alive. After a recovery PD may take them for
     /// empty and mark them as Tombstone. See `docs/findings/live-store-tombstone.md`.
     Offline(Vec<StoreId>),
@@ -59,22 +80,18 @@ pub enum Warning {
 impl Warning {
     /// What there is to say about a plan.
     pub fn all(snapshot: &Snapshot, plan: &Plan) -> Vec<Warning> {
-        let latest = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
-        let is_silent = |heartbeat: Option<u64>| {
-            let silence = latest.zip(heartbeat).map(|(latest, last)| latest - last);
-            silence.is_some_and(|silence| DISCONNECTED_AFTER < silence)
-        };
         let (mut still_up, mut offline_named) = (Vec::new(), Vec::new());
-        let (mut silent, mut offline) = (Vec::new(), Vec::new());
+        let (mut silent, mut offline, mut in_doubt) = (Vec::new(), Vec::new(), Vec::new());
         for (id, store) in &snapshot.stores {
             let is_named = plan.failed.binary_search(id).is_ok();
             match store.status {
                 Some(StoreStatus::Up) if is_named => still_up.push(*id),
-                Some(StoreStatus::Offline) => match (is_named, is_silent(store.last_heartbeat)) {
-                    (true, true) => {}
-                    (true, false) => offline_named.push(*id),
-                    (false, true) => silent.push(*id),
-                    (false, false) => offline.push(*id),
+                Some(StoreStatus::Offline) => match (is_named, snapshot.is_heard(store)) {
+                    (true, Some(true)) => offline_named.push(*id),
+                    (true, None) if !store.is_destroyed => offline_named.push(*id),
+                    (true, _) => silent.extend((!plan.is_explicit).then_some(*id)),
+                    (false, Some(true)) if !store.is_destroyed => offline.push(*id),
+                    (false, _) => in_doubt.push(*id),
                 },
                 Some(_) | None => {}
             }
@@ -96,6 +113,8 @@ impl Warning {
             (Warning::StillUp, still_up),
             (Warning::OfflineNamed, offline_named),
             (Warning::NoRecord, no_record),
+            (Warning::UnlistedLeaders, unlisted_leaders(snapshot, plan)),
+            (Warning::MayReturn, plan.may_return.clone()),
             (Warning::SilentOffline, silent),
             (Warning::Tombstones, tombstones),
             (Warning::Offline, offline),
@@ -118,19 +137,57 @@ impl Warning {
             (Warning::WithWitness, &plan.with_witness),
             (Warning::MajorityInDoubt, &plan.majority_in_doubt),
             (Warning::DataInDoubt, &plan.data_in_doubt),
+            (Warning::NoLeader, &plan.without_leader),
         ];
         let with_regions = with_regions.into_iter().filter(|(_, regions)| !regions.is_empty());
         let with_regions = with_regions.map(|(warning, regions)| warning(regions.clone()));
-        let first = no_tikv.into_iter().chain(outside).chain(no_recovery);
-        first.chain(with_regions).chain(with_stores).chain(search).collect()
+        let is_unfounded = is_lost && snapshot.problems.iter().any(Problem::hides_stores);
+        let mut all = Vec::from_iter(is_unfounded.then_some(Warning::StoresInDoubt));
+        all.extend(offline_in_doubt(snapshot, plan, in_doubt));
+        all.extend(no_tikv.into_iter().chain(outside).chain(no_recovery));
+        all.extend(with_regions.chain(with_stores).chain(search));
+        if !plan.may_return.is_empty() && snapshot.release().is_none_or(|it| it == Release::V8_5_7)
+        {
+            all.push(Warning::RestartAfterReturn);
+        }
+        let unnamed = plan.unnamed(snapshot);
+        // Without any name, the plan's next command asks for them.
+        if !unnamed.is_empty() && !snapshot.table_names.is_empty() {
+            all.push(Warning::Unnamed(unnamed));
+        }
+        all
+    }
+
+    /// The reasons why no recovery command is given although Regions have lost their majority.
+    pub fn against_recovery(snapshot: &Snapshot, plan: &Plan) -> Vec<Warning> {
+        let mut all = Warning::all(snapshot, plan);
+        all.retain(|warning| 0 < plan.regions.lost() && warning.forbids_recovery());
+        all
+    }
+
+    /// Whether a simulation would rest on a guess about which stores are alive.
+    pub(crate) fn forbids_forecast(&self) -> bool {
+        matches!(
+            self,
+            Warning::OfflineInDoubt { .. } | Warning::StoresInDoubt | Warning::UnlistedLeaders(_)
+        )
     }
 
     /// Whether a store or peer may be dead without counting as failed, be it that a number was
     /// mistyped.
     pub fn hides_harm(&self) -> bool {
         match self {
-            Warning::SilentOffline(_) | Warning::NoRecord(_) | Warning::MajorityInDoubt(_) => true,
-            Warning::NotNamed(_)
+            Warning::SilentOffline(_)
+            | Warning::NoRecord(_)
+            | Warning::MajorityInDoubt(_)
+            | Warning::NoLeader(_)
+            | Warning::OfflineInDoubt { .. }
+            | Warning::StoresInDoubt
+            | Warning::UnlistedLeaders(_) => true,
+            Warning::MayReturn(_)
+            | Warning::RestartAfterReturn
+            | Warning::Unnamed(_)
+            | Warning::NotNamed(_)
             | Warning::StillUp(_)
             | Warning::OfflineNamed(_)
             | Warning::Tombstones(_)
@@ -157,8 +214,15 @@ impl Warning {
             | Warning::NoTikvStore
             | Warning::NoRecovery
             | Warning::MetadataLost
-            | Warning::OnlyWitnesses(_) => true,
-            Warning::NotNamed(_)
+            | Warning::OnlyWitnesses(_)
+            | Warning::OfflineInDoubt { .. }
+            | Warning::StoresInDoubt
+            | Warning::UnlistedLeaders(_) => true,
+            Warning::NoLeader(_)
+            | Warning::MayReturn(_)
+            | Warning::RestartAfterReturn
+            | Warning::Unnamed(_)
+            | Warning::NotNamed(_)
             | Warning::NoRecord(_)
             | Warning::Tombstones(_)
             | Warning::SilentOffline(_)
@@ -196,6 +260,24 @@ impl Warning {
             Warning::OfflineStays(stores) => {
                 text!(lang, "warn-offline-stays", stores = list(lang, stores))
             }
+            Warning::OfflineInDoubt { stores, lost } => {
+                text!(lang, "warn-offline-in-doubt", stores = list(lang, stores), lost)
+            }
+            Warning::StoresInDoubt => lang.text("warn-stores-in-doubt").to_owned(),
+            Warning::UnlistedLeaders(stores) => {
+                text!(lang, "warn-unlisted-leaders", stores = list(lang, stores))
+            }
+            Warning::MayReturn(stores) => {
+                text!(lang, "warn-may-return", stores = list(lang, stores))
+            }
+            Warning::RestartAfterReturn => lang.text("warn-restart-after-return").to_owned(),
+            Warning::NoLeader(regions) => {
+                text!(lang, "warn-no-leader", count = regions.len(), regions = list(lang, regions))
+            }
+            Warning::Unnamed(ids) => {
+                let ids = list(lang, ids);
+                text!(lang, "warn-unnamed", ids, tables = TABLE_NAMES, partitions = PARTITION_NAMES)
+            }
             Warning::NoTikvStore => lang.text("warn-no-tikv-store").to_owned(),
             Warning::NoRecovery => lang.text("warn-no-recovery").to_owned(),
             Warning::OnlyWitnesses(regions) => {
@@ -216,4 +298,24 @@ impl Warning {
             Warning::SearchStopped => lang.text("warn-search-stopped").to_owned(),
         }
     }
+}
+
+fn offline_in_doubt(snapshot: &Snapshot, plan: &Plan, stores: Vec<StoreId>) -> Option<Warning> {
+    if stores.is_empty() {
+        return None;
+    }
+    let is_alive = |id| ![&stores, &plan.failed, &plan.gone].iter().any(|dead| dead.contains(&id));
+    let lost = snapshot.regions.iter().filter(|it| !quorum::has_majority(it, is_alive)).count();
+    Some(Warning::OfflineInDoubt { stores, lost })
+}
+
+/// Unlisted stores that lead a Region, unless the Tombstones or a recovery account for them.
+fn unlisted_leaders(snapshot: &Snapshot, plan: &Plan) -> Vec<StoreId> {
+    if !snapshot.problems.iter().any(|problem| matches!(problem, Problem::UnknownStores { .. })) {
+        return Vec::new();
+    }
+    let leaders = snapshot.regions.iter().filter_map(|it| it.peer(*snapshot.leaders.get(&it.id)?));
+    let leading: BTreeSet<StoreId> = leaders.map(|peer| peer.store).collect();
+    let is_meant = |id: &StoreId| leading.contains(id) && !snapshot.stores.contains_key(id);
+    Progress::not_removed(snapshot, plan.gone.iter().copied().filter(is_meant).collect())
 }

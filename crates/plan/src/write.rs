@@ -4,30 +4,38 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use serde::Serialize;
+use serde_json::{Map, Value, json};
 use sim::PeerId;
-use sim::placement::{LabelConstraint, Rule, RuleGroup};
+use sim::placement::{LabelConstraint, Rule};
 use sim::region::{Peer, PeerRole, Region};
-use sim::store::Engine;
+use sim::sorted::SortedSet;
+use sim::store::{Engine, StoreStatus};
 
-use crate::{LogPosition, RecoveryStage, Snapshot, Store};
+use crate::problem::ListOf;
+use crate::{LogPosition, Problem, RecoveryStage, Snapshot, Store};
 
 impl Snapshot {
-    /// Writes all but the problems: stores, Regions, placement rules and the stages of a recovery
-    /// as PD gives them, then tables.
+    /// Writes stores, Regions, placement rules and the stages of a recovery as PD gives them, then
+    /// tables. A list that was damaged is followed by `...`, so that it is read as incomplete.
     ///
     /// # Errors
     /// If `out` cannot be written.
     pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        write!(out, "{{\"count\":{},\"stores\":[", self.stores.len())?;
-        for (at, store) in self.stores.values().enumerate() {
-            write!(out, "{}\n{}", comma(at), store_json(store))?;
+        let has = |is_meant: fn(&Problem) -> bool| self.problems.iter().any(is_meant);
+        write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
+        if has(|it| it.cuts(ListOf::Stores)) {
+            writeln!(out, "...")?;
         }
-        write!(out, "\n]}}\n{{\"count\":{},\"regions\":[", self.regions.len())?;
-        for (at, region) in self.regions.iter().enumerate() {
-            writeln!(out, "{}", comma(at))?;
-            self.write_region(region, self.regions.len() - self.without_range <= at, out)?;
+        if has(|it| matches!(it, Problem::ErasedStores { .. })) {
+            // The list of Tombstones was given.
+            write_list(out, "stores", std::iter::empty::<Value>())?;
         }
-        writeln!(out, "\n]}}")?;
+        let (regions, with_ranges) = (self.regions.iter().enumerate(), self.with_ranges().len());
+        write_list(out, "regions", regions.map(|(at, it)| self.region_json(it, at < with_ranges)))?;
+        if has(|it| it.cuts(ListOf::Regions) || matches!(it, Problem::RegionsDiffer { .. })) {
+            writeln!(out, "...")?;
+        }
         for rule in &self.rules {
             writeln!(out, "{}", rule_json(rule))?;
         }
@@ -57,143 +65,173 @@ impl Snapshot {
         Ok(())
     }
 
-    fn write_region(
-        &self,
-        region: &Region,
-        is_without_range: bool,
-        out: &mut impl Write,
-    ) -> io::Result<()> {
-        write!(out, "{{\"id\":{}", region.id)?;
-        if !is_without_range {
-            let (start, end, epoch) = (&region.start, &region.end, region.epoch);
-            write!(out, ",\"start_key\":\"{start}\",\"end_key\":\"{end}\"")?;
-            let (conf_ver, version) = (epoch.conf_ver, epoch.version);
-            write!(out, ",\"epoch\":{{\"conf_ver\":{conf_ver},\"version\":{version}}}")?;
+    fn region_json(&self, region: &Region, has_range: bool) -> RegionJson {
+        let id = region.id.0;
+        let is_guessed = !has_range
+            && region.peers.iter().all(|peer| peer.id == PeerId(0))
+            && self.problems.iter().any(|problem| matches!(problem, Problem::NoRoles { .. }));
+        if is_guessed {
+            let peer_stores = region.peers.iter().map(|peer| peer.store.0).collect();
+            return RegionJson { id, peer_stores, ..RegionJson::default() };
         }
-        let peer_json = |peer: &Peer| peer_json(peer, self.witnesses.contains(&peer.id));
-        write_peers(out, "peers", &region.peers, peer_json)?;
-        let leader = self.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
-        if let Some(leader) = leader {
-            write!(out, ",\"leader\":{}", peer_json(&leader))?;
-        }
-        let those = |is: &dyn Fn(PeerId) -> bool| -> Vec<Peer> {
-            region.peers.iter().copied().filter(|peer| is(peer.id)).collect()
+        let marked = |marks: &SortedSet<PeerId>| -> Vec<PeerJson> {
+            let peers = region.peers.iter().filter(|peer| marks.contains(&peer.id));
+            peers.map(|peer| self.peer_json(peer)).collect()
         };
-        let down = |peer: &Peer| format!("{{\"peer\":{}}}", peer_json(peer));
-        write_peers(out, "down_peers", &those(&|id| self.down_peers.contains(&id)), down)?;
-        let pending = those(&|id| self.pending_peers.contains(&id));
-        write_peers(out, "pending_peers", &pending, peer_json)?;
-        write!(out, "}}")
+        let leader = self.leaders.get(&region.id).and_then(|leader| region.peer(*leader));
+        RegionJson {
+            id,
+            range: has_range.then(|| RangeJson {
+                start_key: region.start.to_string(),
+                end_key: region.end.to_string(),
+                epoch: EpochJson { conf_ver: region.epoch.conf_ver, version: region.epoch.version },
+            }),
+            peer_stores: Vec::new(),
+            peers: region.peers.iter().map(|peer| self.peer_json(peer)).collect(),
+            leader: leader.map(|peer| self.peer_json(&peer)),
+            down_peers: marked(&self.down_peers)
+                .into_iter()
+                .map(|peer| DownJson { peer })
+                .collect(),
+            pending_peers: marked(&self.pending_peers),
+        }
+    }
+
+    fn peer_json(&self, peer: &Peer) -> PeerJson {
+        PeerJson {
+            role_name: peer.role.name(),
+            id: peer.id.0,
+            store_id: peer.store.0,
+            role: match peer.role {
+                PeerRole::Voter => None,
+                PeerRole::Learner => Some(1),
+                PeerRole::IncomingVoter => Some(2),
+                PeerRole::DemotingVoter => Some(3),
+            },
+            is_learner: peer.role == PeerRole::Learner,
+            is_witness: self.witnesses.contains(&peer.id),
+        }
+    }
+
+    fn store_json(&self, store: &Store) -> Value {
+        let meta = &store.meta;
+        let tiflash = (meta.engine == Engine::TiFlash).then_some(("engine", "tiflash"));
+        let labels = meta.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
+        let label = |(key, value)| json!({ "key": key, "value": value });
+        let is_assumed = self.problems.iter().any(|problem| {
+            matches!(problem, Problem::UnknownEngines { stores } if stores.contains(&meta.id))
+        });
+        let fields = json!({
+            "id": meta.id.0,
+            "address": meta.address,
+            "labels": tiflash.into_iter().chain(labels).map(label).collect::<Value>(),
+            "engine_assumed": is_assumed.then_some(true),
+            "version": store.version,
+            "last_heartbeat": store.last_heartbeat.map(|millis| millis.saturating_mul(1_000_000)),
+            "physically_destroyed": store.is_destroyed.then_some(true),
+            "state_name": store.status.map(StoreStatus::name),
+        });
+        let status =
+            json!({ "leader_count": store.leader_count, "region_count": store.region_count });
+        json!({ "store": without_nulls(fields), "status": without_nulls(status) })
     }
 }
 
-fn comma(at: usize) -> &'static str {
-    if at == 0 { "" } else { "," }
-}
-
-fn write_peers(
+/// Writes one of PD's lists with an entry in each line. Only one entry is in memory at a time.
+fn write_list(
     out: &mut impl Write,
     name: &str,
-    peers: &[Peer],
-    json: impl Fn(&Peer) -> String,
+    entries: impl ExactSizeIterator<Item = impl Serialize>,
 ) -> io::Result<()> {
-    if !peers.is_empty() {
-        let peers: Vec<String> = peers.iter().map(json).collect();
-        write!(out, ",\"{name}\":[{}]", peers.join(","))?;
+    write!(out, r#"{{"count":{},"{name}":["#, entries.len())?;
+    for (at, entry) in entries.enumerate() {
+        writeln!(out, "{}", if at == 0 { "" } else { "," })?;
+        out.write_all(&serde_json::to_vec(&entry)?)?;
     }
-    Ok(())
+    writeln!(out, "\n]}}")
 }
 
-fn peer_json(peer: &Peer, is_witness: bool) -> String {
-    let role = match peer.role {
-        PeerRole::Voter => "",
-        PeerRole::Learner => ",\"role\":1,\"is_learner\":true",
-        PeerRole::IncomingVoter => ",\"role\":2",
-        PeerRole::DemotingVoter => ",\"role\":3",
-    };
-    let (id, store, name) = (peer.id, peer.store, peer.role.name());
-    let witness = if is_witness { ",\"is_witness\":true" } else { "" };
-    format!("{{\"role_name\":\"{name}\",\"id\":{id},\"store_id\":{store}{role}{witness}}}")
+/// Regions have types of their own, because a `Value` allocates for every field.
+#[derive(Default, Serialize)]
+struct RegionJson {
+    id: u64,
+    #[serde(flatten)]
+    range: Option<RangeJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    peer_stores: Vec<u64>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    peers: Vec<PeerJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    leader: Option<PeerJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    down_peers: Vec<DownJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pending_peers: Vec<PeerJson>,
 }
 
-fn store_json(store: &Store) -> String {
-    let text = |name: &str, value: &str| format!(",\"{name}\":{}", quoted(value));
-    let number = |name: &str, value: Option<u64>| {
-        value.map(|value| format!(",\"{name}\":{value}")).unwrap_or_default()
-    };
-    let meta = &store.meta;
-    let tiflash = (meta.engine == Engine::TiFlash).then_some(("engine", "tiflash"));
-    let labels = meta.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
-    let label =
-        |(key, value)| format!("{{\"key\":\"{}\",\"value\":\"{}\"}}", escaped(key), escaped(value));
-    let labels: Vec<String> = tiflash.into_iter().chain(labels).map(label).collect();
-    let status = store.status.map(|status| text("state_name", status.name()));
-    let nanos = store.last_heartbeat.map(|millis| millis.saturating_mul(1_000_000));
-    let counts =
-        number("leader_count", store.leader_count) + &number("region_count", store.region_count);
-    format!(
-        "{{\"store\":{{\"id\":{}{},\"labels\":[{}]{}{}{}}},\"status\":{{{}}}}}",
-        meta.id,
-        text("address", &meta.address),
-        labels.join(","),
-        text("version", &store.version),
-        number("last_heartbeat", nanos),
-        status.unwrap_or_default(),
-        counts.trim_start_matches(','),
-    )
+#[derive(Serialize)]
+struct RangeJson {
+    start_key: String,
+    end_key: String,
+    epoch: EpochJson,
 }
 
-fn rule_json(rule: &Rule) -> String {
-    let constraint = |constraint: &LabelConstraint| {
-        let (key, op, values) = (&constraint.key, constraint.op.name(), &constraint.values);
-        format!("{{\"key\":{},\"op\":\"{op}\",\"values\":{}}}", quoted(key), texts(values))
-    };
-    let constraints: Vec<String> = rule.constraints.iter().map(constraint).collect();
-    let fields = [
-        ("group_id", quoted(&rule.group.id)),
-        ("id", quoted(&rule.id)),
-        ("index", rule.index.to_string()),
-        ("override", rule.overrides.to_string()),
-        ("start_key", format!("\"{}\"", rule.start)),
-        ("end_key", format!("\"{}\"", rule.end)),
-        ("role", quoted(rule.role.name())),
-        ("count", rule.count.to_string()),
-        ("label_constraints", format!("[{}]", constraints.join(","))),
-        ("location_labels", texts(&rule.location_labels)),
-        ("isolation_level", quoted(&rule.isolation_level)),
-    ];
-    let fields = fields.map(|(name, value)| format!("\"{name}\":{value}")).join(",");
-    let RuleGroup { id, index, overrides } = &rule.group;
-    let group = format!("\"group_index\":{index},\"group_override\":{overrides}");
-    format!("{{\"group_id\":{},{group},\"rules\":[{{{fields}}}]}}", quoted(id))
+#[derive(Serialize)]
+struct EpochJson {
+    conf_ver: u64,
+    version: u64,
 }
 
-fn stage_json(stage: &RecoveryStage) -> String {
-    let actions = stage.actions.iter();
-    let actions = actions.map(|(store, lines)| format!("\"store {store}\":{}", texts(lines)));
-    let [info, time] = [&stage.info, &stage.time].map(|text| quoted(text));
-    let (actions, details) = (actions.collect::<Vec<_>>().join(","), texts(&stage.details));
-    format!("{{\"info\":{info},\"time\":{time},\"actions\":{{{actions}}},\"details\":{details}}}")
+#[derive(Serialize)]
+struct PeerJson {
+    role_name: &'static str,
+    id: u64,
+    store_id: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    role: Option<u8>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_learner: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_witness: bool,
 }
 
-fn texts(texts: &[String]) -> String {
-    let texts: Vec<String> = texts.iter().map(|text| quoted(text)).collect();
-    format!("[{}]", texts.join(","))
+#[derive(Serialize)]
+struct DownJson {
+    peer: PeerJson,
 }
 
-fn quoted(text: &str) -> String {
-    format!("\"{}\"", escaped(text))
-}
-
-/// A text as it stands in JSON.
-fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for char in text.chars() {
-        match char {
-            '"' | '\\' => escaped.extend(['\\', char]),
-            '\0'..='\x1F' => escaped += &format!("\\u{:04x}", u32::from(char)),
-            _ => escaped.push(char),
-        }
+fn without_nulls(mut object: Value) -> Value {
+    if let Some(fields) = object.as_object_mut() {
+        fields.retain(|_, value| !value.is_null());
     }
-    escaped
+    object
+}
+
+fn rule_json(rule: &Rule) -> Value {
+    let constraint =
+        |it: &LabelConstraint| json!({ "key": it.key, "op": it.op.name(), "values": it.values });
+    json!({
+        "group_id": rule.group.id,
+        "group_index": rule.group.index,
+        "group_override": rule.group.overrides,
+        "rules": [{
+            "group_id": rule.group.id,
+            "id": rule.id,
+            "index": rule.index,
+            "override": rule.overrides,
+            "start_key": rule.start.to_string(),
+            "end_key": rule.end.to_string(),
+            "role": rule.role.name(),
+            "count": rule.count,
+            "label_constraints": rule.constraints.iter().map(constraint).collect::<Value>(),
+            "location_labels": rule.location_labels,
+            "isolation_level": rule.isolation_level,
+        }],
+    })
+}
+
+fn stage_json(stage: &RecoveryStage) -> Value {
+    let actions = stage.actions.iter().map(|(id, lines)| (format!("store {id}"), json!(lines)));
+    let actions: Map<String, Value> = actions.collect();
+    json!({ "info": stage.info, "time": stage.time, "actions": actions, "details": stage.details })
 }

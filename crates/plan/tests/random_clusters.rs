@@ -76,7 +76,11 @@ impl Cluster {
             };
             stores.insert(StoreId(id * 3), status);
         }
-        let erased = (0..prng.between(0, 2)).map(|id| StoreId(1_000 + id)).collect::<Vec<_>>();
+        let mut erased = (0..prng.between(0, 2)).map(|id| StoreId(1_000 + id)).collect::<Vec<_>>();
+        // A list without a store that is Up may be filtered, and shows no store to be erased.
+        if !stores.values().any(|status| *status == StoreStatus::Up) {
+            erased.clear();
+        }
         let named = prng.once_in(3).then(|| {
             let ids = stores.keys().copied();
             ids.filter(|_| prng.once_in(2)).collect()
@@ -128,7 +132,7 @@ impl Cluster {
         let unheard = self.stores.iter().filter(|(_, status)| unheard(status)).map(|(id, _)| *id);
         let failed = self.named.clone().unwrap_or_else(|| unheard.collect());
         let tombstones = |id: &&StoreId| self.stores[id] == StoreStatus::Tombstone;
-        let gone: BTreeSet<StoreId> =
+        let mut gone: BTreeSet<StoreId> =
             self.erased.iter().chain(self.stores.keys().filter(tombstones)).copied().collect();
         let dead: BTreeSet<StoreId> = &failed | &gone;
         assert!(plan.failed.iter().eq(&failed), "seed {seed}");
@@ -161,7 +165,12 @@ impl Cluster {
         let tables = plan.tables.iter().map(|table| (table.id, table.regions, table.hit));
         assert!(tables.eq(self.tables(&dead)), "seed {seed}: {:?}", plan.tables);
 
-        let returnable: Vec<StoreId> = (&failed - &gone).into_iter().collect();
+        // Erased stores are asked back only where the others are not enough.
+        if self.lost(&gone).next().is_some() {
+            let is_used = |id: &StoreId| self.regions.iter().any(|it| touches(it, &[*id].into()));
+            gone.retain(|id| !self.erased.contains(id) || !is_used(id));
+        }
+        let returnable: Vec<StoreId> = (&dead - &gone).into_iter().collect();
         let all_lost = self.lost(&dead).count();
         let alone = returnable.iter().map(|store| {
             let rest = &dead - &BTreeSet::from([*store]);

@@ -157,6 +157,7 @@ impl Case {
                 status: Some(status),
                 version: release.name().to_owned(),
                 last_heartbeat: None,
+                is_destroyed: false,
                 region_count: None,
                 leader_count: None,
             };

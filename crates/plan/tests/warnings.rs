@@ -24,10 +24,11 @@ fn snapshot(stores: &[(&str, u64)]) -> Snapshot {
     let stores = stores.collect::<Vec<_>>().join(",");
     let regions = r#"{"count":2,"regions":[
         {"id":10,"start_key":"","end_key":"7480000000000000FF2D00000000000000F8",
-            "epoch":{"conf_ver":1,"version":1},
+            "epoch":{"conf_ver":1,"version":1},"leader":{"id":11},
             "peers":[{"id":11,"store_id":1},{"id":12,"store_id":2},{"id":13,"store_id":3}]},
         {"id":20,"start_key":"7480000000000000FF2D00000000000000F8","end_key":"",
-            "epoch":{"conf_ver":1,"version":1},"peers":[{"id":21,"store_id":4}]}]}"#;
+            "epoch":{"conf_ver":1,"version":1},"leader":{"id":21},
+            "peers":[{"id":21,"store_id":4}]}]}"#;
     let mut reader = Reader::default();
     for text in [&format!(r#"{{"stores":[{stores}]}}"#), regions] {
         reader.read("pasted", text.as_bytes()).expect("a text can be read");

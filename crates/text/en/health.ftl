@@ -18,7 +18,7 @@ issue-offline-at-risk = Store { $store } is running and Offline: when an unsafe 
 advice-pending = Looking for a fix in a copy of this cluster…
 advice-fix = To fix it (tried in a copy of this cluster: healthy after { $time }):
 advice-wait = No command is needed (tried in a copy of this cluster: healthy after { $time })
-advice-if-lost = Only if the stores { $stores } can never return: PD never accepts them again (tried in a copy of this cluster: healthy after { $time }, { $writes ->
+advice-if-lost = Only if the stores { $stores } can never return. Never start them again with their old data (tried in a copy of this cluster: healthy after { $time }, { $writes ->
     [one] { $writes } acknowledged write lost
    *[other] { $writes } acknowledged writes lost
 }):

@@ -38,9 +38,11 @@ report-bring-back-one = DO NOT RECOVER YET. Bring back one store that gives all 
 report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
 report-alone = Each alone gives a majority to:
 report-bring-back-some = DO NOT RECOVER YET. Bring back what you can, the first store first
+report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data, but none that an earlier recovery has removed
 report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
 report-regained = { $count } of { $all } Regions
 report-recovery = ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD: { $command }
+report-recovery-withheld = NO RECOVERY COMMAND IS GIVEN: see PROBLEMS. If the data of the failed stores is lost for good:
 report-recovery-begun = WHAT THE RECOVERY DOES
 report-kept = { $count ->
     [one] One Region has its majority. It loses nothing
@@ -70,9 +72,10 @@ report-tiflash-wait = reset and wait
 report-tiflash-stuck = may stay away
 report-tiflash-rules = not simulated
 report-tiflash-reset-means = reset: the replicas come back after you set their number to 0, and then set it again
-report-tiflash-wait-means = reset and wait: in the worst case, the replicas come back only after you set their number to 0, wait until no Region of the table has a learner, and set it again
+report-tiflash-wait-means = reset and wait: in the worst case, the replicas come back only after you set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
 report-tiflash-stuck-means = may stay away: depending on the logs, it does not help to set their number again
 report-tiflash-depends = Which of these is needed depends on the log of { $stores }: the worst case happens if it is ahead of all running TiKV stores. To find out, add what `{ $command }` prints, and the same for each running TiKV store
+report-tiflash-assumed = The simulation does not cover the TiFlash replicas of these tables: { $tables }. In the worst case, as on 8.5.2 (tikv#18440), they come back only after a reset. After a recovery, set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
 report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add what this prints: SELECT * FROM information_schema.tiflash_replica
 report-tiflash-rules-means = not simulated: these tables have placement rules of their own, which decide whether the replicas come back
 report-tiflash-add-rules = Placement rules of single tables can keep TiFlash replicas from coming back. To have them taken into account, add what `pd-ctl config placement-rules show` prints
@@ -91,15 +94,17 @@ report-tiflash-left = { $left ->
 }. These tables want more replicas than that: { $tables }
 report-afterwards = AFTER A RECOVERY
 report-members-left = { $count ->
-    [one] One Region still has members on removed stores. PD removes them
-   *[other] { $count } Regions still have members on removed stores. PD removes them
-}: save the files again after some minutes
+    [one] One Region still has
+   *[other] { $count } Regions still have
+} members on removed stores. Save the files again after some minutes, to see whether PD has removed them
 report-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas: PD cannot replace the lost ones until you add { $more }
-report-tiflash-missing = These tables lack TiFlash replicas: { $tables }. If they still do after ten minutes, set their number to 0, wait until no Region of the table has a learner, and set it again
+report-tiflash-missing = These tables lack TiFlash replicas: { $tables }. If they still do after ten minutes, set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
 report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
 report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
 report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
-report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
+report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it
+report-delete-from-storage = From PD 7.3 on, this deletes it: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
+report-delete-from-cache = Before 7.3, PD can delete it only from its cache. Repeat this after each restart of PD: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/cache/region/REGION_ID`
 report-cost = If the data of the failed stores is lost for good: { $losses }
 report-cost-all = { $count ->
     [one] { $count } Region loses all its data
@@ -116,6 +121,7 @@ report-no-loss-then = IF ONLY THESE STORES HAVE FAILED, EVERY REGION HAS ITS MAJ
 report-no-data = NOT ENOUGH DATA
 report-no-loss-seen = NOT ENOUGH DATA. The Regions that were read have their majority. Others may have lost it
 report-loss-in-doubt = NOT ENOUGH DATA. Some Regions may have lost their majority
+report-no-leader = NOT ENOUGH DATA. Regions without a known leader may be unavailable
 report-degraded = { $count ->
     [one] One Region has a member on a dead store
    *[other] { $count } Regions have members on dead stores
@@ -127,6 +133,8 @@ report-not-simulated = Not simulated on TiKV { $release }: { $count ->
    *[other] { $count } Regions
 } with unusual peers, such as a voter on TiFlash: { $regions }
 report-tolerance = IF MORE FAILS
+report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. It counts as dead here
+report-pending-voters = These Regions have a pending voter: { $regions }. It counts as alive here, but if another voter fails, writes may have to wait until it has caught up
 report-one-store = store
 report-any-one = { $label }: any one of { $count } can fail, and every Region keeps its majority
 report-would-lose = { $label } { $groups }: { $regions ->
@@ -140,12 +148,21 @@ report-worst-two = Two at once: { $pairs ->
 report-labels = LABELS
 report-label-missing = These stores have no label `{ $label }`, others have: { $stores }
 report-one-machine = Stores { $stores } run on { $machine }, but differ by the label `{ $label }`. PD may put several replicas of a Region on this machine
-warn-not-named = PD does not hear from stores that were not named: { $stores }. This plan assumes that they run again before a recovery. Otherwise the recovery waits for them, and fails
+warn-not-named = PD does not hear from stores that were not named: { $stores }. This plan assumes that they run again before a recovery. Otherwise the recovery waits for them, and cannot finish
 warn-still-up = PD hears from these stores, and refuses to remove them: { $stores }
 warn-offline-named = These stores are being taken offline, and may be alive: { $stores }. PD would not refuse to remove them, but mark them as Tombstone at once. Name only stores that are dead
 warn-no-record = PD has no record of these stores, and refuses a command that names them: { $stores }
+warn-stores-in-doubt = No recovery is advised: the files do not show which stores are alive, or which of them vote, so the losses may be greater. Use the whole output of `pd-ctl store` and `pd-ctl region` instead
+warn-unlisted-leaders = No recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
+warn-may-return = If PD was restored with `pd-recover` and these stores still have their data, start them, and they register again: { $stores }. Do not start a store that an earlier recovery has removed
+warn-restart-after-return = TiKV 8.5.7 takes a store without a record for a Tombstone (tikv#19980). On that release, restart the other stores once the missing ones have registered
 warn-tombstones = Regions have members on stores that are Tombstone: { $stores }. These members are dead
-warn-silent-offline = These stores are being taken offline, and PD no longer hears from them: { $stores }. If they are dead, count them as failed, too
+warn-silent-offline = These Offline stores count as failed, because they send no heartbeats or are marked as physically destroyed: { $stores }. Check that they are dead
+warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $stores }. If they are dead, { $lost ->
+    [0] no Region is
+    [one] one Region is
+   *[other] { $lost } Regions are
+} without a majority. No recovery is advised until that is settled: add the whole output of `pd-ctl store`, and start the dead ones or count them as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
 warn-offline-stays = These stores are being taken offline, and no other stores can take their replicas: { $stores }. They stay Offline until you add stores
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
@@ -153,6 +170,10 @@ warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
 warn-with-witness = These Regions have lost their majority, and a witness is among their living replicas: { $regions }. PD may choose it as the leader. Then `unsafe remove-failed-stores` cannot finish. It was not simulated
 warn-majority-in-doubt = PD shows peers of these Regions as down although their stores are alive: { $regions }. Save the files again after a minute. If these peers are still down, the Regions have no majority, and `unsafe remove-failed-stores` does not help: it gives up stores, not single peers
+warn-no-leader = The files show no leader for { $count ->
+    [one] one Region
+   *[other] { $count } Regions
+} with a majority on living stores: { $regions }. After a restart, PD learns the leaders from heartbeats: save the whole of `pd-ctl region` again in two minutes. If they are still missing, check in TiKV’s logs whether the stores reach each other and PD
 warn-data-in-doubt = All living TiKV replicas of these Regions are down or pending: { $regions }. They can lack more than the last writes, or have no data at all. What a recovery does to them was not simulated
 warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every failed store comes back
@@ -165,16 +186,17 @@ warn-outside-emptied = If the failed stores are gone for good, all data of { $co
    *[other] { $count } Regions
 } outside the tables is lost. TiDB may keep the definitions of all tables there
 warn-search-stopped = There are too many combinations of failed stores to find the smallest set to bring back
+warn-unnamed = These table IDs are hit and have no name, so no command checks them or repairs their TiFlash replicas: { $ids }. They may be partitions. Add the output of `{ $partitions }` and `{ $tables }`
 step-start-stores = first, as this plan assumes. Wait until PD shows the state Up
 step-cancel-delete = or PD may mark it as Tombstone after the recovery. Delete it again later
 step-show-operators = PD lets them go on during the recovery. To end one: pd-ctl operator remove REGION_ID
-step-remove-failed-stores = all at once. They can never come back
-step-auto-detect = for stores that PD has no record of, once the recovery before has finished
+step-remove-failed-stores = all at once. Never start them again with their old data
+step-auto-detect = gives up every store that PD has no record of, once any earlier recovery has finished. Never start them again with their old data
 step-show = repeat until it says that the recovery has finished
 step-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas. Add { $more }, and wait until PD shows the state Up
 step-set-tiflash-replica = as many as before
 step-fewer-tiflash-replicas = it had { $before }. Now there are TiFlash stores for { $count }
-step-remove-tiflash-replicas = then wait until no Region of the table has a learner
+step-remove-tiflash-replicas = then wait until no Region of the table has a learner on a TiFlash store
 step-check-table = after the recovery
 
 ## The plan: what a recovery would do to a real cluster
@@ -202,8 +224,10 @@ plan-no-roles = { $count ->
     [one] One Region lists its stores, but not which of them vote. Those that are not TiFlash are taken for voters
    *[other] { $count } Regions list their stores, but not which of them vote. Those that are not TiFlash are taken for voters
 }
-plan-unknown-stores = Regions have peers on stores that are not in the list of stores: { $stores }. They are taken for Tombstone, which `pd-ctl store` leaves out, or erased
-plan-unknown-states = The states of these stores were not given: { $stores }
+plan-unknown-stores = Regions have peers on stores that are not in the list of stores: { $stores }. They count as dead. Either they are Tombstone, which `pd-ctl store` leaves out, or their records were erased, as by `pd-recover`
+plan-erased-stores = Regions have peers on stores that PD has no record of: { $stores }. They count as dead. Either `pd-recover` erased their records, or they were Tombstone and have been removed
+plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut or filtered. Use the whole output of `pd-ctl store`
+plan-unknown-engines = These stores were given without their labels, and have only learners: { $stores }. They are taken for TiFlash, whose replicas do not save a Region’s data
 plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest is used
 plan-regions-differ = These Regions were described more than once, with different peers: { $regions }. The last is used
 plan-two-moments = { $older } and { $newer } are of different moments: { $regions ->
@@ -224,6 +248,7 @@ plan-keyspaces = { $count ->
    *[other] { $count } Regions belong to keyspaces. Table IDs repeat across keyspaces, so their tables are not shown
 }
 plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
+plan-short-dump = The log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
 plan-not-used = { $count ->
     [one] { $files } is not used: it is { $kind }
    *[other] { $files } are not used: each is { $kind }
@@ -255,7 +280,8 @@ progress-meta = PD names these Regions outside the tables as affected: { $region
 progress-save-again = The files are from before it. To see what is left to do, save them again
 progress-waits = PD is waiting for these stores: { $stores }. A stage usually takes 10 to 30 seconds
 progress-tiflash-ahead = In these Regions, a TiFlash replica was ahead of TiKV and has been removed: { $regions }. Check whether it comes back
-progress-overlooked = PD is waiting for stores that are dead: { $stores }. The recovery will fail. When it has failed, run it again and name them, too
+progress-overlooked = PD is waiting for stores that are dead: { $stores }. The recovery cannot finish without them. If it has not failed two minutes after its timeout, end it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name them, too
+progress-hangs = PD is waiting for stores that are dead: { $stores }. On this release, the recovery never times out (pd#6107). End it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name them, too
 progress-slow = These stores are taking longer than usual: { $stores }. Check whether they are running and can reach PD
 progress-unexpected = Regions got a leader by force although they had a majority when the files were saved: { $regions }
 progress-not-led = These Regions have no majority and did not get a leader: { $regions }. Run the recovery again when it has finished
@@ -279,6 +305,11 @@ plan-page-how-to-add-names = Drop here what this prints: `{ $command }`
 plan-page-add-logs = Add log positions
 plan-page-how-to-add-logs = They decide what a recovery loses. For each running store, drop here what this prints: `{ $command }`
 plan-page-not-enough = These files are not enough to say what is lost
+plan-page-no-leader = { $count ->
+    [one] { $count } Region has
+   *[other] { $count } Regions have
+} no known leader, and may be unavailable
+plan-page-may-return = Do not recover yet. Check first whether { $stores } can come back
 plan-page-healthy = Every Region has its majority
 plan-page-no-recovery = No Region has lost its majority. Do not recover
 plan-page-partly = { $advice }, as far as these incomplete files show
@@ -376,9 +407,9 @@ answer-other-tools = No. `tikv-ctl tombstone` deletes replicas on a stopped stor
 ask-living-stores = Can it give up a store that is alive?
 answer-living-stores = PD refuses to give up a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, start each working store first.
 ask-fewer-stores = Do I lose less if I name fewer stores?
-answer-fewer-stores = No. Start each store that can still start, and name all others. PD waits for a report from each store that you do not name, and then the recovery fails.
+answer-fewer-stores = No. Start each store that can still start, and name all others. PD waits for a report from each store that you do not name, so the recovery cannot finish.
 ask-hangs = The recovery does not finish. Can I stop it?
-answer-hangs = It fails by itself after 10 minutes, unless `--timeout` says otherwise. It also ends when PD elects another leader: `pd-ctl member leader resign`. Then run it again, and name every failed store.
+answer-hangs = It fails up to 2 minutes after its timeout, which is 10 minutes by default. On 6.1.4, 6.1.5, 6.4, 6.5.0, 6.5.1 and 6.6, it waits for a dead store for ever. You can end it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again, and name every failed store.
 ask-again = Must I name the stores of an earlier recovery again?
 answer-again = Yes, as long as Regions have members there: `pd-ctl region store 4` shows them. Do not remove the Tombstone records before that list is empty, since PD refuses a store that it does not know.
 ask-one-of-three = One of three TiKV stores has failed. What happens next?

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, BufRead};
 
 use sim::region::{Peer, PeerRole};
+use sim::store::StoreStatus;
 use sim::{PeerId, RegionId, StoreId, TableId};
 
 use super::json::{self, Tape, Value};
@@ -32,6 +33,8 @@ struct File<'a> {
     unreadable: BTreeMap<ListOf, (u64, u64)>,
     /// What was read last.
     list: Option<ListOf>,
+    /// Whether the list that is being read has a store that is Up.
+    has_store_up: bool,
     /// Regions whose members stand in rows of a table.
     rows: BTreeMap<RegionId, Found>,
     dump: Dump,
@@ -49,6 +52,7 @@ pub(super) fn read(all: &mut Reader, name: &str, input: &mut dyn BufRead) -> io:
         too_short: BTreeMap::new(),
         unreadable: BTreeMap::new(),
         list: None,
+        has_store_up: false,
         rows: BTreeMap::new(),
         dump: Dump::default(),
     };
@@ -69,6 +73,8 @@ impl File<'_> {
             }
             let line = source.line();
             let kind = match source.is_at_line_start() {
+                // A cell after `\G` may hold JSON, as `LABEL` does.
+                true if table.is_stacked_cell(source.rest_of_line()) => Line::Row,
                 true => line::kind(source.rest_of_line()),
                 false => line::rest(next),
             };
@@ -187,7 +193,8 @@ impl File<'_> {
         let is_store = store.is_some();
         if let Some(store) = store {
             self.list = Some(ListOf::Stores);
-            self.all.add_store(store);
+            self.has_store_up |= !value.is_outermost() && store.status == Some(StoreStatus::Up);
+            self.all.stores.add(store, pd::has_labels(value));
             self.may_go_on(value);
         }
         is_store
@@ -202,11 +209,16 @@ impl File<'_> {
         ];
         let count = value.get("count").and_then(Value::number);
         let mut is_list = count == Some(0);
+        // Go prints an empty list as `null`.
+        self.all.stores.has_empty_list |=
+            is_list && value.children().any(|member| member.name() == b"stores");
         for (name, of) in names {
             let Some(list) = value.get(name).filter(|list| list.text().is_none()) else { continue };
             is_list = true;
             self.list = Some(of);
-            self.all.has_store_list |= of == ListOf::Stores;
+            if of == ListOf::Stores {
+                self.store_list(list, count);
+            }
             let (place, read) = (self.place(value.line()), list.len());
             match count {
                 Some(count) if read < count => {
@@ -218,6 +230,16 @@ impl File<'_> {
             }
         }
         is_list
+    }
+
+    /// Notes whether a list can be that of all stores. Entries that are left in it were not read.
+    fn store_list(&mut self, list: Value<'_>, count: Option<u64>) {
+        let mut is_whole = list.is_whole() && count.is_none_or(|count| count <= list.len());
+        for entry in list.children().filter(|entry| entry.text().is_none() && entry.is_whole()) {
+            self.note_unreadable(ListOf::Stores, entry.line());
+            is_whole = false;
+        }
+        self.all.stores.has_whole_list |= std::mem::take(&mut self.has_store_up) && is_whole;
     }
 
     fn replica(&mut self, value: Value<'_>) -> bool {
@@ -331,16 +353,22 @@ impl File<'_> {
         let id = StoreId(row.number(&["STORE_ID"])?);
         let address = row.string(&["ADDRESS"])?;
         let mut meta = pd::store_meta(id, address.clone(), None);
-        let mut labels = row.get(&["LABEL"]).unwrap_or_default().as_bytes();
+        let labels = row.unquoted(&["LABEL"]).unwrap_or_default();
+        let mut labels = labels.as_bytes();
+        let mut has_labels = labels == b"null";
         json::read(&mut Source::new(&mut labels), &mut Tape::default(), &mut |value| {
             if value.is_outermost() {
                 meta = pd::store_meta(id, address.clone(), Some(value));
+                has_labels |= pd::are_labels(value);
             }
             false
         });
         self.list = Some(ListOf::Stores);
-        self.all.has_store_list = true;
-        self.all.add_store(Store {
+        if let Some(heartbeat) = row.millis(&["LAST_HEARTBEAT_TS"]) {
+            let latest = self.all.stores.local_heartbeats.entry(id).or_default();
+            *latest = heartbeat.max(*latest);
+        }
+        let store = Store {
             meta,
             status: pd::store_status(row.get(&["STORE_STATE_NAME"]).unwrap_or_default()),
             version: row
@@ -349,9 +377,11 @@ impl File<'_> {
                 .trim_start_matches('v')
                 .to_owned(),
             last_heartbeat: None,
+            is_destroyed: false,
             region_count: row.number(&["REGION_COUNT"]),
             leader_count: row.number(&["LEADER_COUNT"]),
-        });
+        };
+        self.all.stores.add(store, has_labels);
         Some(())
     }
 

@@ -2,7 +2,7 @@
 //!
 //! [`Reader::read`] goes through a text once. `source` gives it a buffer at a time, `line` tells
 //! what a line is, `json` and `table` take apart what has a structure, `pd` and `tikv_ctl` know the
-//! fields, and `regions` decides which Regions are left.
+//! fields, and `stores` and `regions` decide what is left of several descriptions.
 
 mod file;
 mod json;
@@ -10,6 +10,7 @@ mod line;
 mod pd;
 mod regions;
 mod source;
+mod stores;
 mod table;
 mod tikv_ctl;
 
@@ -24,6 +25,7 @@ use sim::store::{Engine, StoreStatus};
 use crate::{Problem, Snapshot, Store};
 pub use line::Kind;
 use regions::{Contradictions, Detail, Found};
+use stores::FoundStores;
 use tikv_ctl::Dump;
 
 /// Reads files and pastes, in any order, and puts together what they say of one cluster.
@@ -33,10 +35,7 @@ pub struct Reader {
     snapshot: Snapshot,
     /// In the order in which they were read, older versions of the same Region too.
     regions: Vec<Found>,
-    /// Whether a list of all stores was read, and not some alone.
-    has_store_list: bool,
-    /// Stores of which two states or addresses were read.
-    differing: BTreeSet<StoreId>,
+    stores: FoundStores,
     /// By their groups' ids and their own.
     rules: BTreeMap<(String, String), Rule>,
     rule_groups: BTreeMap<String, RuleGroup>,
@@ -69,9 +68,10 @@ impl Reader {
     /// What was understood, and what is missing.
     pub fn finish(mut self) -> Snapshot {
         self.finish_regions();
-        self.finish_stores();
+        let has_tombstones = self.stores.has_tombstones();
+        std::mem::take(&mut self.stores).finish(&mut self.snapshot);
         self.finish_logs();
-        let Reader { mut snapshot, differing, rules, rule_groups, not_used, .. } = self;
+        let Reader { mut snapshot, rules, rule_groups, not_used, .. } = self;
         snapshot.rules = rules.into_values().collect();
         for rule in &mut snapshot.rules {
             if let Some(group) = rule_groups.get(&rule.group.id) {
@@ -81,33 +81,13 @@ impl Reader {
                 snapshot.tiflash_replicas.entry(table).or_insert(rule.count);
             }
         }
-        let problems = missing(&snapshot);
+        inherit_tiflash_replicas(&mut snapshot);
+        let problems = missing(&snapshot, has_tombstones);
         snapshot.problems.extend(problems);
         let not_used = not_used.into_iter().map(|(kind, files)| Problem::NotUsed { kind, files });
         snapshot.problems.extend(not_used);
-        if !differing.is_empty() {
-            let stores = differing.into_iter().collect();
-            snapshot.problems.push(Problem::StoresDiffer { stores });
-        }
         snapshot.problems.sort();
         snapshot
-    }
-
-    /// A store that was read before is replaced by one with a later heartbeat, or with a state that
-    /// comes later.
-    fn add_store(&mut self, store: Store) {
-        let id = store.meta.id;
-        let Some(known) = self.snapshot.stores.get_mut(&id) else {
-            self.snapshot.stores.insert(id, store);
-            return;
-        };
-        let is_given = known.status.is_some() && store.status.is_some();
-        if is_given && known.status != store.status || known.meta.address != store.meta.address {
-            self.differing.insert(id);
-        }
-        if (known.last_heartbeat, known.status) <= (store.last_heartbeat, store.status) {
-            *known = store;
-        }
     }
 
     fn finish_regions(&mut self) {
@@ -124,7 +104,7 @@ impl Reader {
         let (mut pending, mut witnesses) = (Vec::new(), Vec::new());
         for mut found in std::mem::take(found) {
             if found.detail == Detail::Stores {
-                learn_roles(&mut found.region, &snapshot.stores);
+                learn_roles(&mut found.region, &self.stores.by_id);
             }
             leaders.extend(found.leader.map(|leader| (found.region.id, leader)));
             down.extend(found.down);
@@ -160,25 +140,6 @@ impl Reader {
         }
     }
 
-    /// Where some stores were given alone, nothing is known of the others, but that Regions have
-    /// peers there.
-    fn finish_stores(&mut self) {
-        let Snapshot { stores, regions, .. } = &mut self.snapshot;
-        if self.has_store_list || stores.is_empty() {
-            return;
-        }
-        for id in regions.iter().flat_map(|region| &region.peers).map(|peer| peer.store) {
-            stores.entry(id).or_insert_with(|| Store {
-                meta: pd::store_meta(id, String::new(), None),
-                status: None,
-                version: String::new(),
-                last_heartbeat: None,
-                region_count: None,
-                leader_count: None,
-            });
-        }
-    }
-
     fn finish_logs(&mut self) {
         for (file, dump) in std::mem::take(&mut self.dumps) {
             match dump.store(&file) {
@@ -209,8 +170,37 @@ fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
     }
 }
 
+/// `tiflash_replica` lists a partitioned table under its own ID, which no key has.
+fn inherit_tiflash_replicas(snapshot: &mut Snapshot) {
+    let wanted = snapshot.tiflash_replicas.iter();
+    let by_name: BTreeMap<&str, u64> =
+        wanted.filter_map(|(id, count)| Some((snapshot.whole_table(*id)?, *count))).collect();
+    let open = snapshot.partitions.keys().filter(|id| !snapshot.tiflash_replicas.contains_key(id));
+    let inherited: Vec<_> =
+        open.filter_map(|id| Some((*id, *by_name.get(snapshot.whole_table(*id)?)?))).collect();
+    snapshot.tiflash_replicas.extend(inherited);
+}
+
+/// Stores with log positions for only some of their peers. A down or pending peer may have no log.
+fn short_dumps(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
+    let mut counts: BTreeMap<StoreId, (usize, usize)> = BTreeMap::new();
+    for (_, store) in snapshot.logs.keys() {
+        counts.entry(*store).or_default().0 += 1;
+    }
+    for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
+        if let Some((_, count)) = counts.get_mut(&peer.store)
+            && !snapshot.down_peers.contains(&peer.id)
+            && !snapshot.pending_peers.contains(&peer.id)
+        {
+            *count += 1;
+        }
+    }
+    let short = counts.into_iter().filter(|(_, (read, count))| read < count);
+    short.map(|(store, (read, count))| Problem::ShortDump { store, read, count })
+}
+
 /// What the whole does not say.
-fn missing(snapshot: &Snapshot) -> Vec<Problem> {
+fn missing(snapshot: &Snapshot, has_tombstones: bool) -> Vec<Problem> {
     let mut problems = Vec::new();
     if snapshot.stores.is_empty() {
         problems.push(Problem::NoStores);
@@ -240,8 +230,13 @@ fn missing(snapshot: &Snapshot) -> Vec<Problem> {
     let unknown = members.filter(|peer| !snapshot.stores.contains_key(&peer.store));
     let unknown: BTreeSet<StoreId> = unknown.map(|peer| peer.store).collect();
     if !snapshot.stores.is_empty() && !unknown.is_empty() {
-        problems.push(Problem::UnknownStores { stores: unknown.into_iter().collect() });
+        let stores = unknown.into_iter().collect();
+        problems.push(match has_tombstones {
+            true => Problem::ErasedStores { stores },
+            false => Problem::UnknownStores { stores },
+        });
     }
+    problems.extend(short_dumps(snapshot));
     problems.extend(contradictions(snapshot, 0 < gaps));
     problems
 }

@@ -41,9 +41,28 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
         status: store_status(&string(store, &["state_name", "state"])),
         version: string(store, &["version"]).trim_start_matches('v').to_owned(),
         last_heartbeat: number(store, &["last_heartbeat"]).map(|nanos| nanos / 1_000_000),
+        is_destroyed: is_true(store, "physically_destroyed"),
         region_count: number(status, &["region_count"]),
         leader_count: number(status, &["leader_count"]),
     })
+}
+
+/// Whether a store's labels are known. PD omits the field where there are none, so its absence
+/// counts only in PD's own shape, not in one that `--jq` made.
+pub(super) fn has_labels(value: Value<'_>) -> bool {
+    let store = value.get("store").unwrap_or(value);
+    match any(store, &["labels", "label"]) {
+        // Masked files mark an engine that the plan has assumed.
+        _ if is_true(store, "engine_assumed") => false,
+        Some(labels) => are_labels(labels),
+        None => value.get("store").is_some() && store.is_whole(),
+    }
+}
+
+/// Whether this is a list of labels of which each can be read.
+pub(super) fn are_labels(list: Value<'_>) -> bool {
+    let is_label = |label: Value<'_>| label.get("key").is_some() && label.get("value").is_some();
+    list.is_whole() && list.text().is_none() && list.children().all(is_label)
 }
 
 /// TiFlash has the label `engine=tiflash`.
@@ -94,13 +113,14 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
     }
     // Without a leader there is none, or one without an id.
     found.leader = value.get("leader").and_then(|peer| number(peer, &["id"])).map(PeerId);
-    let ids = |name: &str| -> Vec<PeerId> {
+    // A mark that cannot be read must not make its peer healthy.
+    let ids = |name: &str| -> Option<Vec<PeerId>> {
         let peers = value.get(name).into_iter().flat_map(Value::children);
         let peers = peers.map(|peer| peer.get("peer").unwrap_or(peer));
-        peers.filter_map(|peer| number(peer, &["id"]).map(PeerId)).collect()
+        peers.map(|peer| number(peer, &["id"]).map(PeerId)).collect()
     };
-    found.down = ids("down_peers");
-    found.pending = ids("pending_peers");
+    found.down = ids("down_peers")?;
+    found.pending = ids("pending_peers")?;
     let peers = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peers.filter(|peer| is_true(*peer, "is_witness"));
     found.witnesses = witnesses.filter_map(|peer| number(peer, &["id"]).map(PeerId)).collect();

@@ -37,6 +37,23 @@ impl Found {
         Found { region, detail, leader: None, down, pending, witnesses, file_of_pd: None }
     }
 
+    /// Keeps the marks of the description that it replaces, for peers that are still members.
+    fn inherit(&mut self, older: &Found) {
+        let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
+        if self.file_of_pd.is_none() {
+            self.leader = self.leader.or(older.leader.filter(is_member));
+        }
+        for (marks, older) in [
+            (&mut self.down, &older.down),
+            (&mut self.pending, &older.pending),
+            (&mut self.witnesses, &older.witnesses),
+        ] {
+            marks.extend(older.iter().copied().filter(is_member));
+            marks.sort_unstable();
+            marks.dedup();
+        }
+    }
+
     /// Its members by their stores, to be compared.
     fn members(&self) -> Vec<Peer> {
         let mut peers = self.region.peers.clone();
@@ -54,10 +71,13 @@ pub(super) struct Contradictions {
     pub(super) changed: BTreeMap<[u32; 2], usize>,
 }
 
-/// Keeps what is known best of each Region: the newest epoch, or else what was read last.
+/// Keeps what is known best of each Region: the newest epoch, then PD's description, then what was
+/// read last.
 pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
     // Stable, so that what was read last comes last.
-    found.sort_by_key(|found| (found.region.id, found.detail, found.region.epoch));
+    found.sort_by_key(|found| {
+        (found.region.id, found.detail, found.region.epoch, found.file_of_pd.is_some())
+    });
     let mut contradictions = Contradictions::default();
     found.dedup_by(|newer, older| {
         let is_same = newer.region.id == older.region.id;
@@ -72,6 +92,10 @@ pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
                 && older.region.epoch < newer.region.epoch
             {
                 *contradictions.changed.entry([before, after]).or_default() += 1;
+            }
+            // tikv-ctl prints no marks. At equal epochs, the order of the files must not erase any.
+            if newer.file_of_pd.is_none() || is_as_new {
+                newer.inherit(older);
             }
             std::mem::swap(newer, older);
         }

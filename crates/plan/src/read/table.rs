@@ -1,6 +1,8 @@
 //! Tables as MySQL's client prints them: drawn with lines, with tabs between the cells, or with a
 //! line for each cell after `\G`.
 
+use jiff::civil::{DateTime, date};
+
 /// The table that is being read.
 #[derive(Default)]
 pub(super) struct Table {
@@ -36,6 +38,21 @@ impl<'a> PrintedRow<'a> {
         self.get(names).map(super::printable)
     }
 
+    /// A cell without the quoting that a spreadsheet adds to text with quotes.
+    pub(super) fn unquoted(&self, names: &[&str]) -> Option<String> {
+        let cell = self.get(names)?;
+        let inner = cell.strip_prefix('"').and_then(|cell| cell.strip_suffix('"'));
+        Some(inner.map_or_else(|| cell.to_owned(), |inner| inner.replace("\"\"", "\"")))
+    }
+
+    /// A DATETIME in milliseconds since 1970, in its own time zone. Spreadsheets drop the seconds,
+    /// and such a time is too coarse to tell whether a store is silent.
+    pub(super) fn millis(&self, names: &[&str]) -> Option<u64> {
+        let cell = self.get(names).filter(|cell| cell.matches(':').count() == 2)?;
+        let since = cell.parse::<DateTime>().ok()?.duration_since(date(1970, 1, 1).into());
+        since.as_millis().try_into().ok()
+    }
+
     /// A number.
     pub(super) fn number(&self, names: &[&str]) -> Option<u64> {
         self.get(names)?.parse().ok()
@@ -46,6 +63,14 @@ impl Table {
     /// Whether the next line may be a cell of a row that has a line for each.
     pub(super) fn is_stacked(&self) -> bool {
         self.is_stacked
+    }
+
+    /// Whether this line is such a cell.
+    pub(super) fn is_stacked_cell(&self, line: &[u8]) -> bool {
+        self.is_stacked
+            && String::from_utf8_lossy(line)
+                .split_once(": ")
+                .is_some_and(|(column, _)| is_name(column.trim_start()))
     }
 
     /// Takes in a line; the row that ends with it, if one does.

@@ -478,7 +478,8 @@ fn one_command_is_named_that_would_help_most() {
     assert_eq!(next(STORES).as_deref(), Some("pd-ctl region"));
     let both = format!("{STORES}{REGIONS}");
     assert!(next(&both).is_some_and(|command| command.starts_with("SELECT TABLE_SCHEMA")));
-    let logs = "tikv-ctl --host 10.0.1.2:20160 raft region --all-regions > 2.json";
+    let logs = "tikv-ctl --host 10.0.1.2:20160 raft region --all-regions --skip-tombstone \
+        --limit 0 > 2.json";
     let whole = format!("{both}{TABLES}");
     assert_eq!(next(&whole).as_deref(), Some(logs));
 }

@@ -115,7 +115,7 @@ fn steps(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
         format!("    stop store {failed}"),
         "    wait 1m".to_owned(),
     ];
-    for set in &plan.bring_back.sets {
+    for set in plan.bring_back.sets.iter().filter(|set| set.iter().all(|id| has_record(&id))) {
         let set = list(set);
         lines.extend([
             "optional step".to_owned(),

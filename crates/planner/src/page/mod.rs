@@ -160,11 +160,17 @@ impl Page<'_> {
             return lang.text("plan-page-healthy").to_owned();
         }
         match plan.verdict(snapshot) {
+            Verdict::NotEnoughData if snapshot.is_complete() && !plan.without_leader.is_empty() => {
+                text!(*lang, "plan-page-no-leader", count = plan.without_leader.len())
+            }
             Verdict::NotEnoughData => lang.text("plan-page-not-enough").to_owned(),
             Verdict::NoMajorityLost if plan.failed.is_empty() => {
                 lang.text("plan-page-healthy").to_owned()
             }
             Verdict::NoMajorityLost => lang.text("plan-page-no-recovery").to_owned(),
+            Verdict::MajorityLost if !plan.may_return.is_empty() => {
+                text!(*lang, "plan-page-may-return", stores = self.named(&plan.may_return))
+            }
             Verdict::MajorityLost => match sets.first().map(Vec::len) {
                 None => text!(*lang, "plan-page-lost", count = plan.regions.lost()),
                 Some(1) => {
@@ -680,7 +686,7 @@ impl Page<'_> {
                         </tr>
                     }) }
                 </table>
-                if let Some(version) = self.snapshot.version() {
+                if let Some(version) = self.snapshot.version_for_shell() {
                     <p>{ terms::with_code(&text!(lang, "plan-page-tiup-ctl", version)) }</p>
                 }
             </section>

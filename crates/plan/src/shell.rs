@@ -1,0 +1,43 @@
+//! Shell commands that contain text from the files. Operators paste them, and the files may come
+//! from someone else, so text that a shell would interpret is replaced by a placeholder.
+
+use sim::StoreId;
+use sim::store::{Engine, StoreMeta};
+
+use crate::{Snapshot, mask};
+
+/// Whether the text is one word to a shell, and no option. IPv6 addresses need the brackets.
+fn is_plain(text: &str) -> bool {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-_:[]".contains(c);
+    !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed)
+}
+
+fn address(store: StoreId, address: &str) -> String {
+    if is_plain(address) { address.to_owned() } else { mask::address(store) }
+}
+
+/// TiUP's command to start these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`),
+/// and a TiFlash node by a port that PD does not show.
+pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
+    let node = |id: &StoreId| {
+        let tikv = snapshot.stores.get(id).filter(|store| store.meta.engine == Engine::TiKv);
+        address(*id, tikv.map_or("", |store| &store.meta.address))
+    };
+    let nodes: Vec<String> = stores.iter().map(node).collect();
+    format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))
+}
+
+/// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after
+/// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
+pub(crate) fn dump_logs(snapshot: &Snapshot, store: &StoreMeta) -> String {
+    let (id, host) = (store.id, address(store.id, &store.peer_address()));
+    let limit = if snapshot.is_before((6, 5)) == Some(true) { "" } else { " --limit 0" };
+    format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
+}
+
+impl Snapshot {
+    /// The cluster's version, if it is safe to put into a shell command.
+    pub fn version_for_shell(&self) -> Option<&str> {
+        self.version().filter(|version| is_plain(version))
+    }
+}
