@@ -26,10 +26,13 @@ pub enum Engine {
     WebKit,
 }
 
+/// Chromium without its user interface, which takes most of the time of a start. Each test starts a
+/// browser of its own.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 /// Chromium without a window and without its conversations with its maker.
-const CHROMIUM_FLAGS: [&str; 10] = [
+const CHROMIUM_FLAGS: [&str; 9] = [
     "--headless=new",
-    "--no-sandbox",
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",
@@ -65,7 +68,7 @@ impl Engine {
     /// The names under which systems install it.
     fn programs(self) -> &'static [&'static str] {
         match self {
-            Engine::Chromium => &["chromium", "chromium-browser", "google-chrome", "chrome"],
+            Engine::Chromium => &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "chrome"],
             Engine::Firefox => &["firefox-esr", "firefox"],
             Engine::WebKit => &["MiniBrowser"],
         }
@@ -98,8 +101,17 @@ impl Engine {
                 let mut flags: Vec<String> =
                     CHROMIUM_FLAGS.iter().map(ToString::to_string).collect();
                 flags.push(format!("--user-data-dir={}", profile.display()));
+                // Chromium's sandbox does not start as root.
+                if Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n") {
+                    flags.push("--no-sandbox".to_owned());
+                }
+                let is_shell = program.ends_with(HEADLESS_SHELL);
+                if is_shell {
+                    // The shell's tab crashes where an access outside wasm's memory should trap.
+                    flags.push("--js-flags=--wasm-enforce-bounds-checks".to_owned());
+                }
                 json!({
-                    "browserName": "chrome",
+                    "browserName": if is_shell { "chrome-headless-shell" } else { "chrome" },
                     "goog:chromeOptions": { "binary": program, "args": flags },
                     "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
                 })

@@ -55,7 +55,12 @@ const AXE: &str = "4.14.1";
 
 /// Sees to Chromium and chromedriver.
 pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
-    find_or_install(workspace, &CHROMIUM)
+    find_or_install(workspace, &CHROMIUM)?;
+    let shell = Need { programs: &["chromium-headless-shell"], package: "chromium-headless-shell" };
+    if find_or_install(workspace, &[shell]).is_err() {
+        println!("no chromium-headless-shell: the tests use the full browser, which starts slower");
+    }
+    Ok(())
 }
 
 /// Sees to npm.

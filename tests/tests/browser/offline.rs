@@ -147,7 +147,7 @@ fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()
         browser.go(root)?;
         let press_and_read =
             |expected: &str| {
-                browser.find(".offline:not([hidden])")?.click()?;
+                browser.find(".offline:not([hidden])")?.send_keys("\u{e007}")?;
                 browser.wait_longer(LONG, expected, || {
                     Ok(browser.find(".offline")?.text()? == expected)
                 })
