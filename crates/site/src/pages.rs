@@ -160,7 +160,7 @@ pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place =
         Place { lang, assets, root: "", address: SOMEWHERE, has_site: false, is_embedded: false };
     let about = [story.title.get(lang), story.opening.get(lang)];
-    page(place, about, "embed/", story_page::embedded(story, place))
+    page(place, about, "", story_page::talk(story, place))
 }
 
 fn put(files: &mut Files, name: &str, content: &str) {

@@ -39,6 +39,11 @@ pub(crate) fn embedded(story: &Story, place: Place<'_>) -> Html {
     html! { <main>{ steps(story, place) }{ glossary(place.lang) }</main> }
 }
 
+/// The page of an incident without the site around it, for the single file.
+pub(crate) fn talk(story: &Story, place: Place<'_>) -> Html {
+    html! { <main>{ steps(story, place) }{ ending(story, place) }{ glossary(place.lang) }</main> }
+}
+
 /// The front page: an incident, and the way to all others.
 pub(crate) fn front(story: &Story, stories: &[Story], place: Place<'_>) -> Html {
     let lang = place.lang;

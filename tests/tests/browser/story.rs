@@ -195,7 +195,7 @@ fn speaker_leaves_for_the_lab_and_returns_with_a_clickers_key() -> Result<()> {
     outcome
 }
 
-/// In full screen, opens the lab at the third step and comes back.
+/// In full screen, opens the lab at the third step, comes back, and goes on to the ending.
 fn leave_and_return(browser: &Browser) -> Result<()> {
     browser.find(".live .stage")?.click()?;
     let is_full = "return document.fullscreenElement !== null";
@@ -217,5 +217,10 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     browser.wait_until("the story again", || Ok(browser.count(".lab[open], iframe")? == 0))?;
     ensure!(browser.execute(is_full, &[])? == true, "the screen is full no more");
     ensure!(browser.count(".now #step-3")? == 1, "the story is where it was left");
+    for _ in 3..=browser.count(".story .step")? {
+        browser.press('\u{e00f}')?;
+    }
+    let ending = browser.find(".ended .ending")?.text()?;
+    ensure!(ending.contains("Why it came to this"), "the talk ends with {ending:?}");
     Ok(())
 }
