@@ -212,45 +212,13 @@ const begin = () => {
       if (isLast && !document.fullscreenElement) causes.scrollIntoView();
       else move(1);
     };
-    stage.hidden = !story.requestFullscreen;
+    stage.hidden = !document.fullscreenEnabled;
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
     story.classList.add("live");
     choose(isSecond(story.dataset.releases.split(" ")));
     show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));
     complain();
     followAddress();
-  }
-
-  // Writes what one pastes into documentation.
-  const embed = document.querySelector("dialog.embed");
-  if (embed) {
-    const form = embed.querySelector("form");
-    const [markdown, frame] = embed.querySelectorAll("textarea");
-    const { address, id, en, zh } = embed.dataset;
-    const write = () => {
-      const { step, theme, lang, release, height } = Object.fromEntries(new FormData(form));
-      const [own, title] = lang === "zh" ? ["zh/", zh] : ["", en];
-      const query = new URLSearchParams({ step, ...(theme && { theme }), ...(release && { release }) });
-      const picture = `${address}${own}pictures/${id}-${step}.svg`;
-      markdown.value = `[![${title}](${picture})](${address}${own}incidents/${id}.html#step-${step})`;
-      const source = `${address}${own}embed/${id}.html?${query}`;
-      frame.value = `<iframe src="${source}" title="${title}" width="100%" height="${height}" loading="lazy"></iframe>`;
-    };
-    form.oninput = write;
-    for (const button of embed.querySelectorAll("[data-copy]")) {
-      button.onclick = async () => {
-        const text = button.previousElementSibling;
-        text.select();
-        await navigator.clipboard?.writeText(text.value).catch(() => {});
-        button.textContent = button.dataset.copy;
-      };
-    }
-    const opener = embed.previousElementSibling;
-    opener.hidden = false;
-    opener.onclick = () => {
-      write();
-      embed.showModal();
-    };
   }
 };
 if (document.readyState === "loading") addEventListener("DOMContentLoaded", begin);

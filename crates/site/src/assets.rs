@@ -15,7 +15,8 @@ pub(crate) const FIGURE_CSS: &str =
 pub(crate) const FIGURE_JS: &str = include_str!("../assets/figure.js");
 
 /// The style sheets and scripts of the static pages.
-const OWN: [(&str, &str); 8] = [
+const OWN: [(&str, &str); 9] = [
+    ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),

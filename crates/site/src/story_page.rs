@@ -307,10 +307,12 @@ fn embedding(story: &Story, place: Place<'_>) -> Html {
     let title = story.title.get(lang);
     let step = story.moments.len();
     let picture = format!("{address}{own}pictures/{id}-{step}.svg");
-    let markdown = format!("[![{title}]({picture})]({address}{own}incidents/{id}.html)");
+    let alt = title.replace('\\', "\\\\").replace('[', "\\[").replace(']', "\\]");
+    let title = title.replace('&', "&amp;").replace('"', "&quot;");
+    let markdown = format!("[![{alt}]({picture})]({address}{own}incidents/{id}.html)");
     let frame = format!(
         "<iframe src=\"{address}{own}embed/{id}.html\" title=\"{title}\" width=\"100%\" \
-         height=\"420\" loading=\"lazy\"></iframe>"
+         height=\"420\" loading=\"lazy\" allow=\"fullscreen\"></iframe>"
     );
     html! {
         <section class="embedding" id="embed">
@@ -321,6 +323,7 @@ fn embedding(story: &Story, place: Place<'_>) -> Html {
             <pre tabindex="0">{ frame }</pre>
             <button type="button" hidden=true>{ lang.text("embed-choose") }</button>
             { embed_dialog(story, place) }
+            <script type="module" src={place.asset("embed-dialog.js")}></script>
         </section>
     }
 }
@@ -360,7 +363,8 @@ fn embed_dialog(story: &Story, place: Place<'_>) -> Html {
     html! {
         <dialog class="embed" aria-label={lang.text("embed-choose")}
             data-address={address.to_owned()} data-id={story.id.clone()}
-            data-en={story.title.en.clone()} data-zh={story.title.zh.clone()}>
+            data-en={story.title.get(Lang::En).to_owned()}
+            data-zh={story.title.get(Lang::Zh).to_owned()}>
             <form>
                 { choice("step", "embed-step", steps.collect()) }
                 { choice("theme", "embed-theme", vec![say("", "embed-system"),
@@ -371,6 +375,7 @@ fn embed_dialog(story: &Story, place: Place<'_>) -> Html {
                 { choice("height", "embed-column", vec![say("420", "embed-wide"),
                     say("760", "embed-narrow")]) }
             </form>
+            <iframe title={lang.text("embed-preview")} allow="fullscreen"></iframe>
             { result("embed-markdown") }
             { result("embed-html") }
             <form method="dialog"><button>{ lang.text("embed-close") }</button></form>

@@ -79,6 +79,7 @@ embed-wide = 640 px or wider
 embed-narrow = narrower
 embed-markdown = Markdown: a picture that links to the incident
 embed-html = HTML: the figure itself
+embed-preview = Preview
 embed-close = Close
 notes-as-expected = ✓ The simulation still does what this step says
 notes-not-as-expected = ✕ The simulation no longer does what this step says

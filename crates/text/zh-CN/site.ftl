@@ -79,6 +79,7 @@ embed-wide = 640 px 或更宽
 embed-narrow = 更窄
 embed-markdown = Markdown：带有案例链接的图片
 embed-html = HTML：交互图
+embed-preview = 预览
 embed-close = 关闭
 notes-as-expected = ✓ 模拟结果仍与此步骤一致
 notes-not-as-expected = ✕ 模拟结果已与此步骤不一致

@@ -214,7 +214,7 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     })?;
     // The lab's frame has the focus.
     browser.press('\u{e00f}')?;
-    browser.wait_until("the story again", || Ok(browser.count(".lab[open], iframe")? == 0))?;
+    browser.wait_until("the story again", || Ok(browser.count(".lab[open], .lab iframe")? == 0))?;
     ensure!(browser.execute(is_full, &[])? == true, "the screen is full no more");
     ensure!(browser.count(".now #step-3")? == 1, "the story is where it was left");
     for _ in 3..=browser.count(".story .step")? {
