@@ -5,6 +5,7 @@ mod page;
 mod side;
 
 mod access;
+mod addresses;
 mod alone;
 mod controls;
 mod determinism;
