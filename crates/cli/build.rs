@@ -1,8 +1,8 @@
 //! Puts the site's compiled files into the program, which renders the pages itself.
 //!
 //! With the feature `site`, a release build has xtask compile them in a target folder of its own:
-//! Cargo holds the lock of the outer one. Development builds skip this. `REGIONSCOPE_BUNDLE` names a
-//! folder in which they are built already.
+//! Cargo holds the lock of the outer one. Development builds skip this. `REGIONSCOPE_BUNDLE` names
+//! a folder in which they are built already.
 
 use std::error::Error;
 use std::path::{Path, PathBuf};

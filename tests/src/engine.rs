@@ -68,7 +68,9 @@ impl Engine {
     /// The names under which systems install it.
     fn programs(self) -> &'static [&'static str] {
         match self {
-            Engine::Chromium => &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "chrome"],
+            Engine::Chromium => {
+                &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "chrome"]
+            }
             Engine::Firefox => &["firefox-esr", "firefox"],
             Engine::WebKit => &["MiniBrowser"],
         }

@@ -1,7 +1,7 @@
 //! Writes a site into a folder that may also hold other people's files.
 //!
 //! A record in the folder has the hash of each file that RegionScope wrote. Only a file that still
-//! has such a hash is replaced, and none is deleted: open tabs may need the assets of an earlier build.
+//! has such a hash is replaced, and none is deleted: open tabs may need earlier assets.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

@@ -406,7 +406,7 @@ impl Task {
     }
 }
 
-/// The address of each moment. The lab knows only the library, so a link carries any other scenario.
+/// The address of each moment. A scenario outside the library has to travel in a link.
 fn addresses(scenario: &Scenario, moments: &[Moment], records: &[Record]) -> Vec<String> {
     if !scenario::library::has(scenario) {
         return records.iter().map(|record| address(scenario, record)).collect();

@@ -1,7 +1,7 @@
 //! Gives each script, style sheet and module a name with its content hash.
 //!
 //! A script refers to another file as `"./name"`, and the lab's page as `"name"`. References are
-//! rewritten before the hash is taken, so a change of a module renames every script that leads to it.
+//! rewritten before the hash is taken, so a changed module renames every script that leads to it.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -72,7 +72,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 22] = [
+const NOT_OURS: [&str; 24] = [
     // What the real tools print and log.
     "view/src/answer/",
     "view/src/log",
@@ -94,6 +94,9 @@ const NOT_OURS: [&str; 22] = [
     // The words of a command.
     "commands/src/waits.rs",
     "scenario/src/migration/phrases.rs",
+    // Errors of the build and the command line, which are in English.
+    "site/src/assets.rs",
+    "site/src/manifest.rs",
     // Files for other programs.
     "view/src/export/",
     // Reports of broken invariants, which are for programmers, as an assertion is.

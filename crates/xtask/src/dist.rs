@@ -1,4 +1,4 @@
-//! `cargo xtask dist` packs the program for this machine; `try-install` tries both ways to install it.
+//! `cargo xtask dist` packs the program; `try-install` tries both ways to install it.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
