@@ -3,12 +3,8 @@
 use std::fmt;
 
 use sim::Millis;
-use sim::ids::{HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
-
-/// Milliseconds in a day.
-const DAY: u64 = 24 * HOUR;
-/// The time zone of the cluster, as its logs print it.
-const OFFSET_MS: u64 = 8 * HOUR;
+use sim::calendar::{UTC_OFFSET_MS, civil_date};
+use sim::ids::{DAY, HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
 
 /// A moment of the wall clock in the cluster's time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +23,7 @@ impl WallClock {
 
     /// What a wall clock shows that is off by so many milliseconds, within the years since 1970.
     pub fn off_by(moment: Millis, off_ms: i64) -> WallClock {
-        let right = WALL_CLOCK_START_MS + OFFSET_MS + moment.0;
+        let right = WALL_CLOCK_START_MS + UTC_OFFSET_MS + moment.0;
         let local = right.saturating_add_signed(off_ms);
         let (year, month, day) = civil_date(local / DAY);
         WallClock { year, month, day, ms_of_day: local % DAY }
@@ -96,22 +92,6 @@ pub fn roughly(ms: u64) -> String {
 
 fn parts(ms: u64) -> (u64, u64, u64, u64) {
     (ms / HOUR, ms % HOUR / MINUTE, ms % MINUTE / SECOND, ms % SECOND)
-}
-
-/// Year, month and day of a number of days since 1970-01-01, by counting in years that begin in
-/// March, so that the leap day is a year's last.
-fn civil_date(days: u64) -> (u64, u64, u64) {
-    let days = days + 719_468;
-    let era = days / 146_097;
-    let day_of_era = days % 146_097;
-    let year_of_era =
-        (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month_from_march = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month_from_march + 2) / 5 + 1;
-    let month = if month_from_march < 10 { month_from_march + 3 } else { month_from_march - 9 };
-    let year = era * 400 + year_of_era + u64::from(month <= 2);
-    (year, month, day)
 }
 
 #[cfg(test)]

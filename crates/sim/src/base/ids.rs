@@ -64,6 +64,8 @@ pub const SECOND: u64 = 1_000;
 pub const MINUTE: u64 = 60 * SECOND;
 /// Milliseconds in an hour.
 pub const HOUR: u64 = 60 * MINUTE;
+/// Milliseconds in a day.
+pub const DAY: u64 = 24 * HOUR;
 
 /// The wall clock at [`Millis::ZERO`], in milliseconds since the Unix epoch:
 /// 2025-05-06 10:00:00 +08:00, the day tikv#18440 was reported.

@@ -2,6 +2,7 @@
 //! nothing else of this crate.
 
 pub mod ids;
+pub mod calendar;
 pub mod region;
 pub mod store;
 pub mod release;

@@ -4,7 +4,8 @@ use crate::base::sorted::SortedMap;
 use std::fmt::Display;
 
 use super::{StoreProgress, UnsafeRecovery};
-use crate::base::ids::{Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
+use crate::base::calendar::{UTC_OFFSET_MS, civil_date};
+use crate::base::ids::{DAY, Millis, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::region::Region;
 use crate::base::release::ShowWords;
 use crate::pd::operator::duration;
@@ -275,9 +276,9 @@ fn number_fields(fields: &[(&str, u64)]) -> String {
 /// A moment as Go prints one: local wall clock, zone, and the monotonic clock, which here counts
 /// from the beginning of the run.
 pub(super) fn moment_text(at: Millis) -> String {
-    let wall_ms = WALL_CLOCK_START_MS + at.0 + EIGHT_HOURS_MS;
-    let (year, month, day) = civil_date(wall_ms / DAY_MS);
-    let in_day = wall_ms % DAY_MS;
+    let wall_ms = WALL_CLOCK_START_MS + at.0 + UTC_OFFSET_MS;
+    let (year, month, day) = civil_date(wall_ms / DAY);
+    let in_day = wall_ms % DAY;
     let fraction = match in_day % 1_000 {
         0 => String::new(),
         ms => format!(".{ms:03}").trim_end_matches('0').to_owned(),
@@ -292,25 +293,6 @@ pub(super) fn moment_text(at: Millis) -> String {
     )
 }
 
-const DAY_MS: u64 = 24 * crate::base::ids::HOUR;
-/// The simulated clock's zone, +08:00.
-const EIGHT_HOURS_MS: u64 = 8 * crate::base::ids::HOUR;
-
-/// Year, month and day of a number of days since 1970-01-01, in the Gregorian calendar. Years are
-/// counted from March, so that the leap day is a year's last.
-fn civil_date(days: u64) -> (u64, u64, u64) {
-    // 719,468 days lie between 0000-03-01 and 1970-01-01; 146,097 are four centuries.
-    let days = days + 719_468;
-    let (era, day_of_era) = (days / 146_097, days % 146_097);
-    let year_of_era =
-        (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month_from_march = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month_from_march + 2) / 5 + 1;
-    let month = if month_from_march < 10 { month_from_march + 3 } else { month_from_march - 9 };
-    (era * 400 + year_of_era + u64::from(month <= 2), month, day)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -321,7 +303,7 @@ mod tests {
     fn a_moment_prints_as_in_go() {
         let text = moment_text(Millis(600_500));
         assert_eq!(text, "2025-05-06 10:10:00.5 +0800 CST m=+600.500000000");
-        let next_year = moment_text(Millis(300 * DAY_MS));
+        let next_year = moment_text(Millis(300 * DAY));
         assert!(next_year.starts_with("2026-03-02 10:00:00 +0800"), "{next_year}");
     }
 
