@@ -20,6 +20,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| command(Command::StopStores(stores(words)?))),
     other("start store", "STORE,…", "command-start-store",
         |words| command(Command::StartStores(stores(words)?))),
+    other("restart store", "STORE,…", "command-restart-store",
+        |words| machine(MachineCommand::Restart(stores(words)?))),
     other("add store", "STORE,… tikv|tiflash [zone ZONE] [address HOST:PORT]", "command-add-store",
         |words| command(Command::AddStores(add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
@@ -54,6 +56,8 @@ pub(crate) const OFFERS: &[Offer] = &[
         |at| ask(Command::StopStores(vec![at.store()?]))),
     offer(&[Menu::Store], Process, "command-start-store", when::stopped,
         |at| ask(Command::StartStores(vec![at.store()?]))),
+    offer(&[Menu::Store], Process, "command-restart-store", when::running,
+        |at| ask(Command::Machine(MachineCommand::Restart(vec![at.store()?])))),
     offer(&[Menu::Cluster], Process, "menu-start-all", when::some_stopped,
         |at| ask(Command::StartStores(at.cluster.stopped()?))),
     offer(&[Menu::Store], Process, "command-pause-store", when::running,
@@ -176,6 +180,7 @@ pub(crate) fn add(stores: &[StoreMeta]) -> String {
 /// The text of a command to a machine.
 pub(crate) fn line(command: &MachineCommand) -> String {
     match command {
+        MachineCommand::Restart(stores) => format!("restart store {}", List(stores)),
         MachineCommand::Pause(stores) => format!("pause store {}", List(stores)),
         MachineCommand::Resume(stores) => format!("resume store {}", List(stores)),
         MachineCommand::PauseApply(store) => format!("pause apply of {store}"),
@@ -194,6 +199,7 @@ pub(crate) fn line(command: &MachineCommand) -> String {
 /// What happens to a machine, in a sentence.
 pub(crate) fn sentence(command: &MachineCommand, lang: Lang) -> String {
     match command {
+        MachineCommand::Restart(stores) => text!(lang, "store-restarted", stores = List(stores)),
         MachineCommand::Pause(stores) => text!(lang, "store-paused", stores = List(stores)),
         MachineCommand::Resume(stores) => text!(lang, "store-resumed", stores = List(stores)),
         MachineCommand::PauseApply(store) => text!(lang, "apply-paused", store),

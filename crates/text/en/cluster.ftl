@@ -232,6 +232,7 @@ diagram-more = { $count } more
 
 # Stores
 command-stop-store = Stop the process
+command-restart-store = Restart the process
 command-start-store = Start the process
 menu-start-all = Start all stopped stores
 command-add-store = Add a store
@@ -481,6 +482,7 @@ console-answer = Output
 
 # What was done, in the list of events
 store-stopped = Store stopped: { $stores }
+store-restarted = Store restarted: { $stores }
 store-started = Store started: { $stores }
 store-added = Store added: { $stores } ({ $engine })
 store-paused = Store paused: { $stores }

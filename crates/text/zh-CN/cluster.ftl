@@ -221,6 +221,7 @@ diagram-more = 另有 { $count } 条
 
 # Stores
 command-stop-store = 停止进程
+command-restart-store = 重启进程
 command-start-store = 启动进程
 menu-start-all = 启动所有已停止的 store
 command-add-store = 新增 store
@@ -469,6 +470,7 @@ console-answer = 输出
 
 # What was done, in the list of events
 store-stopped = store 停止：{ $stores }
+store-restarted = store 重启：{ $stores }
 store-started = store 启动：{ $stores }
 store-added = 新增 store { $stores }（{ $engine }）
 store-paused = store 暂停：{ $stores }

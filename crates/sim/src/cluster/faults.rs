@@ -55,6 +55,9 @@ impl Cluster {
 
     pub(super) fn check_machine(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
+            MachineCommand::Restart(stores) => {
+                stores.iter().try_for_each(|store| self.check_restart(*store))
+            }
             MachineCommand::Pause(stores) => self.check_pause(stores, true),
             MachineCommand::Resume(stores) => self.check_pause(stores, false),
             MachineCommand::PauseApply(store) => self.check_applier(*store, true),
@@ -95,6 +98,7 @@ impl Cluster {
 
     pub(super) fn carry_out_machine(&mut self, command: &MachineCommand, cause: EventId) {
         match command {
+            MachineCommand::Restart(stores) => self.restart_stores(stores, cause),
             MachineCommand::Pause(stores) => {
                 stores.iter().for_each(|store| self.pause_store(*store, cause));
             }

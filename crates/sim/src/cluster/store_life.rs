@@ -33,6 +33,16 @@ impl Cluster {
         Ok(())
     }
 
+    /// A restart is refused as a whole if the store would not come back.
+    pub(super) fn check_restart(&self, id: StoreId) -> Result<(), Refusal> {
+        let store = self.known(id)?;
+        if !store.is_running() {
+            return Err(Refusal::StoreNotRunning(id));
+        }
+        self.pd.check_identity(id, false)?;
+        self.pd.check_put_store(store.meta())
+    }
+
     pub(super) fn check_add_store(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         if self.stores.contains_key(&meta.id) || self.pd.stores().contains_key(&meta.id) {
             return Err(StartFault::Exists(meta.id).into());
@@ -50,6 +60,11 @@ impl Cluster {
             }
             None => Ok(()),
         }
+    }
+
+    pub(super) fn restart_stores(&mut self, stores: &[StoreId], cause: EventId) {
+        stores.iter().for_each(|store| self.stop_store(*store, Some(cause)));
+        stores.iter().for_each(|store| self.start_store(*store, cause));
     }
 
     pub(super) fn start_store(&mut self, id: StoreId, cause: EventId) {

@@ -493,6 +493,8 @@ pub struct RecoveryOptions {
 /// What is done to the machines that stores run on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MachineCommand {
+    /// Stops the processes and starts them again at once, with empty caches.
+    Restart(Vec<StoreId>),
     /// `pause store …`: the processes stall, as after SIGSTOP. Nothing happens there; what arrives
     /// waits at the door.
     Pause(Vec<StoreId>),
