@@ -178,10 +178,13 @@ impl Cluster {
                     self.carry_out(&PdCommand::StopPd.into(), cause);
                     self.carry_out(&PdCommand::StartPd.into(), cause);
                 }
-                let running = self.stores.values().filter(|store| store.is_running());
-                let running: Vec<StoreId> = running.map(Store::id).collect();
-                self.carry_out(&Command::StopStores(running.clone()), cause);
-                self.carry_out(&Command::StartStores(running), cause);
+                // A store that PD would refuse, such as a Tombstone, is left as it is.
+                let returns = |store: &&Store| {
+                    store.is_running() && self.pd.check_put_store(store.meta()).is_ok()
+                };
+                let stores: Vec<StoreId> =
+                    self.stores.values().filter(returns).map(Store::id).collect();
+                self.restart_stores(&stores, cause);
             }
             Command::SetKnobs(knobs) => {
                 self.ctx.knobs = *knobs;

@@ -23,6 +23,7 @@ impl Cluster {
                 meta.id = self.pd.next_store_id();
             }
             self.check_register(&meta)?;
+            store.check_voters()?;
             // Of two that are started together, the first listens when the second wants to.
             for by in stores[..nth].iter().filter(|other| *other != id) {
                 if self.known(*by)?.meta().address == meta.address {
@@ -110,11 +111,15 @@ impl Cluster {
 
     fn register_and_start(&mut self, id: StoreId, cause: EventId) {
         let store = self.stores.get_mut(&id).expect("the caller knows it");
+        // In a restart of several stores, an earlier one may have registered the same address.
+        if self.pd.check_put_store(store.meta()).is_err() || store.check_voters().is_err() {
+            return;
+        }
         let cause = self.ctx.emit(EventKind::StoreStarted(id), [cause]);
         let meta = store.meta().clone();
         self.pd
             .put_store(self.ctx.now, &meta, &mut self.ctx.events, Some(cause))
-            .expect("the command was checked: PD takes the store");
+            .expect("PD was just asked");
         store.start(0, Some(cause), &mut self.ctx);
         // PD's answer to the registration carries the status of DR Auto-Sync.
         store.on_replication(self.pd.replication().status().cloned(), &mut self.ctx);

@@ -482,6 +482,13 @@ const OTHER_CLUSTER: &str = "PD has another cluster's id, so that no store speak
 /// Why a machine does not become a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StartFault {
+    /// Its disk has a Region whose voters were all removed.
+    NoVoter {
+        /// The store.
+        store: StoreId,
+        /// The first such Region.
+        region: RegionId,
+    },
     /// It would wait until PD has a leader.
     WaitsForPd(StoreId),
     /// PD: another store in service has registered the address; tikv-server ends with this.
@@ -529,6 +536,9 @@ impl From<StartFault> for Refusal {
 impl fmt::Display for StartFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::NoVoter { store, region } => {
+                write!(f, "store {store} cannot start: Region {region} on its disk has no voter")
+            }
             Self::WaitsForPd(store) => {
                 write!(f, "store {store} cannot start: it waits for PD, which has no leader")
             }

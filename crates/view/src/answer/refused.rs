@@ -97,6 +97,7 @@ fn of_fault(fault: &FaultRefusal, lang: Lang) -> String {
 
 fn of_start(fault: &StartFault, lang: Lang) -> Option<String> {
     Some(match fault {
+        StartFault::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
         StartFault::WaitsForPd(store) => text!(lang, "refused-waits-for-pd", store),
         StartFault::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
         StartFault::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
@@ -138,6 +139,7 @@ mod tests {
             StartFault::WouldBootstrap(store).into(),
             StartFault::AddressInUse { address: address(), by }.into(),
             StartFault::Exists(store).into(),
+            StartFault::NoVoter { store, region: sim::RegionId(7) }.into(),
             StartFault::Replaced { store, by }.into(),
             Refusal::Pd(PdFault::Running),
             Refusal::Pd(PdFault::DisksInUse),

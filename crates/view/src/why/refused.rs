@@ -57,7 +57,9 @@ fn asked(refusal: &Refusal) -> Option<Question> {
                 Question::Record(*store)
             }
             StartFault::WaitsForPd(_) => Question::Pd,
-            StartFault::ClusterIdMismatch { .. } | StartFault::WouldBootstrap(_) => return None,
+            StartFault::ClusterIdMismatch { .. }
+            | StartFault::WouldBootstrap(_)
+            | StartFault::NoVoter { .. } => return None,
         },
         R::Pd(_) => Question::Pd,
         R::RecoveryRunning | R::NoRecoveryRunning | R::RecoveryInProgress(_) => Question::Recovery,
@@ -201,6 +203,7 @@ fn of_fault(fault: &FaultRefusal) -> &'static str {
 
 fn of_start(fault: &StartFault) -> &'static str {
     match fault {
+        StartFault::NoVoter { .. } => "instead-voter-needed",
         StartFault::WaitsForPd(_) => "instead-pd-leader",
         StartFault::DuplicatedAddress { .. } | StartFault::AddressInUse { .. } => {
             "instead-other-address"

@@ -49,7 +49,8 @@ impl PeerFsm {
             self.on_snapshot_installed(self.node.store().applied, ctx);
         }
         let now = ctx.now;
-        while self.merging.waits_for.is_none()
+        while !self.apply_panicked
+            && self.merging.waits_for.is_none()
             && let Some((_, entry)) = self.unapplied.pop_front_if(|(due, _)| *due <= now)
         {
             // A snapshot that came in between has brought these along.
@@ -109,11 +110,19 @@ impl PeerFsm {
             return;
         }
         let before = self.region().clone();
+        // The leader checked the change against its own members. `remove-fail-stores` may have left
+        // others here, and TiKV panics: in `apply_leave_joint` before the entry counts as applied,
+        // or in `on_ready_change_peer` after the Region is written.
+        if changes.is_empty() && !before.in_joint_state() {
+            self.node.mut_store().applied = entry.index - 1;
+            return self.panic_in_apply("can't leave a non-joint config", ctx);
+        }
         let region = Arc::new(changed(&before, &changes));
         ctx.checker.on_conf_change(self.store(), &before, &region, &changes);
         self.node.mut_store().region = region.clone();
-        self.drive(ctx, |node| node.apply_conf_change(&conf_change))
-            .expect("raft-rs accepts what passed the check before it was proposed");
+        if self.drive(ctx, |node| node.apply_conf_change(&conf_change)).is_err() {
+            return self.panic_in_apply("internal error: entered unreachable code", ctx);
+        }
         ctx.checker.on_epoch(region.id, self.store(), self.id(), region.epoch);
         // A removed peer that applies its own removal destroys itself. One that the entry does not
         // reach finds out by its stale check.
@@ -131,6 +140,12 @@ impl PeerFsm {
             self.wake(ctx);
             self.heartbeat(ctx, out);
         }
+    }
+
+    /// Ends the store's process. No later entry is applied until it has stopped.
+    fn panic_in_apply(&mut self, message: &str, ctx: &mut Context) {
+        self.apply_panicked = true;
+        self.end_process(message.to_owned(), ctx);
     }
 
     /// Proposes a change of membership, if TiKV would. Returns whether it did.

@@ -3,12 +3,12 @@
 use crate::base::sorted::SortedMap;
 use std::sync::Arc;
 
-use super::storage::PeerStorage;
+use super::storage::{PeerStorage, conf_state};
 use super::{DiskPeer, PeerFsm, Store};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{PeerRole, Region};
 use crate::proto::command::RemoveFailStores;
-use crate::proto::refusal::{DiskFault, Refusal};
+use crate::proto::refusal::{DiskFault, Refusal, StartFault};
 
 /// What a store's disk holds of one peer. kvproto: `RegionLocalState`, `RaftLocalState`,
 /// `RaftApplyState`.
@@ -57,6 +57,16 @@ impl Store {
         let running = self.peers.iter().map(|(id, peer)| (*id, peer.on_disk()));
         let stopped = self.disk.iter().map(|(id, peer)| (*id, peer.storage.peer_on_disk()));
         running.chain(stopped).collect()
+    }
+
+    /// raft-rs refuses a configuration without voters, which `remove-fail-stores` can leave behind.
+    /// The process then ends while it starts. TiKV: `fsm/store.rs:init`.
+    pub(crate) fn check_voters(&self) -> Result<(), StartFault> {
+        let mut regions = self.disk.values().map(|peer| &peer.storage.region);
+        match regions.find(|region| conf_state(region).voters.is_empty()) {
+            Some(region) => Err(StartFault::NoVoter { store: self.id(), region: region.id }),
+            None => Ok(()),
+        }
     }
 
     /// Whether stores can be taken off its peers' lists of members now.

@@ -75,6 +75,8 @@ pub struct PeerFsm {
     /// Committed entries that wait for a slow disk, a held applier or a merge's source; and until
     /// when at least.
     pub(super) unapplied: VecDeque<(Millis, Entry)>,
+    /// Whether applying an entry has ended the process.
+    pub(super) apply_panicked: bool,
     pub(super) waiting: Waiting,
     /// The region that a snapshot raft-rs has accepted stands for.
     incoming: Option<Arc<Region>>,
@@ -154,6 +156,7 @@ impl PeerFsm {
             unapplied: VecDeque::new(),
             waiting: Waiting::default(),
             incoming: None,
+            apply_panicked: false,
             applied_before_snapshot: None,
             size_mib,
             replication: Replication::default(),
@@ -339,8 +342,13 @@ impl PeerFsm {
 
     /// Ends the store's process with an error of raft-rs, which names the log in question.
     pub(crate) fn panic(&self, error: &str, ctx: &mut Context) {
+        let (id, region) = (self.id, self.region_id());
+        self.end_process(format!("{error}, raft_id: {id}, region_id: {region}"), ctx);
+    }
+
+    /// Ends the store's process with a panic message.
+    pub(super) fn end_process(&self, message: String, ctx: &mut Context) {
         let (store, region) = (self.store, self.region_id());
-        let message = format!("{error}, raft_id: {}, region_id: {region}", self.node.raft.id);
         ctx.emit(EventKind::StorePanicked { store, region, message }, self.cause);
         ctx.panicked.push(store);
     }

@@ -110,8 +110,9 @@ impl PeerFsm {
         }
         // The old region keeps its id and the last part of its range, the new ones take the parts
         // before (`right_derive_when_split`). No data moves: each store splits its own peer.
-        let (derived, new) =
-            split(self.region(), entry).expect("the keys were checked at this very epoch");
+        // `remove-fail-stores` changes the members but not the epoch, so the number of peer IDs can
+        // be wrong here. This peer then skips the split. TiKV: `validate_batch_split`.
+        let Some((derived, new)) = split(self.region(), entry) else { return };
         let new: Vec<Arc<Region>> = new.into_iter().map(Arc::new).collect();
         self.size_mib = (self.size_mib / (new.len() as u64 + 1)).max(1);
         let rows = std::mem::take(&mut self.node.mut_store().rows);
