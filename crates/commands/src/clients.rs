@@ -1,12 +1,13 @@
 //! Clients that write to tables, read from them, and query TiFlash.
 
 use sim::Command;
+use sim::limits::MAX_PER_MINUTE;
 
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group::Table, Menu, Offer, ask, offer, when};
 use crate::request::command;
 use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words, number, table_name};
+use crate::words::{Word, Words, digits, table_name};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -93,9 +94,9 @@ fn rate(words: &mut Words<'_>) -> Result<u64, ParseError> {
         None if word.text == "off" => return Ok(0),
         Some(_) | None => return Err(word.expected(what)),
     };
-    number(word, amount, what)?
-        .checked_mul(factor)
-        .ok_or_else(|| word.error(Problem::TooLarge(word.text.to_owned())))
+    digits(word, amount, what)?
+        .and_then(|amount| amount.checked_mul(factor))
+        .ok_or_else(|| word.too_large(format!("{MAX_PER_MINUTE}/min")))
 }
 
 /// The text of a command of this family.

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use sim::fault::MessageKind;
+use sim::limits::Limit;
 use sim::{Millis, SetupError};
 use text::{Lang, text};
 
@@ -84,7 +85,14 @@ pub enum Problem {
     /// The real tool knows this, and the simulation does not. What comes nearest.
     NotModelled(String),
     /// A number, but too large to count with.
-    TooLarge(String),
+    TooLarge {
+        /// The number as it was typed.
+        number: String,
+        /// The largest one that is read, with its unit.
+        most: String,
+    },
+    /// A cluster is larger than the simulation allows.
+    ClusterLimit(Limit),
     /// The same thing is named twice.
     Twice(String),
     /// A character that has no shape, or changes how its neighbours are laid out.
@@ -236,7 +244,13 @@ impl Problem {
                 text!(lang, "problem-no-message", word, kinds = kinds.join(", "))
             }
             Self::NotModelled(nearest) => text!(lang, "problem-not-modelled", nearest),
-            Self::TooLarge(number) => text!(lang, "problem-too-large", number),
+            Self::TooLarge { number, most } => {
+                let problem = text!(lang, "problem-too-large", number);
+                text!(lang, "problem-with-limit", problem, most)
+            }
+            Self::ClusterLimit(limit) => {
+                text!(lang, "problem-limit", most = limit.most(), what = lang.text(unit(*limit)))
+            }
             Self::Twice(what) => text!(lang, "problem-twice", what),
             Self::Invisible(c) => {
                 text!(lang, "problem-invisible", code = format!("U+{:04X}", u32::from(*c)))
@@ -256,6 +270,21 @@ impl Problem {
             }
             Self::OutOfOrder(at) => text!(lang, "replay-out-of-order", ms = at.0),
         }
+    }
+}
+
+/// The key of the text that names a limit's unit.
+fn unit(limit: Limit) -> &'static str {
+    match limit {
+        Limit::Stores => "limit-stores",
+        Limit::Tables => "limit-tables",
+        Limit::Regions => "limit-regions",
+        Limit::Replicas => "limit-replicas",
+        Limit::Peers => "limit-peers",
+        Limit::PeerPairs => "limit-peer-pairs",
+        Limit::History => "limit-history",
+        Limit::RuleCount => "limit-rule-count",
+        Limit::Ids => "limit-ids",
     }
 }
 

@@ -3,6 +3,8 @@
 //!
 //! Which of these flags a release has is not decided here: a cluster refuses those it lacks.
 
+use sim::ids::SECOND;
+use sim::limits::MAX_SPAN_MS;
 use sim::{PdCommand, RecoveryOptions, StoreId};
 
 use crate::error::{ParseError, Problem};
@@ -10,7 +12,7 @@ use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
 use crate::pd::{go_number, no_more};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{List, Word, Words, number};
+use crate::words::{List, Word, Words, number_up_to};
 
 const ACCEPTED: &str = "Success! Request has been accepted.";
 
@@ -61,9 +63,6 @@ fn wrong_usage(message: &'static str) -> Problem {
 /// The timeout flag's default. pd-ctl does not send a value equal to it, so that PD's own default
 /// of 600 s applies (`unsafe_command.go:removeFailedStoresCommandFunc`).
 const UNSENT_TIMEOUT_S: u64 = 300;
-
-/// A year is far beyond any run; the simulated clock counts milliseconds.
-const MAX_S: u64 = 31_536_000;
 
 fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut stores = None;
@@ -130,10 +129,7 @@ fn seconds(
     let Some(word) = value.or_else(|| words.next()) else {
         return Err(words.error_at_end(Problem::Expected { what: what.into(), found: None }));
     };
-    match number(word, word.text, what)? {
-        seconds if MAX_S < seconds => Err(word.error(Problem::TooLarge(word.text.to_owned()))),
-        seconds => Ok(seconds),
-    }
+    number_up_to(MAX_SPAN_MS / SECOND, word, word.text, what)
 }
 
 /// `1,2,9,502`, read as Go reads it. PD keeps a set, so a store named twice counts once.

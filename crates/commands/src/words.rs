@@ -3,7 +3,8 @@
 use std::fmt;
 
 use sim::fault::Node;
-use sim::ids::{HOUR, MINUTE, RegionId, SECOND, StoreId};
+use sim::ids::{DAY, HOUR, MINUTE, RegionId, SECOND, StoreId};
+use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
 
 use crate::error::{Expected, ParseError, Problem};
@@ -36,6 +37,11 @@ impl Word<'_> {
     /// The error that `problem` is here.
     pub fn error(&self, problem: Problem) -> ParseError {
         ParseError { line: self.line, column: self.column, problem }
+    }
+
+    /// The error that this number is above `most`.
+    pub(crate) fn too_large(&self, most: impl ToString) -> ParseError {
+        self.error(Problem::TooLarge { number: self.text.to_owned(), most: most.to_string() })
     }
 
     /// The word as a shell hands it on: without the quotation marks around it.
@@ -203,12 +209,7 @@ impl<'a> Words<'a> {
     /// The same, if a cluster can have so many: sums of such stay far from overflow.
     pub fn quantity(&mut self, what: &'static str) -> Result<u64, ParseError> {
         let word = self.word(what)?;
-        match number(word, word.text, what)? {
-            quantity if u64::from(u32::MAX) < quantity => {
-                Err(word.error(Problem::TooLarge(word.text.to_owned())))
-            }
-            quantity => Ok(quantity),
-        }
+        number_up_to(MAX_COUNT, word, word.text, what)
     }
 
     /// `1,2,9,502`: one store at least, none twice.
@@ -286,8 +287,8 @@ fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
     let mut rest = text;
     let mut total: u64 = 0;
     while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-        let (amount, unit) = rest.split_at(digits);
+        let length = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
+        let (amount, unit) = rest.split_at(length);
         let unit_length = unit.find(|c: char| c.is_ascii_digit()).unwrap_or(unit.len());
         let in_ms = match &unit[..unit_length] {
             "ms" => 1,
@@ -297,11 +298,11 @@ fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
             "d" => DAY,
             _ => return Err(word.expected(SPAN)),
         };
-        total = number(word, amount, SPAN)?
-            .checked_mul(in_ms)
+        total = digits(word, amount, SPAN)?
+            .and_then(|amount| amount.checked_mul(in_ms))
             .and_then(|part| total.checked_add(part))
-            .filter(|total| *total <= LONGEST)
-            .ok_or_else(|| word.error(Problem::TooLarge(word.text.to_owned())))?;
+            .filter(|total| *total <= MAX_SPAN_MS)
+            .ok_or_else(|| word.too_large(Span(MAX_SPAN_MS)))?;
         rest = &unit[unit_length..];
     }
     Ok(total)
@@ -309,24 +310,39 @@ fn span_of(word: Word<'_>, text: &str) -> Result<u64, ParseError> {
 
 const SPAN: &str = "expect-span";
 
-/// The longest span that can be asked for: 365 days. Sums of such stay far from overflow.
-const LONGEST: u64 = 365 * DAY;
-const DAY: u64 = 24 * HOUR;
-
 /// Reads `text`, which is `word` or a part of it, as a whole number.
 pub fn number(word: Word<'_>, text: &str, what: &'static str) -> Result<u64, ParseError> {
+    number_up_to(u64::MAX, word, text, what)
+}
+
+/// Reads a whole number that is at most `most`.
+pub(crate) fn number_up_to(
+    most: u64,
+    word: Word<'_>,
+    text: &str,
+    what: &'static str,
+) -> Result<u64, ParseError> {
+    let number = digits(word, text, what)?.filter(|number| *number <= most);
+    number.ok_or_else(|| Word { text, ..word }.too_large(most))
+}
+
+/// Reads digits; `None` if their value has more than 64 bits.
+pub(crate) fn digits(
+    word: Word<'_>,
+    text: &str,
+    what: &'static str,
+) -> Result<Option<u64>, ParseError> {
     if text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(word.expected(what));
     }
-    text.parse().map_err(|_| word.error(Problem::TooLarge(text.to_owned())))
+    Ok(text.parse().ok())
 }
 
 /// Reads the id of a store, region, peer or table. PD counts from 1, and Raft takes 0 for "no
 /// peer"; TiDB keeps ids in signed numbers.
 pub fn id(word: Word<'_>, text: &str, what: &'static str) -> Result<u64, ParseError> {
-    match number(word, text, what)? {
+    match number_up_to(MAX_ID, word, text, what)? {
         0 => Err(word.expected(what)),
-        id if i64::MAX.cast_unsigned() < id => Err(word.error(Problem::TooLarge(text.to_owned()))),
         id => Ok(id),
     }
 }

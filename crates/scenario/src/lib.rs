@@ -35,4 +35,4 @@ pub use link::{
 };
 pub use release_note::{release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
-pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, Target, Waiting, World};
+pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};

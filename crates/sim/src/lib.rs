@@ -94,7 +94,7 @@ mod tikv;
 pub mod tidb;
 mod cluster;
 
-pub use base::{calendar, ids, prng, region, release, sorted, store};
+pub use base::{calendar, ids, limits, prng, region, release, sorted, store};
 pub use cluster::invariants;
 pub use proto::{
     command, event, fault, health, message, placement, policy, refusal, replication, setup,

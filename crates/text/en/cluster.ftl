@@ -803,3 +803,17 @@ filter-order-wanted = “{ $word }”: the second ID must be larger than the fir
 filter-word-unknown = “{ $word }” is neither a state nor a table. Try { $known }
 filter-found = { $found } of { $all } Regions
 filter-more = … and { $count } more: narrow the filter to see them
+
+## Limits of the simulation
+
+problem-with-limit = { $problem }; the limit is { $most }
+refused-limit = RegionScope does not simulate { $excess }
+instead-within-limits = This is a limit of the simulation, not of TiKV. Replicas that PD has yet to add count, too.
+limit-replicas = replicas of one Region
+limit-peers = peers
+limit-peer-pairs = pairs of peers (Regions × replicas × replicas)
+limit-history = MiB of history
+limit-rule-count = replicas in a placement rule
+limit-ids = IDs
+run-limit-time = The run has stopped at the limit of { $days } days of simulated time.
+run-limit-history = The run has stopped at the limit of { $mib } MiB of history (events, Raft logs and undelivered messages).

@@ -72,7 +72,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 24] = [
+const NOT_OURS: [&str; 25] = [
     // What the real tools print and log.
     "view/src/answer/",
     "view/src/log",
@@ -89,6 +89,7 @@ const NOT_OURS: [&str; 24] = [
     "sim/src/proto/request.rs",
     "sim/src/tikv/raftstore/",
     // Refusals: mostly the tools' answers. The page shows them as they are.
+    "sim/src/base/limits.rs",
     "sim/src/proto/fault.rs",
     "sim/src/proto/refusal.rs",
     // The words of a command.

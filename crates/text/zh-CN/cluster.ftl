@@ -764,3 +764,17 @@ filter-order-wanted = “{ $word }”：第二个 ID 必须大于第一个
 filter-word-unknown = “{ $word }”既不是状态也不是表。可用：{ $known }
 filter-found = { $found } / { $all } 个 Region
 filter-more = ……还有 { $count } 个：缩小筛选范围后可见
+
+## Limits of the simulation
+
+problem-with-limit = { $problem }，上限为 { $most }
+refused-limit = 超出 RegionScope 的模拟上限：{ $excess }
+instead-within-limits = 这是模拟器的限制，而非 TiKV 的限制。PD 尚未添加的副本也计算在内。
+limit-replicas = 个副本（每个 Region）
+limit-peers = 个 peer
+limit-peer-pairs = 对 peer（Region 数 × 副本数 × 副本数）
+limit-history = MiB 历史数据
+limit-rule-count = 个副本（每条放置规则）
+limit-ids = 个 ID
+run-limit-time = 模拟时间已达到 { $days } 天的上限，运行已停止。
+run-limit-history = 历史数据（事件、Raft 日志和未送达的消息）已达到 { $mib } MiB 的上限，运行已停止。

@@ -19,6 +19,7 @@
 
 use sim::sorted::{SortedMap, SortedSet};
 
+use sim::limits::{Limit, MAX_WRITES_AHEAD};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
@@ -119,7 +120,7 @@ impl Cluster {
             }
             self.setup.stores.push(store);
         }
-        limit(self.setup.stores.len(), MOST_STORES, "limit-stores", at)?;
+        limit(self.setup.stores.len(), Limit::Stores, at)?;
         Ok(())
     }
 
@@ -148,7 +149,7 @@ impl Cluster {
                 _ => return Err(word.expected("expect-table-part")),
             }
         }
-        limit(self.setup.tables.len() + names.len(), MOST_TABLES, "limit-tables", at)?;
+        limit(self.setup.tables.len() + names.len(), Limit::Tables, at)?;
         for (id, name) in ids().zip(names) {
             self.tables_at.insert(id, place(at));
             self.setup.tables.push(TableSetup { id, name, tiflash_replicas, available });
@@ -178,7 +179,7 @@ impl Cluster {
             return Err(words.expected("expect-voters"));
         }
         self.setup.regions.push(setup);
-        limit(self.setup.regions.len(), MOST_REGIONS, "limit-regions", at)?;
+        limit(self.setup.regions.len(), Limit::Regions, at)?;
         Ok(())
     }
 
@@ -257,6 +258,7 @@ impl Cluster {
             let id = id.unwrap_or(PeerId(before.saturating_add(1)));
             self.peers_at.insert(id, place(word));
             region.peers.push(Peer { id, store, role });
+            limit(region.peers.len(), Limit::Replicas, word)?;
             match words.peek() {
                 Some(more) if more.text.starts_with(|c: char| c.is_ascii_digit()) => {
                     word = words.word(PEER)?;
@@ -269,20 +271,18 @@ impl Cluster {
     /// The cluster, if it can be built; otherwise the error at the line that causes it.
     pub(super) fn finish(mut self, end: Place) -> Result<Setup, ParseError> {
         if self.max_replicas_at.is_none() {
-            self.setup.max_replicas = MAX_REPLICAS;
+            self.setup.max_replicas = DEFAULT_MAX_REPLICAS;
         }
+        let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end);
+        let too_large = |limit| ParseError { line, column, problem: Problem::ClusterLimit(limit) };
         if self.setup.regions.is_empty() {
-            if MOST_REGIONS as u64 <= self.region_counts.values().sum() {
-                let problem = Problem::Limit { what: "limit-regions", most: MOST_REGIONS };
-                let (line, column) = self.region_counts_at.unwrap_or(end);
-                return Err(ParseError { line, column, problem });
-            }
-            lay_out(&mut self.setup, &self.region_counts);
+            lay_out(&mut self.setup, &self.region_counts).map_err(too_large)?;
         } else if let Some((line, column)) = self.region_counts_at {
             let what = "expect-no-region-count".into();
             let problem = Problem::Expected { what, found: Some("regions".to_owned()) };
             return Err(ParseError { line, column, problem });
         }
+        self.setup.check_limits().map_err(too_large)?;
         match self.setup.check() {
             Ok(()) => Ok(self.setup),
             Err(error) => {
@@ -319,7 +319,7 @@ impl Cluster {
 const FIRST_TABLE: TableId = TableId(101);
 
 /// PD's default.
-const MAX_REPLICAS: u64 = 3;
+const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// The longest name, in characters.
 const LONGEST_NAME: usize = 120;
@@ -336,14 +336,8 @@ fn name<'a>(words: &mut Words<'a>, what: &'static str) -> Result<Word<'a>, Parse
     }
 }
 
-/// More are not a cluster that a page or a person can follow.
-const MOST_STORES: usize = 1_000;
-const MOST_TABLES: usize = 10_000;
-const MOST_REGIONS: usize = 20_000;
-const MOST_WRITES: u64 = 1_000;
-
-fn limit(count: usize, most: usize, what: &'static str, at: Word<'_>) -> Result<(), ParseError> {
-    if count <= most { Ok(()) } else { Err(at.error(Problem::Limit { what, most })) }
+fn limit(count: usize, limit: Limit, at: Word<'_>) -> Result<(), ParseError> {
+    limit.check(count as u64).map_err(|limit| at.error(Problem::ClusterLimit(limit)))
 }
 
 fn store_property(
@@ -392,8 +386,8 @@ fn writes_on(word: Word<'_>) -> Result<(u64, StoreId), ParseError> {
     let what = "expect-ahead";
     let (writes, store) = word.text.split_once('@').ok_or_else(|| word.expected(what))?;
     let writes = number(word, writes, what)?;
-    if MOST_WRITES < writes {
-        let problem = Problem::Limit { what: "limit-writes", most: MOST_WRITES as usize };
+    if MAX_WRITES_AHEAD < writes {
+        let problem = Problem::Limit { what: "limit-writes", most: MAX_WRITES_AHEAD as usize };
         return Err(word.error(problem));
     }
     Ok((writes, StoreId(words::id(word, store, what)?)))

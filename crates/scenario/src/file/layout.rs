@@ -6,6 +6,7 @@
 
 use sim::sorted::{SortedMap, SortedSet};
 
+use sim::limits::{Limit, RegionTotals};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
@@ -15,10 +16,11 @@ use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 const ROWS: u64 = 1_000;
 
 /// Lays out the regions of a cluster. `counts` says how many each table has; one where it does not.
-pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) {
+pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) -> Result<(), Limit> {
+    Limit::Regions.check(counts.values().sum())?;
     let (tikv, tiflash) = (stores(setup, Engine::TiKv), stores(setup, Engine::TiFlash));
     if tikv.is_empty() {
-        return;
+        return Ok(());
     }
     let mut bounds = SortedSet::new();
     for table in &setup.tables {
@@ -33,15 +35,23 @@ pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) {
     }
     let starts = std::iter::once(Key::default()).chain(bounds.iter().cloned());
     let ends = bounds.iter().cloned().chain([Key::default()]);
+    let tables: SortedMap<TableId, &TableSetup> =
+        setup.tables.iter().map(|table| (table.id, table)).collect();
+    let learners_at = |start: &Key| {
+        let table = start.table().and_then(|id| tables.get(&id));
+        let table = table.filter(|table| holds_rows(table, start));
+        table.map_or(0, |table| table.tiflash_replicas).min(tiflash.len() as u64)
+    };
+    // Four short lines can ask for millions of peers, so they are counted before they are made.
+    let voters = setup.max_replicas.min(tikv.len() as u64);
+    RegionTotals::of(starts.clone().map(|start| voters + learners_at(&start))).check()?;
     // Ids as round as an operator would like them; PD hands out one after the other.
     let largest = setup.stores.iter().map(|store| store.meta.id.0).max().unwrap_or(0);
     let mut id = (largest / 1_000 + 1) * 1_000;
     for (turn, (start, end)) in starts.zip(ends).enumerate() {
-        let wanted = setup.tables.iter().find(|table| holds_rows(table, &start));
-        let learners = wanted.map_or(0, |table| table.tiflash_replicas);
-        let voters = spread(&tikv, turn, setup.max_replicas);
+        let voters = spread(&tikv, turn, voters);
         let leader = voters.first().copied();
-        let learners = spread(&tiflash, turn, learners);
+        let learners = spread(&tiflash, turn, learners_at(&start));
         let roles = voters.iter().map(|store| (PeerRole::Voter, store));
         let roles = roles.chain(learners.iter().map(|store| (PeerRole::Learner, store)));
         let peers = (id + 1..).zip(roles);
@@ -63,6 +73,7 @@ pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) {
     for table in &mut setup.tables {
         table.available |= (1..=tiflash.len() as u64).contains(&table.tiflash_replicas);
     }
+    Ok(())
 }
 
 /// Whether a region that begins here holds rows of the table.
@@ -82,14 +93,15 @@ fn stores(setup: &Setup, engine: Engine) -> Vec<(StoreId, Option<String>)> {
 /// So many of the stores, if there are: each in the zone that has the fewest of them yet. Every
 /// turn begins with another store.
 fn spread(stores: &[(StoreId, Option<String>)], turn: usize, count: u64) -> Vec<StoreId> {
-    let mut left: Vec<_> = stores.iter().cycle().skip(turn).take(stores.len()).collect();
-    let mut chosen: Vec<&(StoreId, Option<String>)> = Vec::new();
+    let in_turn = stores.iter().cycle().skip(turn % stores.len().max(1)).take(stores.len());
+    // Each store that is left, with the number of chosen stores in its zone.
+    let mut left: Vec<_> = in_turn.map(|(store, zone)| (*store, zone, 0)).collect();
+    let mut chosen = Vec::new();
     for _ in 0..count {
-        let in_zone = |zone| chosen.iter().filter(|(_, other)| other == zone).count();
-        let best = (0..left.len()).min_by_key(|at| in_zone(&left[*at].1));
-        let Some(best) = best else { break };
-        let next = left.remove(best);
-        chosen.push(next);
+        let Some(best) = (0..left.len()).min_by_key(|at| left[*at].2) else { break };
+        let (store, zone, _) = left.remove(best);
+        left.iter_mut().filter(|other| other.1 == zone).for_each(|other| other.2 += 1);
+        chosen.push(store);
     }
-    chosen.into_iter().map(|(store, _)| *store).collect()
+    chosen
 }

@@ -10,11 +10,13 @@
 
 mod attempt;
 mod condition;
+mod limit;
 pub(crate) mod record;
 
 use sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
+use sim::limits::MAX_RUN_MS;
 use sim::{Cluster, Command, Knobs, Millis, Refusal, Release};
 
 use crate::divergence::{Comparison, Divergence};
@@ -22,6 +24,7 @@ use crate::file::{Check, Expectation, Line, Scenario};
 pub use attempt::Attempt;
 use commands::{Problem, Request, Wait};
 use condition::{ConditionStatus, judge, status};
+pub use limit::RunLimit;
 use record::{Input, Record, RunInput};
 
 /// How often, in simulated milliseconds, a waiting script looks whether it may go on.
@@ -409,7 +412,7 @@ impl Run {
     }
 
     /// Lets time pass in all worlds, and carries out the script's lines as they fall due, also
-    /// those at `until` itself.
+    /// those at `until` itself. It ends earlier at a [`Run::limit`].
     ///
     /// # Panics
     /// If `until` is in the past.
@@ -417,7 +420,7 @@ impl Run {
         self.settle();
         assert!(self.now() <= until, "a run cannot go back from {:?} to {until:?}", self.now());
         self.run_due();
-        while self.now() < until {
+        while self.can_go_towards(until) {
             self.advance_to_next_look(until);
         }
         self.compare();
@@ -427,7 +430,7 @@ impl Run {
     pub fn advance_script(&mut self, until: Millis) {
         self.settle();
         self.run_due();
-        while self.now() < until && !self.is_idle() {
+        while self.can_go_towards(until) && !self.is_idle() {
             self.advance_to_next_look(until);
         }
         self.compare();
@@ -462,7 +465,7 @@ impl Run {
             run.worlds.iter().map(|world| world.cluster.events().len()).sum()
         };
         let (before, was_idle, mut left) = (count(self), self.is_idle(), usize::MAX);
-        while self.now() < limit && count(self) == before && self.is_idle() == was_idle {
+        while self.can_go_towards(limit) && count(self) == before && self.is_idle() == was_idle {
             self.advance_bounded(limit, &mut left);
         }
         count(self) != before
@@ -472,6 +475,9 @@ impl Run {
     /// the way than is `left`, and takes that from it. A busy moment of ten thousand regions is
     /// gone through in slices: while it is under way, [`Run::now`] is still the moment before.
     pub fn advance_bounded(&mut self, limit: Millis, left: &mut usize) {
+        if self.limit().is_some() {
+            return;
+        }
         let moment = self.under_way.take().unwrap_or_else(|| self.next_moment(limit));
         if !self.worlds.iter_mut().all(|world| world.cluster.advance_bounded(moment, left)) {
             self.under_way = Some(moment);
@@ -489,7 +495,7 @@ impl Run {
     /// Ends the moment that is under way: whatever is asked of a run comes between two of them.
     pub fn settle(&mut self) {
         if let Some(moment) = self.under_way.take() {
-            self.advance_worlds(moment);
+            self.finish_moment(moment);
             self.run_due();
         }
     }
@@ -499,7 +505,7 @@ impl Run {
         let due = self.worlds.iter().filter_map(|world| world.cluster.next_due()).min();
         let next = self.waiting.as_ref().map(|waiting| waiting.next_look(self.now()));
         let next = due.into_iter().chain(next).min().unwrap_or(limit);
-        next.max(self.now().after(1)).min(limit)
+        next.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
     }
 
     /// Takes the scenario from where it stands through its remaining steps and on to its end (or
@@ -537,19 +543,39 @@ impl Run {
         }
     }
 
+    /// Goes from one moment to the next, so that all worlds stop together if one reaches a limit.
     fn advance_worlds(&mut self, until: Millis) {
-        for world in &mut self.worlds {
-            world.cluster.advance(until);
-            let now = world.cluster.now();
-            assert!(now == until, "a world stopped at {now:?} on its way to {until:?}");
+        while self.can_go_towards(until) {
+            let (moment, mut left) = (self.next_moment(until), usize::MAX);
+            for world in &mut self.worlds {
+                world.cluster.dispatch_due(moment, &mut left);
+            }
+            self.record.until = moment;
         }
-        self.record.until = until;
+        self.finish_moment(self.now());
+    }
+
+    fn finish_moment(&mut self, moment: Millis) {
+        for world in &mut self.worlds {
+            world.cluster.advance(moment);
+            let now = world.cluster.now();
+            assert!(now == moment, "a world stopped at {now:?} on its way to {moment:?}");
+        }
+        self.record.until = moment;
+    }
+
+    fn can_go_towards(&self, goal: Millis) -> bool {
+        self.now() < goal && self.limit().is_none()
     }
 
     /// Ends the wait if it has come to its end, and carries out what follows until the next wait.
     fn run_due(&mut self) {
         loop {
             if self.waiting.is_some() && !self.end_wait() {
+                if self.limit().is_some() {
+                    self.queue.clear();
+                    self.close_wait(vec![Some(Outcome::NotReached(self.now())); self.worlds.len()]);
+                }
                 return;
             }
             let Some((origin, request)) = self.queue.pop_front() else {
@@ -625,11 +651,15 @@ impl Run {
                 ConditionStatus::NotYet | ConditionStatus::Never => Outcome::NotReached(now),
             })
         });
-        let issued = waiting.issued;
-        self.issued[issued].outcomes = outcomes.collect();
-        self.waiting = None;
-        self.show(issued);
+        self.close_wait(outcomes.collect());
         true
+    }
+
+    fn close_wait(&mut self, outcomes: Vec<Option<Outcome>>) {
+        if let Some(Waiting { issued, .. }) = self.waiting.take() {
+            self.issued[issued].outcomes = outcomes;
+            self.show(issued);
+        }
     }
 }
 

@@ -121,7 +121,7 @@ impl Replay {
             run.perform(input.action);
         }
         let until = self.inputs.front().map_or(self.until, |input| input.at);
-        (run.now() < until).then_some(until)
+        (run.now() < until && run.limit().is_none()).then_some(until)
     }
 
     /// The inputs that are still to be performed.

@@ -3,6 +3,7 @@
 
 pub mod ids;
 pub mod calendar;
+pub mod limits;
 pub mod region;
 pub mod store;
 pub mod release;

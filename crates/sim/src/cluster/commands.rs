@@ -2,6 +2,7 @@
 
 use super::Cluster;
 use crate::base::ids::{EventId, StoreId, TableId};
+use crate::base::limits::MAX_PER_MINUTE;
 use crate::base::order;
 use crate::base::release::ReplicaChange;
 use crate::base::store::{Engine, StoreState};
@@ -9,7 +10,7 @@ use crate::proto::command::{Command, Nodes, PdCommand, TiupAction, TiupCommand};
 use crate::proto::event::{EventKind, Subject};
 use crate::proto::health::{HealthIssue, Scope};
 use crate::proto::refusal::{PdFault, Refusal};
-use crate::proto::request::{MAX_PER_MINUTE, RequestKind};
+use crate::proto::request::RequestKind;
 use crate::tidb::clients;
 use crate::tikv::raftstore::Store;
 

@@ -8,7 +8,9 @@ mod exchange;
 mod faults;
 mod fix;
 mod flights;
+mod growth;
 mod health;
+mod history;
 pub mod invariants;
 mod store_life;
 mod tables;
@@ -22,6 +24,8 @@ use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
 use advice::Origin;
+use growth::RegionSizes;
+use history::HistoryMeter;
 
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
@@ -60,6 +64,8 @@ pub struct Cluster {
     delivered: u64,
     /// How many events the invariants have been checked against.
     checked: usize,
+    sizes: RegionSizes,
+    history: HistoryMeter,
 }
 
 /// Why a member of a region will never answer.
@@ -92,6 +98,8 @@ impl Cluster {
             pd_due: None,
             delivered: 0,
             checked: 0,
+            sizes: RegionSizes::of(setup),
+            history: HistoryMeter::default(),
         };
         cluster.place_stores(setup);
         cluster.start_stores(setup);
@@ -346,6 +354,8 @@ impl Cluster {
             return self.apply(&command);
         }
         self.check_command(command)?;
+        let planned = self.check_growth(command).map_err(Refusal::Limit)?;
+        self.sizes.extend(planned);
         let first = self.ctx.events.all().len();
         let cause = self.ctx.emit(EventKind::Commanded(command.clone()), None);
         self.carry_out(command, cause);
@@ -365,15 +375,25 @@ impl Cluster {
     /// Dispatches what is due by `until`, at most as many as are `left`, and takes them
     /// from that. Returns whether all have happened; until then the cluster is between two moments.
     pub fn advance_bounded(&mut self, until: Millis, left: &mut usize) -> bool {
+        let is_done = self.dispatch_due(until, left);
+        if is_done {
+            self.check_invariants();
+        }
+        is_done
+    }
+
+    /// [`Cluster::advance_bounded`] without the closing check of the invariants, which is costly.
+    /// A caller that takes many short steps ends them with [`Cluster::advance`].
+    pub fn dispatch_due(&mut self, until: Millis, left: &mut usize) -> bool {
         while 0 < *left {
             let Some((at, item)) = self.ctx.queue.pop(until) else {
                 self.ctx.now = self.ctx.now.max(until);
-                self.check_invariants();
                 return true;
             };
             *left -= 1;
             self.ctx.now = at;
             self.dispatch(item);
+            self.meter_history();
             // In tests after every step, else at the end: the invariants look at the whole cluster.
             if cfg!(debug_assertions) {
                 self.check_invariants();
@@ -391,6 +411,7 @@ impl Cluster {
     fn check_invariants(&mut self) {
         for event in &self.ctx.events.all()[self.checked..] {
             self.ctx.checker.on_event(&event.kind);
+            self.sizes.on_event(&event.kind);
             if let EventKind::RecoveryStage { stage, .. } = event.kind
                 && stage.changes_peers()
             {

@@ -127,9 +127,11 @@ pub(super) fn fit<'a>(
     Some(RegionFit { rule_fits, orphans })
 }
 
+/// Members beyond this number count for no rule.
+pub(crate) const MOST_FITTED: usize = u64::BITS as usize;
+
 /// The members of a region in the order in which they are preferred: with its store, if PD has a
-/// record of it, and whether it leads. A set of them is a number with a bit for each; there are
-/// never more than 64.
+/// record of it, and whether it leads. A set of them is a number with a bit for each.
 struct Members<'a>(Vec<(Peer, Option<&'a StoreMeta>, bool)>);
 
 /// The members that count for a rule, and how good a choice they are.
@@ -143,11 +145,11 @@ struct Choice {
 
 impl<'a> Members<'a> {
     fn all(&self) -> u64 {
-        self.0.iter().take(64).fold(0, |all, _| all << 1 | 1)
+        self.0.iter().take(MOST_FITTED).fold(0, |all, _| all << 1 | 1)
     }
 
     fn of(&self, set: u64) -> impl Iterator<Item = &(Peer, Option<&'a StoreMeta>, bool)> {
-        let first = self.0.iter().take(64).enumerate();
+        let first = self.0.iter().take(MOST_FITTED).enumerate();
         first.filter(move |(at, _)| set >> at & 1 == 1).map(|(_, member)| member)
     }
 
@@ -157,7 +159,8 @@ impl<'a> Members<'a> {
     fn divide(&self, rules: &[Arc<Rule>], free: u64) -> Vec<Choice> {
         let Some((rule, others)) = rules.split_first() else { return Vec::new() };
         let suits = |at: usize| self.0[at].1.is_some_and(|store| rule.admits(store));
-        let suitable = (0..self.0.len().min(64)).filter(|at| free >> at & 1 == 1 && suits(*at));
+        let suitable =
+            (0..self.0.len().min(MOST_FITTED)).filter(|at| free >> at & 1 == 1 && suits(*at));
         let suitable = suitable.fold(0, |set, at| set | 1 << at);
         let mut best: Vec<Choice> = Vec::new();
         for members in combinations(suitable, rule.count) {

@@ -13,6 +13,7 @@ use super::rules::RuleSet;
 use super::schedulers::Schedulers;
 use super::stores::IdAllocator;
 use crate::base::ids::StoreId;
+use crate::base::limits::Limit;
 use crate::proto::command::{Halt, PdCommand};
 use crate::proto::placement::Rule;
 use crate::proto::refusal::{PdFault, Refusal, StartFault};
@@ -72,7 +73,7 @@ impl Pd {
         } else if alloc_id < least {
             Err(Refusal::Pd(PdFault::AllocIdTooSmall { least }))
         } else {
-            Ok(())
+            Limit::Ids.check(alloc_id).map_err(Refusal::Limit)
         }
     }
 

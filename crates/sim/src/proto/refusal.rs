@@ -3,11 +3,11 @@
 use std::fmt;
 
 use crate::base::ids::{RegionId, StoreId};
+use crate::base::limits::{Limit, MAX_PER_MINUTE};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
 use crate::proto::fault::FaultRefusal;
 use crate::proto::policy::PolicyError;
-use crate::proto::request::MAX_PER_MINUTE;
 
 /// Why a command was not carried out. Nothing has changed. The text is what the real tool prints
 /// where it has one, and the page shows it unchanged.
@@ -159,6 +159,8 @@ pub enum Refusal {
     },
     /// No node has this address.
     UnknownAddress(String),
+    /// The cluster would outgrow the simulation.
+    Limit(Limit),
 }
 
 /// Why `tikv-ctl` cannot change a store's disk. TiKV: `src/server/debug.rs`.
@@ -287,6 +289,7 @@ impl fmt::Display for Refusal {
             Self::DiskInUse(store) => {
                 write!(f, "store {store} is running; only a stopped store can lose its disk")
             }
+            Self::Limit(limit) => write!(f, "RegionScope does not simulate {limit}"),
             Self::Fault(refusal) => refusal.fmt(f),
             Self::Start(fault) => fault.fmt(f),
             Self::Pd(fault) => fault.fmt(f),

@@ -5,8 +5,6 @@ use std::fmt;
 use crate::base::ids::SECOND;
 use crate::base::region::Peer;
 
-/// Most requests a minute and region: one a millisecond.
-pub(crate) const MAX_PER_MINUTE: u64 = 60_000;
 /// How long a client waits for an answer. client-go: `ReadTimeoutShort`.
 pub(crate) const PATIENCE_MS: u64 = 30 * SECOND;
 

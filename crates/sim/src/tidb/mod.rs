@@ -184,10 +184,15 @@ impl Tidb {
         table.expect("the command was checked").policy = policy;
     }
 
-    /// `CREATE TABLE`, for a name that is free. A table and the job that makes it have an id each.
+    /// The ID of the next table. A table and the job that makes it have an ID each.
+    pub(crate) fn next_table_id(&self) -> TableId {
+        TableId(self.last_id + 2)
+    }
+
+    /// `CREATE TABLE`, for a name that is free.
     pub(crate) fn create(&mut self, name: &str) -> TableId {
-        self.last_id += 2;
-        let id = TableId(self.last_id);
+        let id = self.next_table_id();
+        self.last_id = id.0;
         let name = name.to_owned();
         let setup = TableSetup { id, name, tiflash_replicas: 0, available: false };
         self.tables.push(Table::of(&setup));

@@ -197,6 +197,11 @@ impl EventQueue {
         Some((at, item))
     }
 
+    /// Everything that is scheduled.
+    pub(crate) fn items(&self) -> impl ExactSizeIterator<Item = &Scheduled> {
+        self.scheduled.values()
+    }
+
     /// How many Raft messages are under way.
     pub(crate) fn in_flight(&self) -> usize {
         self.in_flight

@@ -44,6 +44,11 @@ impl Machines {
         !self.stalls.is_empty() && self.stalls.contains_key(&store)
     }
 
+    /// Everything that waits for a stalled store.
+    pub(crate) fn held(&self) -> impl Iterator<Item = &Scheduled> {
+        self.stalls.values().flat_map(|stall| &stall.held)
+    }
+
     /// Every stalled store.
     pub(crate) fn stalled(&self) -> Vec<StoreId> {
         self.stalls.keys().copied().collect()

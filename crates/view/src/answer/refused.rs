@@ -1,6 +1,7 @@
 //! Refusals: in the words of the real tool where it has some, which are English everywhere, and in
 //! the reader's language where this program itself has to say something.
 
+use commands::Problem;
 use sim::fault::{FaultRefusal, Node};
 use sim::refusal::{PdFault, StartFault};
 use sim::{Cluster, Refusal};
@@ -25,6 +26,9 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::DiskInUse(store) => text!(lang, "refused-disk-in-use", store),
         R::RecoveryNotModelled => lang.text("refused-experiment").to_owned(),
         R::VoterOnTiflash(store) => text!(lang, "refused-voter-on-tiflash", store),
+        R::Limit(limit) => {
+            text!(lang, "refused-limit", excess = Problem::ClusterLimit(*limit).text(lang))
+        }
         R::Fault(fault) => of_fault(fault, lang),
         R::Start(fault) => return of_start(fault, lang),
         R::Pd(PdFault::Running) => lang.text("refused-pd-running").to_owned(),
@@ -111,6 +115,7 @@ fn of_start(fault: &StartFault, lang: Lang) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use sim::StoreId;
+    use sim::limits::Limit;
 
     use super::*;
 
@@ -146,7 +151,18 @@ mod tests {
             Refusal::Pd(PdFault::OtherCluster),
             Refusal::Pd(PdFault::AllocIdTooSmall { least: 7 }),
         ];
-        for refusal in own {
+        let limits = [
+            Limit::Stores,
+            Limit::Tables,
+            Limit::Regions,
+            Limit::Replicas,
+            Limit::Peers,
+            Limit::PeerPairs,
+            Limit::History,
+            Limit::RuleCount,
+            Limit::Ids,
+        ];
+        for refusal in own.into_iter().chain(limits.map(Refusal::Limit)) {
             assert_eq!(own_words(&refusal, Lang::En), Some(refusal.to_string()));
             let chinese = own_words(&refusal, Lang::Zh).expect("it has words in both languages");
             assert!(!chinese.is_ascii(), "{chinese}");

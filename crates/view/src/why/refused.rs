@@ -99,6 +99,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
         | R::TooManyTiflashReplicas { .. }
         | R::Disk { fault: DiskFault::IsFailed | DiskFault::NoRegion(_), .. }
         | R::UnknownAddress(_)
+        | R::Limit(_)
         | R::VoterOnTiflash(_) => return None,
     })
 }
@@ -136,6 +137,7 @@ pub fn right(refusal: &Refusal) -> &'static str {
         R::UnknownTable(_) => "instead-list-tables",
         R::Table(fault) => of_table(fault),
         R::LoadTooHigh { .. } => "instead-ask-less",
+        R::Limit(_) => "instead-within-limits",
         R::NoStoreSpecified => "instead-name-stores",
         R::RecoveryRunning | R::RecoveryInProgress(_) => "instead-await-recovery",
         R::NoOnlineRecovery | R::RecoveryNotModelled | R::NoAbort | R::UnknownFlag(_) => {

@@ -2,8 +2,10 @@
 //! their cause.
 
 use crate::base::sorted::SortedMap;
+use std::sync::Arc;
 
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
+use crate::base::limits::{EVENT_BYTES, REPEATED_EVENT_BYTES};
 use crate::proto::event::{Event, EventKind};
 
 /// What an event is about, for those events that later ones name as their cause.
@@ -126,6 +128,7 @@ pub struct EventLog {
     latest: SortedMap<Subject, EventId>,
     /// The last failure of each connection, as an index: the next one is likely to be equal.
     failures: SortedMap<(StoreId, StoreId, u8), usize>,
+    bytes: u64,
 }
 
 impl EventLog {
@@ -149,8 +152,15 @@ impl EventLog {
         {
             event.share(&self.events[earlier]);
         }
+        let is_repeat = 1 < Arc::strong_count(&event.content);
+        self.bytes += if is_repeat { REPEATED_EVENT_BYTES } else { EVENT_BYTES };
         self.events.push(event);
         id
+    }
+
+    /// The estimated size of all events.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.bytes
     }
 
     /// All events so far; an event's id is its index.
@@ -166,8 +176,6 @@ impl EventLog {
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
     use super::*;
 
     #[test]
@@ -185,5 +193,6 @@ mod tests {
         assert!(Arc::ptr_eq(&first.content, &again.content));
         assert!(!Arc::ptr_eq(&first.content, &other.content));
         assert_eq!((again.at, &again.kind), (Millis(10), &timed_out(1)));
+        assert_eq!(log.bytes(), 2 * EVENT_BYTES + 2 * REPEATED_EVENT_BYTES);
     }
 }

@@ -186,6 +186,14 @@ impl Store {
         running.chain(self.disk.values().map(|peer| &peer.storage.region)).cloned()
     }
 
+    /// The entries in the logs of all its peers, and the copies that wait to be applied.
+    pub(crate) fn log_entries(&self) -> u64 {
+        let length = |log: &PeerStorage| log.last_entry_index() - log.truncated_index;
+        let running =
+            self.peers().map(|peer| length(peer.node.store()) + peer.unapplied.len() as u64);
+        running.chain(self.disk.values().map(|peer| length(&peer.storage))).sum()
+    }
+
     /// The peer destroyed here last, whose id the disk remembers.
     pub fn tombstone_of(&self, region: RegionId) -> Option<PeerId> {
         self.tombstones.get(&region).map(|tombstone| tombstone.id)

@@ -1,0 +1,38 @@
+//! The limits at which the clock of a run stops.
+
+use sim::ids::DAY;
+use sim::limits::{Limit, MAX_RUN_MS};
+use text::{Lang, text};
+
+use super::Run;
+
+/// The reason why no more time passes in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RunLimit {
+    /// [`MAX_RUN_MS`] have passed. A longer run could not be opened again.
+    Time,
+    /// The history of a cluster is above [`sim::limits::MAX_HISTORY_BYTES`].
+    History,
+}
+
+impl RunLimit {
+    /// A sentence that names the limit.
+    pub fn text(self, lang: Lang) -> String {
+        match self {
+            RunLimit::Time => text!(lang, "run-limit-time", days = MAX_RUN_MS / DAY),
+            RunLimit::History => text!(lang, "run-limit-history", mib = Limit::History.most()),
+        }
+    }
+}
+
+impl Run {
+    /// The limit that the run has reached. From then on its clock stands still, a wait ends at once
+    /// as not reached, and the lines after that wait are dropped. Commands and queries still work.
+    pub fn limit(&self) -> Option<RunLimit> {
+        if MAX_RUN_MS <= self.now().0 {
+            return Some(RunLimit::Time);
+        }
+        let is_full = self.worlds.iter().any(|world| world.cluster.is_history_full());
+        (is_full && !self.is_under_way()).then_some(RunLimit::History)
+    }
+}

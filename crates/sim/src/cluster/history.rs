@@ -1,0 +1,60 @@
+//! Measures the part of a cluster that grows with time: events, Raft logs and undelivered messages.
+
+use super::Cluster;
+use crate::base::limits::{ENTRY_BYTES, MAX_HISTORY_BYTES, MESSAGE_BYTES};
+use crate::tikv::raftstore::Store;
+use crate::world::event_queue::Scheduled;
+use crate::world::network::{Body, Envelope};
+
+/// The least number of dispatched items between two measurements.
+const MEASURE_EVERY: usize = 16_384;
+
+/// Measurements follow the number of dispatched items, so that they do not depend on the slices in
+/// which time passes.
+#[derive(Debug, Default)]
+pub(super) struct HistoryMeter {
+    due_in: usize,
+    is_full: bool,
+}
+
+impl Cluster {
+    /// The estimated size of the history, equal on all platforms. It visits every peer.
+    pub fn history_bytes(&self) -> u64 {
+        let entries: u64 = self.stores.values().map(Store::log_entries).sum();
+        let waiting = self.ctx.queue.items().chain(self.ctx.machines.held());
+        self.ctx.events.bytes() + entries * ENTRY_BYTES + waiting.map(message_bytes).sum::<u64>()
+    }
+
+    /// Whether the history has been found above [`MAX_HISTORY_BYTES`].
+    pub fn is_history_full(&self) -> bool {
+        self.history.is_full
+    }
+
+    /// Counts a dispatched item, and measures the history if that is due.
+    pub(super) fn meter_history(&mut self) {
+        if self.history.due_in == 0 {
+            self.history.is_full |= MAX_HISTORY_BYTES < self.history_bytes();
+            // Each peer has timers in the queue, so the cost for each item stays constant.
+            self.history.due_in = MEASURE_EVERY.max(self.ctx.queue.items().len());
+        }
+        self.history.due_in -= 1;
+    }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "the others are timers, or are few")]
+fn message_bytes(item: &Scheduled) -> u64 {
+    match item {
+        Scheduled::Raft(envelope) => envelope_bytes(envelope),
+        Scheduled::Written(_, envelopes) => envelopes.iter().map(|one| envelope_bytes(one)).sum(),
+        Scheduled::RegionHeartbeat(_)
+        | Scheduled::StoreHeartbeat(..)
+        | Scheduled::StoreResponse(..)
+        | Scheduled::Schedule(_) => MESSAGE_BYTES,
+        _ => 0,
+    }
+}
+
+fn envelope_bytes(envelope: &Envelope) -> u64 {
+    let entries = if let Body::Raft(message) = &envelope.body { message.entries.len() } else { 0 };
+    MESSAGE_BYTES + entries as u64 * ENTRY_BYTES
+}
