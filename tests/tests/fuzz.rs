@@ -81,7 +81,7 @@ fn damaged(text: &str, corpus: &[String], prng: &mut Prng) -> String {
 }
 
 fn lines() -> Vec<String> {
-    let typed = commands::syntaxes().map(|syntax| format!("{} 1,2", syntax.words));
+    let typed = commands::all_syntaxes().map(|syntax| format!("{} 1,2", syntax.words));
     let texts = library::ids().filter_map(library::text).flat_map(str::lines);
     let commands = texts.filter_map(|line| line.strip_prefix("    ")).map(str::to_owned);
     typed.chain(commands).collect()
@@ -196,7 +196,7 @@ fn try_cases(text: &str) {
     }
 }
 
-fn number(name: &str, otherwise: u64) -> u64 {
+pub(crate) fn number(name: &str, otherwise: u64) -> u64 {
     std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(otherwise)
 }
 

@@ -9,7 +9,7 @@ use sim::store::StoreState;
 use sim::{RegionId, StoreId};
 
 use crate::syntax::{Syntax, Tool};
-use crate::syntaxes;
+use crate::{all_syntaxes, syntaxes_for};
 
 /// What there is at the moment to be named in a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -96,7 +96,7 @@ pub fn complete(line: &str, names: &Names) -> Completion {
     let for_pd = skip_tool(&mut typed);
     let mut completion = Completion { from, ..Completion::default() };
     let mut possible: Vec<&'static Syntax> = Vec::new();
-    for syntax in syntaxes().filter(|syntax| !for_pd || syntax.tool == Tool::PdCtl) {
+    for syntax in syntaxes_for(line).filter(|syntax| !for_pd || syntax.tool == Tool::PdCtl) {
         let fixed = syntax.words.split_whitespace().count();
         let mut next = Vec::new();
         ahead(&parts_of(syntax), &typed, syntax.tool, &mut next);
@@ -338,7 +338,7 @@ fn the_one(possible: &[&'static Syntax], typed: &[&str], partial: &str) -> Optio
     };
     longest(possible).or_else(|| match possible {
         [syntax] => Some(*syntax),
-        [] => longest(&syntaxes().collect::<Vec<_>>()),
+        [] => longest(&all_syntaxes().collect::<Vec<_>>()),
         [..] => None,
     })
 }

@@ -93,7 +93,20 @@ const OFFERS: &[&[Offer]] = &[
 
 /// How each command is typed, in the order in which `help` lists them.
 pub fn syntaxes() -> impl Iterator<Item = &'static Syntax> {
+    syntaxes_for("")
+}
+
+/// The whole grammar, including the commands that `help` does not list.
+pub fn all_syntaxes() -> impl Iterator<Item = &'static Syntax> {
     SYNTAX.iter().flat_map(|family| family.iter())
+}
+
+/// The commands that a line can mean. Those of `tikv-test` serve tests and old saved runs, so they
+/// are only suggested once that word is typed.
+fn syntaxes_for(line: &str) -> impl Iterator<Item = &'static Syntax> + use<> {
+    let is_test = |text: &str| text.split_whitespace().next() == Some("tikv-test");
+    let wants_test = is_test(line);
+    all_syntaxes().filter(move |syntax| wants_test || !is_test(syntax.words))
 }
 
 /// What `help` prints: a line a command.
@@ -116,7 +129,7 @@ pub fn reply(command: &sim::Command) -> &'static str {
         Some(path) => path.rsplit_once('/').is_some_and(|(path, _)| line.contains(path)),
         None => true,
     };
-    syntax::longest(&words, syntaxes().filter(is_meant)).map_or("", |(_, syntax)| syntax.reply)
+    syntax::longest(&words, all_syntaxes().filter(is_meant)).map_or("", |(_, syntax)| syntax.reply)
 }
 
 /// Reads one line.
@@ -159,7 +172,7 @@ pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
         words.finish()?;
         return Ok(Request::Query(Query::Help));
     }
-    let known = syntaxes().filter(|syntax| !is_for_pd_ctl || syntax.tool == Tool::PdCtl);
+    let known = syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool == Tool::PdCtl);
     let known: Vec<&Syntax> = known.collect();
     let length = syntax::longest(&words, known.iter().copied()).map_or(0, |(length, _)| length);
     not_modelled::check(&words, length)?;

@@ -235,9 +235,16 @@ fn no_line_makes_the_parser_panic() {
 
 #[test]
 fn every_command_of_the_help_is_known() {
-    for syntax in commands::syntaxes() {
+    for syntax in commands::all_syntaxes() {
         let alone = parse(syntax.words).map_err(|error| error.to_string());
         let unknown = alone.is_err_and(|error| error.starts_with("unknown command"));
         assert!(!unknown, "{} is not known", syntax.words);
     }
+}
+
+#[test]
+fn commands_for_tests_are_read_but_not_suggested() {
+    assert!(parse("tikv-test put 1").is_ok());
+    assert!(!commands::help(text::Lang::En).contains("tikv-test"));
+    assert!(!parse("tikv-tes").expect_err("it is no command").to_string().contains("tikv-test"));
 }
