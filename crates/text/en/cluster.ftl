@@ -50,7 +50,7 @@ instead-list-tables = To list the databases and tables, run `SELECT DISTINCT DB_
 instead-list-rules = To see the placement rules that the policies create, run `pd-ctl config placement-rules show`.
 instead-policy-options = A policy has either `CONSTRAINTS` or `PRIMARY_REGION` and `REGIONS`.
 instead-split-evenly = A split creates at most 1000 Regions, with at least 1000 rows each. The upper bound must be larger than the lower one.
-instead-voter-needed = Raft needs at least one voter. `tikv-ctl … raft region` shows the peers that are recorded on the disk.
+instead-voter-needed = Raft needs at least one voter in each Region. Learners do not count.
 instead-ask-less = The maximum is `1000/s`.
 instead-name-stores = The command takes the IDs of all stores that can never return, including TiFlash. To see the state of the stores, run `pd-ctl store`.
 instead-await-recovery = To see the progress of the recovery, run `pd-ctl unsafe remove-failed-stores show`.
@@ -808,7 +808,7 @@ filter-more = … and { $count } more: narrow the filter to see them
 
 problem-with-limit = { $problem }; the limit is { $most }
 refused-limit = RegionScope does not simulate { $excess }
-instead-within-limits = This is a limit of the simulation, not of TiKV. Replicas that PD has yet to add count, too.
+instead-within-limits = This is a limit of the simulation, not of TiKV. It applies to the size that the cluster would grow to.
 limit-replicas = replicas of one Region
 limit-peers = peers
 limit-peer-pairs = pairs of peers (Regions × replicas × replicas)

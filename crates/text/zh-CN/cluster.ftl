@@ -50,7 +50,7 @@ instead-list-tables = 执行 `SELECT DISTINCT DB_NAME, TABLE_NAME FROM informati
 instead-list-rules = 执行 `pd-ctl config placement-rules show` 可查看放置策略生成的规则。
 instead-policy-options = 放置策略可以使用 `CONSTRAINTS`，也可以使用 `PRIMARY_REGION` 和 `REGIONS`，两者只能选其一。
 instead-split-evenly = 一次最多切分为 1000 个 Region，每个至少 1000 行，且上界须大于下界。
-instead-voter-needed = Raft 至少需要一个 voter。`tikv-ctl … raft region` 可显示磁盘上记录的 peer。
+instead-voter-needed = Raft 要求每个 Region 至少有一个 voter，learner 不计在内。
 instead-ask-less = 最大值为 `1000/s`。
 instead-name-stores = 该命令需要所有永远无法恢复的 store 的 ID，包括 TiFlash。执行 `pd-ctl store` 可查看各 store 的状态。
 instead-await-recovery = 执行 `pd-ctl unsafe remove-failed-stores show` 可查看恢复进度。
@@ -769,7 +769,7 @@ filter-more = ……还有 { $count } 个：缩小筛选范围后可见
 
 problem-with-limit = { $problem }，上限为 { $most }
 refused-limit = 超出 RegionScope 的模拟上限：{ $excess }
-instead-within-limits = 这是模拟器的限制，而非 TiKV 的限制。PD 尚未添加的副本也计算在内。
+instead-within-limits = 这是模拟器的限制，而非 TiKV 的限制。它按集群最终会达到的规模计算。
 limit-replicas = 个副本（每个 Region）
 limit-peers = 个 peer
 limit-peer-pairs = 对 peer（Region 数 × 副本数 × 副本数）
