@@ -8,7 +8,7 @@ use sim::tidb::infoschema::InfoTable;
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, look, offer, when};
 use crate::request::{Query, Request};
-use crate::statement::{Statement, name};
+use crate::statement::{Statement, is_decimal, name};
 use crate::syntax::{Syntax, sql};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
@@ -141,7 +141,7 @@ impl Select {
 
     /// A value as it is written beside this column.
     fn literal(&self, column: usize, value: &str) -> String {
-        let quote = if self.table.columns()[column].1 { "" } else { "'" };
+        let quote = if self.table.columns()[column].1 && is_decimal(value) { "" } else { "'" };
         format!("{quote}{value}{quote}")
     }
 }

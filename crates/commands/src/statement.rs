@@ -165,7 +165,7 @@ impl<'a> Statement<'a> {
     /// A value: a number, or a text in quotation marks. Any other word is a column's name to TiDB.
     pub(crate) fn value(&mut self) -> Result<String, ParseError> {
         let token = self.token()?;
-        let value = unquoted(token.text).or_else(|| is_number(token.text).then_some(token.text));
+        let value = unquoted(token.text).or_else(|| is_decimal(token.text).then_some(token.text));
         match value {
             Some(value) => Ok(value.to_owned()),
             None if name(token.text).is_some() => {
@@ -218,6 +218,11 @@ impl<'a> Statement<'a> {
 pub(crate) fn name(text: &str) -> Option<&str> {
     let bare = text.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(text);
     is_name(bare).then_some(bare)
+}
+
+/// Digits with decimal points, which need no quotes.
+pub(crate) fn is_decimal(text: &str) -> bool {
+    is_number(&text.replace('.', ""))
 }
 
 fn unquoted(text: &str) -> Option<&str> {

@@ -360,6 +360,8 @@ fn queries() -> Vec<Query> {
         Query::Schedulers,
         Query::Select(of_table(InfoTable::TiflashReplica, 1, "stock")),
         Query::Select(of_table(InfoTable::TikvRegionPeers, 0, "52973")),
+        Query::Select(of_table(InfoTable::TikvRegionPeers, 0, "0.5")),
+        Query::Select(of_table(InfoTable::TikvRegionPeers, 0, "x")),
         Query::Select(Select {
             columns: vec![2, 5],
             count: true,
