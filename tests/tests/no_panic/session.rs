@@ -1,0 +1,177 @@
+//! Plays lines, and makes of the cluster everything that the console and the lab make of it.
+
+use std::fmt;
+
+use scenario::{Outcome, Request, Run, Target, parse};
+use sim::health::Scope;
+use sim::prng::Prng;
+use sim::{Advisor, Cluster, EventId, Millis, Release};
+use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz, svg::svg};
+use view::graph::{flight, heat, map::Map, raft::RaftLine};
+use view::inspect::{Focus, Tab, inspect};
+use view::log::FoldedLog;
+use view::narration::{Names, describe};
+use view::replicas::Replicas;
+use view::summary::WorldSummary;
+use view::why::{self, Question};
+use view::{ClusterView, EntityRef, Lang, Projector, actions, answer, beliefs, phrases};
+
+/// The beginning of a session. It prints as the head of a scenario file.
+pub(super) struct Start {
+    pub(super) cluster: String,
+    pub(super) release: Release,
+    pub(super) seed: u64,
+}
+
+impl fmt::Display for Start {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "# TiKV {}\nseed {}\n{}", self.release.name(), self.seed, self.cluster)
+    }
+}
+
+pub(super) struct Session {
+    run: Run,
+    lang: Lang,
+    projector: Projector,
+    log: FoldedLog,
+    /// How many events have been put into words.
+    described: usize,
+}
+
+impl Session {
+    pub(super) fn new(start: &Start) -> Session {
+        let scenario = tests::script::cluster_of("session", &start.cluster);
+        let run = Run::of_releases(scenario, &[start.release], Some(start.seed));
+        Session {
+            run: run.expect("the reader has checked the cluster"),
+            lang: Prng::new(start.seed).one_of(&Lang::ALL),
+            projector: Projector::default(),
+            log: FoldedLog::default(),
+            described: 0,
+        }
+    }
+
+    pub(super) fn cluster(&self) -> &Cluster {
+        &self.run.worlds()[0].cluster
+    }
+
+    /// Returns whether the line was accepted. Lines with `#` stand for clicks in the lab.
+    pub(super) fn play(&mut self, line: &str) -> bool {
+        match line.split(' ').collect::<Vec<_>>()[..] {
+            ["#", "look"] => self.look(),
+            ["#", "export"] => self.export(),
+            ["#", "advise"] => self.advise(),
+            ["#", "release", name] => {
+                let release = Release::from_name(name);
+                let knobs = release.expect("it is drawn from the list").knobs();
+                self.run.perform(scenario::RunInput::SetKnobs { world: 0, release, knobs });
+            }
+            _ => return parse(line).is_ok_and(|request| self.issue(request)),
+        }
+        true
+    }
+
+    fn issue(&mut self, request: Request) -> bool {
+        // A run is saved as the text of its commands.
+        assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
+        self.run.issue(request.clone(), Target::All);
+        self.run.finish_script();
+        let (cluster, lang) = (self.cluster(), self.lang);
+        match (&self.run.issued().last().expect("it was issued").outcomes[0], request) {
+            (Some(Outcome::Refused(refusal)), _) => {
+                assert!(!answer::refused(cluster, refusal, lang).is_empty());
+                self.explain(why::refused::question(refusal, cluster.events()));
+                false
+            }
+            (_, Request::Command(command)) => answer::accepted(cluster, &command, lang).is_ok(),
+            (_, Request::Query(query)) => answer::query(cluster, &query, lang).is_ok(),
+            (_, Request::Wait(_)) => true,
+        }
+    }
+
+    fn explain(&self, question: Option<Question>) {
+        let Some(question) = question else { return };
+        why::broken(question, self.cluster());
+        if let Some(event) = question.answer(self.cluster().events()) {
+            self.trace(event);
+        }
+    }
+
+    fn trace(&self, event: EventId) {
+        let (cluster, names) = (self.cluster(), Names::of_cluster(self.cluster()));
+        why::Path::to(cluster.events(), event, &cluster.knobs(), &names, self.lang);
+    }
+
+    fn project(&mut self) -> ClusterView {
+        self.projector.project(&self.run.worlds()[0].cluster)
+    }
+
+    fn look(&mut self) {
+        let view = self.project();
+        let (cluster, lang, matrix) = (&self.run.worlds()[0].cluster, self.lang, &view.matrix);
+        let (events, names) = (cluster.events(), Names::of_cluster(cluster));
+        for event in &events[self.described..] {
+            describe(event, &names, lang);
+            view::log::lines(event, &cluster.knobs());
+        }
+        self.described = events.len();
+        self.log.read(events, &cluster.knobs());
+        self.log.newest(events.len(), 20, |_| true);
+
+        phrases::headline(&view.headline, &view.affected, lang);
+        Replicas::of(&view);
+        Map::of(matrix, &matrix.rows, &view.tables);
+        heat::cells(&matrix.rows, &Default::default());
+        flight::dots(cluster, 0.0);
+        for row in matrix.rows.iter() {
+            beliefs::beliefs(matrix, row, lang);
+            RaftLine::of(cluster, row.region);
+        }
+        for form in view::build::FORMS {
+            drop(form.request(&form.values(&view), &view));
+        }
+        self.select(&view);
+    }
+
+    /// Opens the menus and the inspectors of a Region, a store and a table.
+    fn select(&self, view: &ClusterView) {
+        let (cluster, lang) = (self.cluster(), self.lang);
+        let nth = self.run.seed() as usize % 60;
+        let tables: Vec<_> = cluster.tidb().tables().map(|table| table.id).collect();
+        let focus = Focus {
+            region: view.matrix.rows.iter().cycle().nth(nth).map(|row| row.region),
+            store: view.matrix.lanes.iter().cycle().nth(nth).map(|lane| lane.store),
+            table: tables.into_iter().cycle().nth(nth),
+        };
+        for entity in [
+            None,
+            Some(EntityRef::Pd),
+            focus.region.map(EntityRef::Region),
+            focus.store.map(EntityRef::Store),
+            focus.table.map(EntityRef::Table),
+            focus.region.zip(focus.store).map(|(region, store)| EntityRef::Peer(region, store)),
+        ] {
+            actions::actions(view, entity, lang);
+        }
+        for block in Tab::ALL.iter().flat_map(|tab| inspect(*tab, cluster, focus, lang)) {
+            self.explain(block.rows.iter().cycle().nth(nth).and_then(|row| row.why));
+        }
+    }
+
+    fn export(&mut self) {
+        let view = self.project();
+        let (cluster, names) = (self.cluster(), Names::of_cluster(self.cluster()));
+        svg(&view, "session", self.lang);
+        itf("session", [&view].into_iter());
+        mermaid(cluster.events(), Millis::ZERO, cluster.now(), &names, self.lang);
+        shiviz(cluster.events(), cluster.now(), &names);
+        WorldSummary::of(cluster, None);
+    }
+
+    /// Begins the search for advice, which plays the whole session again.
+    fn advise(&self) {
+        if let Some(table) = self.cluster().tidb().tables().next() {
+            Advisor::new(self.cluster(), Scope::Table(table.id)).work(100_000);
+        }
+    }
+}
