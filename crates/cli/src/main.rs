@@ -7,6 +7,7 @@ mod contrast;
 mod figure;
 mod folder;
 mod help;
+mod jq_process;
 mod list;
 mod output;
 mod plan;
@@ -118,6 +119,9 @@ const WRONG_USAGE: u8 = 64;
 const OUTPUT_CLOSED: u8 = 141;
 
 fn main() -> ExitCode {
+    if jq_process::is_child() {
+        return jq_process::child_main();
+    }
     CompleteEnv::with_factory(Arguments::command).complete();
     let ending = match Arguments::try_parse() {
         Ok(arguments) => {

@@ -10,6 +10,7 @@ use view::clock::Elapsed;
 use view::why::refused::right;
 use view::{Lang, answer};
 
+use crate::jq_process;
 use crate::terminal::{BAD, BOLD, DIM};
 
 /// A command and its answer.
@@ -69,8 +70,8 @@ impl Exchange {
                 }
             }
             (Some(Outcome::Asked), Request::Query(query)) => {
-                match answer::query(cluster, query, lang) {
-                    Ok(text) => (filtered(query, text), None, false),
+                match answer::query(cluster, query, lang).and_then(|text| filtered(query, text)) {
+                    Ok(text) => (text, None, false),
                     Err(text) => (text, None, true),
                 }
             }
@@ -116,8 +117,8 @@ impl Exchange {
 }
 
 /// What `--jq` makes of an answer, if the question has it.
-fn filtered(query: &Query, text: String) -> String {
-    if let Query::Jq { filter, .. } = query { jq::filter(&text, filter) } else { text }
+fn filtered(query: &Query, text: String) -> Result<String, String> {
+    if let Query::Jq { filter, .. } = query { jq_process::filter(&text, filter) } else { Ok(text) }
 }
 
 /// What stands before a command: how long the run has lasted.

@@ -1,26 +1,62 @@
 //! `--jq`: what a filter of jq makes of a text in JSON. pd-ctl hands both to the program `jq -c`;
 //! here jaq does it.
 
+pub mod limits;
+
+use std::fmt::{self, Write};
+
 use jaq_core::data::JustLut;
 use jaq_core::load::{Arena, File, Loader};
-use jaq_core::{Compiler, Ctx, Vars, unwrap_valr};
+use jaq_core::{Compiler, Ctx, Exn, Vars};
 use jaq_json::{Val, read};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;
 
+use limits::{Limit, MAX_OUTPUT_MIB, refusal};
+
 /// What pd-ctl prints with `--jq`: a line for each value that the filter gives, or jq's error.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 pub fn filter(json: &str, filter: &str) -> String {
-    values(json, filter).unwrap_or_else(|error| format!("jq: error: {error}"))
+    evaluate(json, filter).unwrap_or_else(refusal)
 }
 
-fn values(json: &str, filter: &str) -> Result<String, String> {
+/// The same as [`filter`], for a caller that needs to tell a refusal from output.
+///
+/// # Errors
+/// [`Limit::Output`]. The caller enforces the other [`limits`].
+pub fn evaluate(json: &str, filter: &str) -> Result<String, Limit> {
+    let mut output = Output::default();
+    // jq prints what came before an error, too.
+    let written = write_values(json, filter, &mut output)
+        .or_else(|error| writeln!(output, "jq: error: {error}"));
+    written.map_err(|_| Limit::Output)?;
+    output.text.pop();
+    Ok(output.text)
+}
+
+/// Text up to the output limit. Once a write has exceeded it, every later one fails.
+#[derive(Default)]
+struct Output {
+    text: String,
+    is_full: bool,
+}
+
+impl Write for Output {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        self.is_full |= MAX_OUTPUT_MIB << 20 < self.text.len() + text.len();
+        if self.is_full { Err(fmt::Error) } else { self.text.write_str(text) }
+    }
+}
+
+fn write_values(json: &str, filter: &str, output: &mut Output) -> Result<(), String> {
     let arena = Arena::default();
     let definitions = jaq_core::defs().chain(jaq_std::defs()).chain(jaq_json::defs());
     let modules = Loader::new(definitions).load(&arena, File { code: filter, path: () });
     let modules = modules.map_err(|_| format!("syntax error in the filter: {filter}"))?;
     // The machine's clock is not the simulated one, and a browser's module has none.
     let standard = jaq_std::funs().filter(|(name, ..)| *name != "now");
+    // Reading the environment panics in a browser.
+    let standard = standard.filter(|(name, ..)| *name != "env" || !cfg!(target_arch = "wasm32"));
     let functions = jaq_core::funs().chain(standard).chain(jaq_json::funs());
     let compiled = Compiler::default().with_funs(functions).compile(modules);
     let compiled = compiled.map_err(|errors| {
@@ -32,18 +68,18 @@ fn values(json: &str, filter: &str) -> Result<String, String> {
     })?;
     let input = read::parse_single(json.as_bytes()).map_err(|error| error.to_string())?;
     let context = Ctx::<JustLut<Val>>::new(&compiled.lut, Vars::new([]));
-    let mut lines = Vec::new();
-    for value in compiled.id.run((context, input)).map(unwrap_valr) {
-        match value {
-            Ok(value) => lines.push(value.to_string()),
-            // jq prints what came before an error, too.
-            Err(error) => {
-                lines.push(format!("jq: error: {error}"));
-                break;
-            }
+    for value in compiled.id.run((context, input)) {
+        match value.map_err(Exn::get_err) {
+            Ok(value) => writeln!(output, "{value}").map_err(|error| error.to_string())?,
+            Err(Ok(error)) => return Err(error.to_string()),
+            // jaq's `unwrap_valr` would exit the process.
+            Err(Err(halt)) => match halt.get_halt().unwrap_or_default() {
+                0 => break,
+                status => return Err(format!("halted with status {status}")),
+            },
         }
     }
-    Ok(lines.join("\n"))
+    Ok(())
 }
 
 #[cfg(test)]

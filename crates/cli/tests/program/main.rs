@@ -3,6 +3,7 @@
 #![cfg(target_os = "linux")]
 
 mod failed_output;
+mod jq_limits;
 mod save;
 
 use std::io::{Seek, Write};
