@@ -13,6 +13,7 @@ mod fidelity;
 mod figure;
 mod fuzz;
 mod incident;
+mod interrupt;
 mod knobs;
 mod library;
 mod limits;

@@ -6,6 +6,8 @@ mod save;
 
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::Path;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::{Context, Result};
 use clap::Args;
@@ -15,6 +17,7 @@ use sim::ids::SECOND;
 use sim::{Millis, Release};
 use view::Lang;
 use view::answer::Precheck;
+use view::clock::Elapsed;
 use view::summary::WorldSummary;
 
 use crate::progress::Progress;
@@ -89,6 +92,8 @@ struct Console {
     transcript: Transcript,
     /// Whether a command was refused or not understood.
     has_failed: bool,
+    /// Whether Ctrl-C was pressed since the last prompt.
+    is_interrupted: Arc<AtomicBool>,
 }
 
 /// Whether the console goes on after a line.
@@ -101,7 +106,7 @@ enum Next {
 impl Console {
     fn of(mut run: Run) -> Console {
         let transcript = Transcript::of(&mut run);
-        Console { run, transcript, has_failed: false }
+        Console { run, transcript, has_failed: false, is_interrupted: Arc::default() }
     }
 
     /// Reads lines from a person.
@@ -115,6 +120,8 @@ impl Console {
             "A command takes a second; `wait 10m` lets more time pass. `help` lists them all.";
         writeln!(out, "{DIM}{hint}{DIM:#}")?;
         drop(out);
+        // Only here: without a prompt to return to, Ctrl-C ends the program as usual.
+        signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&self.is_interrupted))?;
         let mut editor = Editor::new();
         loop {
             let lines = match editor.read(prompt(self.run.now()), &self.run.worlds()[0].cluster)? {
@@ -122,10 +129,15 @@ impl Console {
                 Typed::Nothing => continue,
                 Typed::End => return Ok(Ending::AsExpected),
             };
+            self.is_interrupted.store(false, Ordering::Relaxed);
             for line in pasted(lines.lines()) {
                 // What was pasted is shown as it is understood.
                 if self.line(&line, line != lines.trim())? == Next::Exit {
                     return Ok(Ending::AsExpected);
+                }
+                if self.is_interrupted.load(Ordering::Relaxed) {
+                    writeln!(terminal::stdout(), "interrupted at {}", Elapsed(self.run.now()))?;
+                    break;
                 }
             }
         }
@@ -222,6 +234,9 @@ impl Console {
         while !self.run.is_idle() {
             self.run.advance_script(self.run.now().after(SECOND));
             progress.of_run(self.run.now(), until);
+            if self.is_interrupted.load(Ordering::Relaxed) {
+                self.run.interrupt();
+            }
         }
     }
 

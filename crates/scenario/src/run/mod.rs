@@ -12,6 +12,7 @@ mod attempt;
 mod condition;
 mod limit;
 pub(crate) mod record;
+mod interrupt;
 
 use sim::sorted::SortedSet;
 use std::collections::VecDeque;
