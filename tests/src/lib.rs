@@ -3,6 +3,8 @@
 
 pub mod script;
 
+pub mod cases;
+
 pub mod console;
 
 pub mod facts;

@@ -1,6 +1,7 @@
 //! Where the project's files are.
 
 use std::{
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
 };
@@ -50,4 +51,18 @@ fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> 
         }
     }
     Ok(())
+}
+
+/// The names of the functions of ours that are tests.
+pub fn test_names() -> Result<BTreeSet<String>> {
+    let mut names = BTreeSet::new();
+    for folder in ["crates", "tests"] {
+        for file in files(folder, ".rs")? {
+            for after in file.text.split("#[test]\n").skip(1) {
+                let name = after.trim_start().strip_prefix("fn ").and_then(|f| f.split('(').next());
+                names.extend(name.map(str::to_owned));
+            }
+        }
+    }
+    Ok(names)
 }

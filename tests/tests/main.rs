@@ -28,7 +28,6 @@ mod plan_advice;
 mod plan_commands;
 mod plan_page;
 mod precheck;
-mod real_pastes;
 mod refusals;
 mod scripts;
 mod site;

@@ -7,10 +7,10 @@
 //! file with a release in its name was recorded under that one alone.
 
 use std::fmt::Write as _;
-use std::fs;
 
 use scenario::Run;
 use sim::Release;
+use tests::cases::assert_stated;
 use tests::console::type_line;
 use tests::project;
 use tests::script::cluster_of;
@@ -41,12 +41,10 @@ fn pd_ctl_is_answered_as_by_pd() {
         }
     }
     assert!(differences.is_empty(), "{differences}");
-    for printed in ["README.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"] {
-        let text =
-            fs::read_to_string(project::root().join(printed)).expect("it is part of the project");
-        let is_told = text.contains(&format!(" {answers} "));
-        assert!(is_told, "{printed} has another number of answers than {answers}");
-    }
+    assert_stated(
+        answers,
+        &["README.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"],
+    );
 }
 
 /// Types every command of a file and tells which answers differ. Returns how many there were.

@@ -1,38 +1,13 @@
-//! The model places replicas as PD 8.5.7 does. A sample of its decisions is in `recorded/`; all of
-//! them lie beside a checkout, where they are at hand.
-
-use std::fs;
-use std::path::{Path, PathBuf};
+//! The model places replicas as PD 8.5.7 did in the decisions in `recorded/`.
 
 use check::conform::{CaseStatus, conform};
-
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
-
-/// Has the model decide each case, and gives how many there are; all must agree.
-#[track_caller]
-fn assert_all_agree(text: &str) -> usize {
-    let outcomes = conform(text).unwrap_or_else(|error| panic!("no file of cases: {error}"));
-    let failed = outcomes.iter().filter_map(|outcome| match &outcome.status {
-        CaseStatus::Passed => None,
-        CaseStatus::Failed(differences) => Some(format!("{}: {}", outcome.name, differences[0])),
-        CaseStatus::Skipped(why) => Some(format!("{}: {why}", outcome.name)),
-    });
-    let failed: Vec<String> = failed.collect();
-    assert!(failed.is_empty(), "{} differ\n{}", failed.len(), failed.join("\n"));
-    outcomes.len()
-}
+use tests::cases::{assert_all_pass, assert_stated, recorded};
 
 #[test]
 fn replicas_go_where_pd_places_them() {
-    let text = fs::read_to_string(root().join("tests/recorded/placement_8.5.7.json"));
-    assert_eq!(93, assert_all_agree(&text.expect("it is here")));
-    let path = root().join("../shared/cases/recorded_placement_8.5.7.json");
-    match fs::read_to_string(&path) {
-        Ok(text) => assert_eq!(assert_all_agree(&text), 500),
-        Err(_) => eprintln!("not checked: {} is not here", path.display()),
-    }
+    let passed = assert_all_pass(&recorded("placement_8.5.7"));
+    assert_eq!(passed, 500);
+    assert_stated(passed, &["README.md", "FIDELITY.md"]);
 }
 
 #[test]

@@ -1,60 +1,20 @@
-//! The model of PD's unsafe recovery does what PD's own tests of it expect, where those are at
-//! hand: they lie beside a checkout, not in it. Cases of our own, in the same form, are in
-//! `cases/`.
+//! The model of unsafe recovery agrees with the recordings of PD in `recorded/`, and with our own
+//! cases in `cases/`.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
-use check::conform::case::{CaseFile, Kind};
-use check::conform::{CaseStatus, conform, ported};
+use check::conform::{CaseStatus, conform};
+use tests::cases::{assert_all_pass, assert_stated, recorded};
+use tests::project::root;
 
-fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
-
-/// PD's cases; `None` where they are not at hand.
-fn pd_cases() -> Option<String> {
-    let path = root().join("../shared/cases/pd_unsafe_recovery.json");
-    let text = fs::read_to_string(&path).ok();
-    if text.is_none() {
-        eprintln!("not checked: {} is not here", path.display());
-    }
-    text
-}
-
-/// Re-enacts a file's cases and gives how many runs passed; all must.
-#[track_caller]
-fn assert_all_pass(text: &str) -> usize {
-    let outcomes = conform(text).unwrap_or_else(|error| panic!("no file of cases: {error}"));
-    let mut failed = String::new();
-    for outcome in &outcomes {
-        if let CaseStatus::Failed(differences) = &outcome.status {
-            let lines: Vec<String> = differences.iter().map(ToString::to_string).collect();
-            failed.push_str(&format!("\n{}\n{}\n", outcome.name, lines.join("\n")));
-        }
-    }
-    assert_eq!(failed, "", "some cases end otherwise than expected");
-    outcomes.iter().filter(|outcome| outcome.status == CaseStatus::Passed).count()
-}
-
-#[test]
-fn every_case_of_pd_ends_as_in_pd() {
-    let Some(text) = pd_cases() else { return };
-    assert!(11 < assert_all_pass(&text), "the file has hardly a case to re-enact");
-}
-
-/// A sample of the recorded ones is here, all of them beside a checkout.
 #[test]
 fn every_recorded_recovery_ends_as_in_the_pd_of_its_release() {
-    let sample = fs::read_to_string(root().join("tests/recorded/recoveries.json"));
-    assert_eq!(assert_all_pass(&sample.expect("it is here")), 40);
-    for (release, count) in [("8.5.7", 300), ("8.5.2", 100)] {
-        let path = root().join(format!("../shared/cases/recorded_recoveries_{release}.json"));
-        match fs::read_to_string(&path) {
-            Ok(text) => assert_eq!(assert_all_pass(&text), count, "{release}"),
-            Err(_) => eprintln!("not checked: {} is not here", path.display()),
-        }
-    }
+    let passed =
+        ["recoveries_8.5.7", "recoveries_8.5.2"].map(|name| assert_all_pass(&recorded(name)));
+    assert_eq!(passed, [300, 100]);
+    let files =
+        ["README.md", "FIDELITY.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"];
+    assert_stated(passed.iter().sum(), &files);
 }
 
 #[test]
@@ -62,22 +22,6 @@ fn the_rules_hold_where_they_meet() {
     let text =
         fs::read_to_string(root().join("tests/cases/recovery_rules.json")).expect("it is here");
     assert_eq!(assert_all_pass(&text), 25, "22 cases, a script and two variants");
-}
-
-#[test]
-fn what_pd_describes_in_prose_is_a_test_of_the_same_name() {
-    let Some(text) = pd_cases() else { return };
-    let file: CaseFile = serde_json::from_str(&text).expect("a file of cases");
-    let mut ported = 0;
-    for case in file.cases.iter().filter(|case| case.kind != Kind::EndToEnd) {
-        let place = ported::place_of(&case.name);
-        let place = place.unwrap_or_else(|| panic!("{} is tested nowhere", case.name));
-        let source = fs::read_to_string(root().join(place)).expect("a file of this repository");
-        let test = format!("#[test]\nfn {}()", ported::rust_name(&case.name));
-        assert!(source.contains(&test), "{place} has no test {}", ported::rust_name(&case.name));
-        ported += 1;
-    }
-    assert_eq!(ported, 12);
 }
 
 #[test]

@@ -1,20 +1,12 @@
 //! TiKV's own tests of its raft client and resolver, under their names, driven by commands and the
-//! clock. What they start from and expect is in `../shared/cases/tikv_unsafe_recovery.json`.
+//! clock.
 
-use std::fs;
-use std::path::Path;
-
-use check::conform::ported::NOT_EXPRESSED;
 use sim::event::ResolveVerdict;
 use sim::ids::{MINUTE, SECOND};
 use sim::message::GetStoreError;
 use sim::raft_client::Phase;
 use sim::{Cluster, EventKind, RegionId, Release, StoreId};
 use tests::world::World;
-
-/// Where the tests are.
-const HERE: &str = "tests/tikv_raft_client.rs";
-const UNIT_TESTS: &str = "../crates/sim/src/tikv/raft_client/tests.rs";
 
 const STORES: &str = "max-replicas 3
 store 1 tikv address 10.0.0.1:20160
@@ -185,34 +177,4 @@ fn a_snapshot_that_is_dropped_counts_as_failed_and_is_sent_again() {
     };
     world.until(2 * MINUTE, |cluster| region(cluster) == Some(3));
     assert_eq!(world.cluster.dead_peers(), []);
-}
-
-#[test]
-fn every_case_is_a_test_or_left_out_with_a_reason() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let read = |path: &str| fs::read_to_string(folder.join(path));
-    let tests = [HERE, UNIT_TESTS].map(|path| read(path).expect("it is part of the project"));
-    let is_test = |name: &str| tests.iter().any(|text| text.contains(&format!("fn {name}()")));
-    // The cases are no part of the project: where they are not at hand there is nothing to compare.
-    let Ok(cases) = read("../../shared/cases/tikv_unsafe_recovery.json") else { return };
-    let cases: serde_json::Value = serde_json::from_str(&cases).expect("it is JSON");
-    let cases = cases["raft_client_and_resolver_cases"].as_array().expect("it has these cases");
-    let mut left_out = 0;
-    for case in cases {
-        for name in names(case["name"].as_str().expect("each has a name")) {
-            let reason = NOT_EXPRESSED.iter().any(|(case, _)| *case == name);
-            assert!(is_test(&name) != reason, "{name}: a test or a reason, and not both");
-            left_out += usize::from(reason);
-        }
-    }
-    assert_eq!(left_out, 3, "and one of unsafe recovery");
-}
-
-/// `test_…_up/offline` are two tests.
-fn names(case: &str) -> Vec<String> {
-    let mut parts = case.split('/');
-    let first = parts.next().unwrap_or_default();
-    let stem = first.rsplit_once('_').map_or(first, |(stem, _)| stem);
-    let more = parts.map(|last| format!("{stem}_{last}"));
-    std::iter::once(first.to_owned()).chain(more).collect()
 }
