@@ -20,7 +20,6 @@ pub mod glossary;
 pub mod glyphs;
 pub mod graph;
 pub mod inspect;
-pub mod json;
 pub mod knob;
 pub mod layout;
 pub mod log;

@@ -121,3 +121,8 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::Help => commands::help(lang),
     })
 }
+
+/// JSON indented by two spaces, as pd-ctl prints it.
+fn pretty(value: &serde_json::Value) -> String {
+    format!("{value:#}")
+}

@@ -3,14 +3,15 @@
 use sim::sorted::SortedMap;
 
 use commands::Place;
+use serde_json::{Value, json};
 use sim::raftstore::PeerOnDisk;
 use sim::store::StoreStatus;
 use sim::{Cluster, Refusal, RegionId, StoreId};
 
+use super::pretty;
 use super::refused;
 use super::store::status_address;
 use crate::Lang;
-use crate::json::Json;
 
 /// `tiup cluster display`: a line a node.
 pub fn nodes(cluster: &Cluster) -> String {
@@ -95,52 +96,34 @@ pub fn raft_region(
     let store = store.map_err(|refusal| refused(cluster, &refusal, lang))?;
     let peers = store.peers_on_disk();
     let asked = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
-    let infos: SortedMap<String, Json> =
+    let infos: SortedMap<String, Value> =
         asked.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();
-    let infos = Json::Map(infos.into_iter().collect());
-    Ok(Json::Object(vec![("region_infos", infos)]).pretty())
+    Ok(pretty(&Value::from_iter([("region_infos", Value::from_iter(infos))])))
 }
 
-fn region_info(peer: &PeerOnDisk) -> Json {
-    let number = Json::Number;
-    let (index, term) = peer.truncated;
-    let truncated = Json::Object(vec![("index", number(index)), ("term", number(term))]);
-    let applied = vec![
-        ("applied_index", number(peer.applied)),
-        ("commit_index", number(peer.commit)),
-        ("truncated_state", truncated),
-    ];
-    let hard_state = vec![
-        ("commit", number(peer.commit)),
-        ("term", number(peer.term)),
-        ("vote", number(peer.vote)),
-    ];
-    let raft =
-        vec![("hard_state", Json::Object(hard_state)), ("last_index", number(peer.last_index))];
-    let region = &peer.region;
-    let members = region.peers.iter().map(|member| {
-        Json::Object(vec![
-            ("id", number(member.id.0)),
-            ("role", Json::text(member.role.name())),
-            ("store_id", number(member.store.0)),
-        ])
-    });
-    let epoch = vec![
-        ("conf_ver", number(region.epoch.conf_ver)),
-        ("version", number(region.epoch.version)),
-    ];
-    let local = Json::Object(vec![
-        ("end_key", Json::Text(region.end.to_string())),
-        ("id", number(region.id.0)),
-        ("peers", Json::list(members)),
-        ("region_epoch", Json::Object(epoch)),
-        ("start_key", Json::Text(region.start.to_string())),
-        ("state", Json::text("Normal")),
-    ]);
-    Json::Object(vec![
-        ("raft_apply_state", Json::Object(applied)),
-        ("raft_local_state", Json::Object(raft)),
-        ("region_id", number(region.id.0)),
-        ("region_local_state", Json::Object(vec![("region", local)])),
-    ])
+fn region_info(peer: &PeerOnDisk) -> Value {
+    let (region, (index, term)) = (&peer.region, peer.truncated);
+    let members = region.peers.iter().map(
+        |member| json!({"id": member.id.0, "role": member.role.name(), "store_id": member.store.0}),
+    );
+    json!({
+        "raft_apply_state": {
+            "applied_index": peer.applied,
+            "commit_index": peer.commit,
+            "truncated_state": {"index": index, "term": term},
+        },
+        "raft_local_state": {
+            "hard_state": {"commit": peer.commit, "term": peer.term, "vote": peer.vote},
+            "last_index": peer.last_index,
+        },
+        "region_id": region.id.0,
+        "region_local_state": {"region": {
+            "end_key": region.end.to_string(),
+            "id": region.id.0,
+            "peers": Value::from_iter(members),
+            "region_epoch": {"conf_ver": region.epoch.conf_ver, "version": region.epoch.version},
+            "start_key": region.start.to_string(),
+            "state": "Normal",
+        }},
+    })
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use serde_json::{Value, json};
 use sim::event::{OperatorEnd, StageOutput};
 use sim::pd::operator::{Operator, OperatorKind};
 use sim::pd::region_check::RegionCheck;
@@ -11,8 +12,8 @@ use sim::sorted::SortedMap;
 use sim::store::StoreStatus;
 use sim::{Cluster, EventKind, Refusal, RegionId};
 
+use super::pretty;
 use crate::clock::WallClock;
-use crate::json::Json;
 
 const SHOWN: [&str; 3] = OperatorKind::SHOWN;
 
@@ -22,10 +23,10 @@ pub fn operators(cluster: &Cluster, kind: Option<&str>) -> String {
         kind.is_none_or(|kind| SHOWN.contains(&kind) && operator.flags().contains(&kind))
     };
     let shown = cluster.pd().operators().filter(is_shown);
-    let shown: Vec<Json> = shown.map(|operator| Json::Text(show(operator))).collect();
+    let shown: Vec<Value> = shown.map(|operator| json!(show(operator))).collect();
     match (kind, shown.is_empty()) {
-        (Some(_), true) => Json::Null.to_string(),
-        (Some(_), false) | (None, _) => Json::List(shown).pretty(),
+        (Some(_), true) => Value::Null.to_string(),
+        (Some(_), false) | (None, _) => pretty(&shown.into()),
     }
 }
 
@@ -35,7 +36,7 @@ pub fn operators(cluster: &Cluster, kind: Option<&str>) -> String {
 /// pd-ctl's answer where PD knows of none.
 pub fn operator(cluster: &Cluster, region: RegionId) -> Result<String, String> {
     let said = |status, operator: &Operator, end| {
-        Json::Text(format!("status: {status}, operator: {}{end}", show(operator))).to_string()
+        json!(format!("status: {status}, operator: {}{end}", show(operator))).to_string()
     };
     if let Some(operator) = cluster.pd().operator(region) {
         return Ok(said("RUNNING", operator, ""));
@@ -60,15 +61,16 @@ pub fn replication_status(cluster: &Cluster) -> String {
     let replication = cluster.pd().replication();
     // In the mode `majority` all of it is there, and empty.
     let status = replication.status();
-    let mut fields = vec![
-        ("label_key", Json::text(status.map_or("", |_| replication.label_key()))),
-        ("state", Json::text(status.map_or("", |status| status.state.name()))),
-    ];
-    fields.extend(status.map(|status| ("state_id", Json::Number(status.state_id))));
+    let mut fields = json!({
+        "label_key": status.map_or("", |_| replication.label_key()),
+        "state": status.map_or("", |status| status.state.name()),
+    });
+    if let Some(status) = status {
+        fields["state_id"] = json!(status.state_id);
+    }
     let is_consistent = status.is_some_and(|status| status.state != DrState::SyncRecover);
-    fields.push(("acid_consistent", Json::Bool(is_consistent)));
-    let mode = ("mode", Json::text(replication.mode().name()));
-    Json::Object(vec![mode, ("dr-auto-sync", Json::Object(fields))]).pretty()
+    fields["acid_consistent"] = json!(is_consistent);
+    pretty(&json!({"mode": replication.mode().name(), "dr-auto-sync": fields}))
 }
 
 /// What pd-ctl prints while PD does not answer; `None` if it does.
@@ -82,58 +84,55 @@ pub fn without_pd(cluster: &Cluster) -> Option<String> {
 /// pd-ctl's answer in a release that cannot recover online.
 pub fn recovery(cluster: &Cluster) -> Result<String, String> {
     let known = cluster.pd().recovery().check_online();
-    known.map(|()| recovery_json(cluster).pretty()).map_err(|refusal| refusal.to_string())
+    known.map(|()| pretty(&recovery_json(cluster))).map_err(|refusal| refusal.to_string())
 }
 
 /// The array that `unsafe remove-failed-stores show` prints.
-pub fn recovery_json(cluster: &Cluster) -> Json {
+pub fn recovery_json(cluster: &Cluster) -> Value {
     let stages = cluster.pd().recovery().show(cluster.now());
-    Json::list(stages.iter().map(stage_json))
+    stages.iter().map(stage_json).collect()
 }
 
 /// An entry of it. PD also logs it when a stage begins.
-pub(crate) fn stage_json(stage: &StageOutput) -> Json {
-    let texts = |lines: &[String]| Json::list(lines.iter().map(Json::text));
-    let mut fields = vec![("info", Json::text(&stage.info))];
+pub(crate) fn stage_json(stage: &StageOutput) -> Value {
+    let mut fields = json!({"info": stage.info});
     if let Some(at) = stage.time {
-        fields.push(("time", Json::Text(WallClock::at(at).in_recovery_output())));
+        fields["time"] = json!(WallClock::at(at).in_recovery_output());
     }
     if !stage.actions.is_empty() {
         // Go sorts the keys as texts: `store 503` comes before `store 6`.
-        let mut actions: Vec<(String, Json)> =
-            stage.actions.iter().map(|(id, lines)| (format!("store {id}"), texts(lines))).collect();
-        actions.sort_by(|(a, _), (b, _)| a.cmp(b));
-        fields.push(("actions", Json::Map(actions)));
+        let actions = stage.actions.iter().map(|(id, lines)| (format!("store {id}"), json!(lines)));
+        fields["actions"] = actions.collect();
+        fields["actions"].sort_all_objects();
     }
     if !stage.details.is_empty() {
-        fields.push(("details", texts(&stage.details)));
+        fields["details"] = json!(stage.details);
     }
-    Json::Object(fields)
+    fields
 }
 
 /// `pd-ctl config show replication`. PD: `ReplicationConfig`.
 pub fn replication(cluster: &Cluster) -> String {
     let rule = cluster.pd().default_rule();
-    Json::Object(vec![
-        ("max-replicas", Json::Number(rule.count)),
-        ("location-labels", Json::Text(rule.location_labels.join(","))),
-        ("strictly-match-label", Json::text("false")),
-        ("enable-placement-rules", Json::text("true")),
-        ("enable-placement-rules-cache", Json::text("false")),
-        ("isolation-level", Json::text(&rule.isolation_level)),
-    ])
-    .pretty()
+    pretty(&json!({
+        "max-replicas": rule.count,
+        "location-labels": rule.location_labels.join(","),
+        "strictly-match-label": "false",
+        "enable-placement-rules": "true",
+        "enable-placement-rules-cache": "false",
+        "isolation-level": rule.isolation_level,
+    }))
 }
 
 /// `pd-ctl config placement-rules show [--group=tiflash]`.
 pub fn placement_rules(cluster: &Cluster, group: Option<&str>) -> String {
     let rules = cluster.pd().rules().iter();
     let shown = rules.filter(|rule| group.is_none_or(|group| rule.group.id == group));
-    let shown: Vec<Json> = shown.map(|rule| rule_json(rule)).collect();
+    let shown: Vec<Value> = shown.map(|rule| rule_json(rule)).collect();
     match (group, shown.is_empty()) {
         // A group that PD does not know.
-        (Some(_), true) => Json::Null.to_string(),
-        (Some(_), false) | (None, _) => Json::List(shown).pretty(),
+        (Some(_), true) => Value::Null.to_string(),
+        (Some(_), false) | (None, _) => pretty(&shown.into()),
     }
 }
 
@@ -147,8 +146,8 @@ pub fn rules_of_region(cluster: &Cluster, region: RegionId) -> Result<String, St
         refused.replace("Failed! [500]", "[404]")
     })?;
     let rules = cluster.pd().rules_for(&info.region);
-    let rules = rules.map(|rules| Json::list(rules.iter().map(|rule| rule_json(rule))).pretty());
-    Ok(rules.unwrap_or_else(|| Json::Null.to_string()))
+    let rules = rules.map(|rules| pretty(&rules.iter().map(|rule| rule_json(rule)).collect()));
+    Ok(rules.unwrap_or_else(|| Value::Null.to_string()))
 }
 
 /// `pd-ctl config placement-rules rule-group show`: PD's own group, those of tables with a
@@ -157,55 +156,48 @@ pub fn rule_groups(cluster: &Cluster) -> String {
     let rules = cluster.pd().rules().iter();
     let mut groups: Vec<_> = rules.map(|rule| &rule.group).filter(|g| g.overrides).collect();
     groups.dedup();
-    let policy = |group: &RuleGroup| {
-        let index = ("index", Json::Number(group.index));
-        Json::Object(vec![("id", Json::text(&group.id)), index, ("override", Json::Bool(true))])
-    };
-    let pd = Json::Object(vec![("id", Json::text("pd"))]);
-    let tiflash = vec![("id", Json::text("tiflash")), ("index", Json::Number(120))];
-    let policies = groups.into_iter().map(policy);
-    Json::list([pd].into_iter().chain(policies).chain([Json::Object(tiflash)])).pretty()
+    let policy =
+        |group: &RuleGroup| json!({"id": group.id, "index": group.index, "override": true});
+    let (pd, tiflash) = (json!({"id": "pd"}), json!({"id": "tiflash", "index": 120}));
+    pretty(&[pd].into_iter().chain(groups.into_iter().map(policy)).chain([tiflash]).collect())
 }
 
-fn rule_json(rule: &Rule) -> Json {
-    let mut fields = vec![("group_id", Json::text(&rule.group.id)), ("id", Json::text(&rule.id))];
+fn rule_json(rule: &Rule) -> Value {
+    let mut fields = json!({"group_id": rule.group.id, "id": rule.id});
     if rule.index != 0 {
-        fields.push(("index", Json::Number(rule.index)));
+        fields["index"] = json!(rule.index);
     }
     if rule.overrides {
-        fields.push(("override", Json::Bool(true)));
+        fields["override"] = json!(true);
     }
-    fields.extend([
-        ("start_key", Json::Text(rule.start.to_string())),
-        ("end_key", Json::Text(rule.end.to_string())),
-        ("role", Json::text(rule.role.name())),
-        ("is_witness", Json::Bool(false)),
-        ("count", Json::Number(rule.count)),
-    ]);
-    let texts = |values: &[String]| Json::list(values.iter().map(Json::text));
+    fields["start_key"] = json!(rule.start.to_string());
+    fields["end_key"] = json!(rule.end.to_string());
+    fields["role"] = json!(rule.role.name());
+    fields["is_witness"] = json!(false);
+    fields["count"] = json!(rule.count);
     let constraint = |asked: &LabelConstraint| {
-        let mut fields = vec![("key", Json::text(&asked.key)), ("op", Json::text(asked.op.name()))];
+        let mut fields = json!({"key": asked.key, "op": asked.op.name()});
         if !asked.values.is_empty() {
-            fields.push(("values", texts(&asked.values)));
+            fields["values"] = json!(asked.values);
         }
-        Json::Object(fields)
+        fields
     };
     if !rule.constraints.is_empty() {
         let constraints = rule.constraints.iter().map(constraint);
-        fields.push(("label_constraints", Json::list(constraints)));
+        fields["label_constraints"] = constraints.collect();
     }
     if !rule.location_labels.is_empty() {
-        fields.push(("location_labels", texts(&rule.location_labels)));
+        fields["location_labels"] = json!(rule.location_labels);
     }
     if !rule.isolation_level.is_empty() {
-        fields.push(("isolation_level", Json::text(&rule.isolation_level)));
+        fields["isolation_level"] = json!(rule.isolation_level);
     }
-    Json::Object(fields)
+    fields
 }
 
 /// `pd-ctl scheduler show`: those that are modelled.
 pub fn schedulers(cluster: &Cluster) -> String {
-    Json::list(cluster.pd().schedulers().map(Json::text)).pretty()
+    pretty(&cluster.pd().schedulers().collect())
 }
 
 /// `metrics pd`: gauges of PD as Prometheus reads them. PD: `pkg/statistics`.

@@ -5,12 +5,11 @@
 use std::cmp::Reverse;
 
 use commands::Top;
+use serde_json::{Value, json};
 use sim::pd::region_check::RegionCheck;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
 use sim::{Cluster, Refusal, RegionId, StoreId};
-
-use crate::json::Json;
 
 /// `pd-ctl region`: every region in PD's cache.
 pub fn regions(cluster: &Cluster) -> String {
@@ -65,9 +64,9 @@ pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
 }
 
 fn list<'a>(regions: impl Iterator<Item = &'a RegionInfo>) -> String {
-    let regions: Vec<Json> = regions.map(region_json).collect();
-    let count = Json::Number(regions.len() as u64);
-    Json::Object(vec![("count", count), ("regions", Json::List(regions))]).to_string()
+    // One Region at a time: a `Value` of them all would take many times the memory of its text.
+    let regions: Vec<String> = regions.map(|info| region_or_none(Some(info))).collect();
+    format!(r#"{{"count":{},"regions":[{}]}}"#, regions.len(), regions.join(","))
 }
 
 /// `pd-ctl region 52973`.
@@ -82,85 +81,60 @@ pub fn region_of_key(cluster: &Cluster, key: &Key) -> String {
 
 /// Where its cache has no such region, PD sends one without anything.
 fn region_or_none(info: Option<&RegionInfo>) -> String {
-    let fields = info.map_or_else(
-        || {
-            let [id, keys] = [("id", Json::Number(0)), ("start_key", Json::text(""))];
-            let leader = Json::Object(vec![("role_name", Json::text(""))]);
-            vec![id, keys, ("end_key", Json::text("")), ("leader", leader)]
-        },
-        identity,
-    );
-    Json::Object(fields.into_iter().chain(figures(info)).collect()).to_string()
-}
-
-fn region_json(info: &RegionInfo) -> Json {
-    Json::Object(identity(info).into_iter().chain(figures(Some(info))).collect())
+    let empty = || json!({"id": 0, "start_key": "", "end_key": "", "leader": {"role_name": ""}});
+    let mut fields = info.map_or_else(empty, identity);
+    for flow in ["cpu_usage", "written_bytes", "read_bytes", "written_keys", "read_keys"] {
+        fields[flow] = json!(0);
+    }
+    fields["approximate_size"] = json!(info.map_or(0, |info| info.approximate_size_mib));
+    fields["approximate_keys"] = json!(info.map_or(0, |info| info.approximate_keys));
+    if let Some(status) = info.and_then(|info| info.replication.as_ref()) {
+        fields["replication_status"] =
+            json!({"state": status.state.name(), "state_id": status.state_id});
+    }
+    fields.to_string()
 }
 
 /// Its range, its members, and what its leader says of them.
-fn identity(info: &RegionInfo) -> Vec<(&'static str, Json)> {
+fn identity(info: &RegionInfo) -> Value {
     let region = &info.region;
+    let mut fields = json!({
+        "id": region.id.0,
+        "start_key": region.start.to_string(),
+        "end_key": region.end.to_string(),
+    });
     let epoch = [("conf_ver", region.epoch.conf_ver), ("version", region.epoch.version)];
-    let epoch = epoch.into_iter().filter(|(_, value)| *value != 0);
-    let leader = match info.leader {
-        Some(leader) => peer_json(leader),
-        None => Json::Object(vec![("role_name", Json::text(""))]),
-    };
-    let mut fields = vec![
-        ("id", Json::Number(region.id.0)),
-        ("start_key", Json::Text(region.start.to_string())),
-        ("end_key", Json::Text(region.end.to_string())),
-        ("epoch", Json::Object(epoch.map(|(name, value)| (name, Json::Number(value))).collect())),
-        ("peers", Json::list(region.peers.iter().map(|peer| peer_json(*peer)))),
-        ("leader", leader),
-    ];
+    fields["epoch"] = epoch.into_iter().filter(|(_, value)| *value != 0).collect();
+    fields["peers"] = region.peers.iter().copied().map(peer_json).collect();
+    fields["leader"] = info.leader.map_or_else(|| json!({"role_name": ""}), peer_json);
     if !info.down_peers.is_empty() {
-        let down = info.down_peers.iter().map(|(peer, seconds)| {
-            let seconds = ("down_seconds", Json::Number(*seconds));
-            Json::Object(vec![("peer", peer_json(*peer)), seconds])
-        });
-        fields.push(("down_peers", Json::list(down)));
+        let down = |&(peer, seconds)| json!({"peer": peer_json(peer), "down_seconds": seconds});
+        fields["down_peers"] = info.down_peers.iter().map(down).collect();
     }
     if !info.pending_peers.is_empty() {
-        let pending = info.pending_peers.iter().map(|peer| peer_json(*peer));
-        fields.push(("pending_peers", Json::list(pending)));
-    }
-    fields
-}
-
-/// How much there is in it, and how much comes and goes.
-fn figures(info: Option<&RegionInfo>) -> Vec<(&'static str, Json)> {
-    let flows = ["cpu_usage", "written_bytes", "read_bytes", "written_keys", "read_keys"];
-    let mut fields: Vec<_> = flows.map(|name| (name, Json::Number(0))).into();
-    let size = info.map_or(0, |info| info.approximate_size_mib);
-    fields.push(("approximate_size", Json::Number(size)));
-    fields.push(("approximate_keys", Json::Number(info.map_or(0, |info| info.approximate_keys))));
-    if let Some(replication) = info.and_then(|info| info.replication.as_ref()) {
-        let state = ("state", Json::text(replication.state.name()));
-        let fields_of = vec![state, ("state_id", Json::Number(replication.state_id))];
-        fields.push(("replication_status", Json::Object(fields_of)));
+        fields["pending_peers"] = info.pending_peers.iter().copied().map(peer_json).collect();
     }
     fields
 }
 
 /// PD adds the name of the role; kvproto leaves a role of 0 out.
-fn peer_json(peer: Peer) -> Json {
+fn peer_json(peer: Peer) -> Value {
     let role = match peer.role {
         PeerRole::Voter => 0,
         PeerRole::Learner => 1,
         PeerRole::IncomingVoter => 2,
         PeerRole::DemotingVoter => 3,
     };
-    let mut fields = vec![("role_name", Json::text(peer.role.name()))];
+    let mut fields = json!({"role_name": peer.role.name()});
     if peer.role == PeerRole::Learner {
-        fields.push(("is_learner", Json::Bool(true)));
+        fields["is_learner"] = json!(true);
     }
-    fields.push(("id", Json::Number(peer.id.0)));
-    fields.push(("store_id", Json::Number(peer.store.0)));
+    fields["id"] = json!(peer.id.0);
+    fields["store_id"] = json!(peer.store.0);
     if role != 0 {
-        fields.push(("role", Json::Number(role)));
+        fields["role"] = json!(role);
     }
-    Json::Object(fields)
+    fields
 }
 
 #[cfg(test)]

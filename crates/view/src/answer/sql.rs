@@ -1,6 +1,7 @@
 //! TiDB's tables on stores, regions and replicas, as the mysql client draws them.
 //! TiDB: `pkg/executor/infoschema_reader.go`, `pkg/executor/show.go`.
 
+use serde_json::json;
 use sim::sorted::SortedSet;
 use std::cmp::Ordering;
 
@@ -18,7 +19,6 @@ use super::precheck::precheck;
 use super::store::{Figures, disk, labels};
 use crate::Lang;
 use crate::clock::WallClock;
-use crate::json::Json;
 
 /// A row of cells, as text.
 type SqlRow = Vec<String>;
@@ -291,7 +291,7 @@ fn tiflash_replicas(cluster: &Cluster) -> Vec<SqlRow> {
     let row = |table: &Table| {
         let (schema, name) = split(&table.name);
         // TiDB shows two decimals, cut off.
-        let progress = Json::BasisPoints(table.progress_bp / 100 * 100);
+        let progress = (table.progress_bp / 100) as f64 / 100.0;
         vec![
             schema.to_owned(),
             name.to_owned(),
@@ -421,7 +421,7 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
 fn label_column<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> String {
     let labels: Vec<String> = labels
         .map(|(key, value)| {
-            let (key, value) = (Json::text(key), Json::text(value));
+            let (key, value) = (json!(key), json!(value));
             format!("{{\"key\": {key}, \"value\": {value}}}")
         })
         .collect();

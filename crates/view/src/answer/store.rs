@@ -2,6 +2,7 @@
 
 use sim::sorted::SortedMap;
 
+use serde_json::{Value, json};
 use sim::command;
 use sim::ids::WALL_CLOCK_START_MS;
 use sim::pd::stores::StoreRecord;
@@ -11,8 +12,8 @@ use sim::release::AnswerWords;
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
 
+use super::pretty;
 use crate::clock::WallClock;
-use crate::json::Json;
 use crate::knob;
 
 /// What a disk holds, in MiB.
@@ -62,9 +63,8 @@ enum States {
 fn list(cluster: &Cluster, states: States, is_shown: impl Fn(&StoreRecord) -> bool) -> String {
     let figures = Figures::of(cluster);
     let records = cluster.pd().stores().values().filter(|record| is_shown(record));
-    let shown: Vec<Json> = records.map(|record| store_json(record, &figures, states)).collect();
-    let count = Json::Number(shown.len() as u64);
-    Json::Object(vec![("count", count), ("stores", Json::List(shown))]).pretty()
+    let shown: Vec<Value> = records.map(|record| store_json(record, &figures, states)).collect();
+    pretty(&json!({"count": shown.len(), "stores": shown}))
 }
 
 /// `pd-ctl store 502`.
@@ -73,7 +73,7 @@ fn list(cluster: &Cluster, states: States, is_shown: impl Fn(&StoreRecord) -> bo
 /// pd-ctl's answer where PD has no such store.
 pub fn store(cluster: &Cluster, id: StoreId) -> Result<String, String> {
     match cluster.pd().stores().get(&id) {
-        Some(record) => Ok(store_json(record, &Figures::of(cluster), States::Node).pretty()),
+        Some(record) => Ok(pretty(&store_json(record, &Figures::of(cluster), States::Node))),
         None => {
             let unknown = Refusal::StoreCancelDelete { store: id, fault: StoreFault::NotFound };
             Err(unknown.text(cluster.knobs().answer_words))
@@ -85,11 +85,11 @@ pub fn store(cluster: &Cluster, id: StoreId) -> Result<String, String> {
 pub fn store_limits(cluster: &Cluster) -> String {
     let pd = cluster.pd();
     let limits = |record: &StoreRecord| {
-        let limit = |load: command::Load| (load.name(), Json::Number(pd.store_limit(record, load)));
-        Json::Object(command::Load::ALL.map(limit).into())
+        let limit = |load: command::Load| (load.name(), pd.store_limit(record, load));
+        Value::from_iter(command::Load::ALL.map(limit))
     };
     let serving = pd.stores().values().filter(|record| record.state != StoreState::Tombstone);
-    Json::Map(serving.map(|record| (record.meta.id.to_string(), limits(record))).collect()).pretty()
+    pretty(&serving.map(|record| (record.meta.id.to_string(), limits(record))).collect())
 }
 
 /// What PD's cache of regions says of a store.
@@ -153,13 +153,11 @@ impl Figures {
     }
 }
 
-fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Json {
+fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Value {
     let meta = &record.meta;
-    let labels = labels(record).map(|(key, value)| {
-        Json::Object(vec![("key", Json::text(key)), ("value", Json::text(value))])
-    });
-    let labels: Vec<Json> = labels.collect();
-    let mut store = vec![("id", Json::Number(meta.id.0)), ("address", Json::text(&meta.address))];
+    let labels = labels(record).map(|(key, value)| json!({"key": key, "value": value}));
+    let labels: Vec<Value> = labels.collect();
+    let mut store = json!({"id": meta.id.0, "address": meta.address});
     // metapb: `StoreState`, where 0 is Up.
     let state = match record.state {
         StoreState::Up => None,
@@ -167,34 +165,31 @@ fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Json {
         StoreState::Tombstone => Some(2),
     };
     if let Some(state) = state.filter(|_| states == States::All) {
-        store.push(("state", Json::Number(state)));
+        store["state"] = json!(state);
     }
     if !labels.is_empty() {
-        store.push(("labels", Json::List(labels)));
+        store["labels"] = json!(labels);
     }
     let started = WALL_CLOCK_START_MS + figures.started(meta.id).0;
-    store.extend([
-        ("version", Json::text(figures.version)),
-        ("peer_address", Json::text(meta.peer_address())),
-        ("status_address", Json::Text(status_address(meta))),
-        // There is no binary that could have one.
-        ("git_hash", Json::text("0".repeat(40))),
-        ("start_timestamp", Json::Number(started / 1_000)),
-        ("deploy_path", Json::Text(format!("/tikv/{}/bin", meta.id))),
-    ]);
+    store["version"] = json!(figures.version);
+    store["peer_address"] = json!(meta.peer_address());
+    store["status_address"] = json!(status_address(meta));
+    // There is no binary that could have one.
+    store["git_hash"] = json!("0".repeat(40));
+    store["start_timestamp"] = json!(started / 1_000);
+    store["deploy_path"] = json!(format!("/tikv/{}/bin", meta.id));
     if let Some(at) = record.last_heartbeat {
         let nanoseconds = (WALL_CLOCK_START_MS + at.0) * 1_000_000;
-        store.push(("last_heartbeat", Json::Number(nanoseconds)));
+        store["last_heartbeat"] = json!(nanoseconds);
     }
     if record.physically_destroyed {
-        store.push(("physically_destroyed", Json::Bool(true)));
+        store["physically_destroyed"] = json!(true);
     }
     if let Some(state) = node_state(record).filter(|_| states != States::Name) {
-        store.push(("node_state", Json::Number(state)));
+        store["node_state"] = json!(state);
     }
-    store.push(("state_name", Json::text(record.status(figures.now).name())));
-    let status = Json::Object(status(record, figures));
-    Json::Object(vec![("store", Json::Object(store)), ("status", status)])
+    store["state_name"] = json!(record.status(figures.now).name());
+    json!({"store": store, "status": status(record, figures)})
 }
 
 /// The store's labels, the engine's first.
@@ -224,33 +219,33 @@ pub(super) fn status_address(meta: &StoreMeta) -> String {
     format!("{host}:{}", (status + port).saturating_sub(own))
 }
 
-fn status(record: &StoreRecord, figures: &Figures) -> Vec<(&'static str, Json)> {
+fn status(record: &StoreRecord, figures: &Figures) -> Value {
     let load = figures.load(record.meta.id);
-    let number = Json::Number;
-    let mut fields = vec![
-        ("capacity", Json::Text(bytes(DISK_MIB))),
-        ("available", Json::Text(bytes(available(load)))),
-        ("used_size", Json::Text(bytes(load.region_mib))),
-        ("leader_count", number(load.leaders)),
-        ("leader_weight", number(1)),
-        ("leader_score", number(load.leaders)),
-        ("leader_size", number(load.leader_mib)),
-        ("region_count", number(load.regions)),
-        ("region_weight", number(1)),
-        ("region_score", number(load.region_mib)),
-        ("region_size", number(load.region_mib)),
-    ];
+    let mut fields = json!({
+        "capacity": bytes(DISK_MIB),
+        "available": bytes(available(load)),
+        "used_size": bytes(load.region_mib),
+        "leader_count": load.leaders,
+        "leader_weight": 1,
+        "leader_score": load.leaders,
+        "leader_size": load.leader_mib,
+        "region_count": load.regions,
+        "region_weight": 1,
+        "region_score": load.region_mib,
+        "region_size": load.region_mib,
+    });
     let counts = [("learner_count", load.learners), ("pending_peer_count", load.pending)];
-    let counts = counts.into_iter().filter(|(_, count)| 0 < *count);
-    fields.extend(counts.map(|(name, count)| (name, number(count))));
-    fields.push(("slow_score", number(1)));
+    for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
+        fields[name] = json!(count);
+    }
+    fields["slow_score"] = json!(1);
     let started = WallClock::at(figures.started(record.meta.id)).in_json();
-    fields.push(("start_ts", Json::Text(started)));
+    fields["start_ts"] = json!(started);
     if let Some(at) = record.last_heartbeat {
-        fields.push(("last_heartbeat_ts", Json::Text(WallClock::at(at).in_json())));
+        fields["last_heartbeat_ts"] = json!(WallClock::at(at).in_json());
     }
     if let Some(uptime) = figures.uptime(record) {
-        fields.push(("uptime", Json::Text(uptime)));
+        fields["uptime"] = json!(uptime);
     }
     fields
 }

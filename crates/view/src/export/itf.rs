@@ -1,8 +1,9 @@
 //! A run as a trace in the Informal Trace Format (Apalache's ADR 015), which model checkers and
 //! trace viewers read. Each recorded view is a state.
 
+use serde_json::{Value, json};
+
 use crate::cluster_view::{Cell, ClusterView, Disk, Process, RegionRow, TableRow};
-use crate::json::Json;
 
 use super::plain;
 
@@ -15,13 +16,13 @@ const EXACT: u64 = 1 << 53;
 
 /// The trace of one world's views in order; `source` names the scenario.
 pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> String {
-    let meta = Json::Object(vec![
-        ("format", Json::text("ITF")),
-        ("format-description", Json::text("https://apalache-mc.org/docs/adr/015adr-trace.html")),
-        ("source", Json::text(plain(source))),
-        ("description", Json::text("Recorded by RegionScope")),
-    ]);
-    let vars = Json::list(VARS.into_iter().map(Json::text));
+    let meta = json!({
+        "format": "ITF",
+        "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
+        "source": plain(source),
+        "description": "Recorded by RegionScope",
+    });
+    let vars = json!(VARS);
     // A state a line: traces are long, and are compared by people.
     let mut out = format!("{{\"#meta\":{meta},\n\"vars\":{vars},\n\"states\":[");
     for (index, view) in views.enumerate() {
@@ -32,57 +33,57 @@ pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> St
     out
 }
 
-fn state(index: u64, view: &ClusterView) -> Json {
+fn state(index: u64, view: &ClusterView) -> Value {
     let lanes = view.matrix.lanes.iter();
     let stores = lanes.map(|lane| {
         let process = match lane.process {
             Process::Running => "running",
             Process::Stopped => "stopped",
         };
-        let store = Json::Object(vec![
-            ("engine", Json::text(lane.engine.name())),
-            ("zone", Json::text(plain(&lane.zone))),
-            ("address", Json::text(plain(&lane.address))),
-            ("process", Json::text(process)),
-            ("pd", Json::text(lane.standing.name())),
-        ]);
+        let store = json!({
+            "engine": lane.engine.name(),
+            "zone": plain(&lane.zone),
+            "address": plain(&lane.address),
+            "process": process,
+            "pd": lane.standing.name(),
+        });
         (number(lane.store.0), store)
     });
     let regions = view.matrix.rows.iter().map(|row| (number(row.region.0), region(view, row)));
-    let tables = view.tables.iter().map(|t| (Json::text(plain(&t.name)), table(t)));
-    Json::Object(vec![
-        ("#meta", Json::Object(vec![("index", Json::Number(index))])),
-        (VARS[0], number(view.at.0)),
-        (VARS[1], map(stores)),
-        (VARS[2], map(regions)),
-        (VARS[3], map(tables)),
-        (VARS[4], Json::text(view.pd.recovery.stage.name())),
-        (VARS[5], number(view.headline.failed_resolves)),
-        (VARS[6], number(view.headline.dead_peers as u64)),
-    ])
+    let tables = view.tables.iter().map(|t| (json!(plain(&t.name)), table(t)));
+    json!({
+        "#meta": {"index": index},
+        VARS[0]: number(view.at.0),
+        VARS[1]: map(stores),
+        VARS[2]: map(regions),
+        VARS[3]: map(tables),
+        VARS[4]: view.pd.recovery.stage.name(),
+        VARS[5]: number(view.headline.failed_resolves),
+        VARS[6]: number(view.headline.dead_peers as u64),
+    })
 }
 
-fn region(view: &ClusterView, row: &RegionRow) -> Json {
+fn region(view: &ClusterView, row: &RegionRow) -> Value {
     let at = |lane: usize| number(view.matrix.lanes[lane].store.0);
     let members = row.cells.iter().enumerate().filter_map(|(lane, cell)| {
         let peer = cell.member?;
-        let member = Json::Object(vec![
-            ("peer", number(peer.id.0)),
-            ("role", Json::text(format!("{:?}", peer.role))),
-            ("condition", Json::text(format!("{:?}", cell.condition))),
-        ]);
+        let member = json!({
+            "peer": number(peer.id.0),
+            "role": format!("{:?}", peer.role),
+            "condition": format!("{:?}", cell.condition),
+        });
         Some((at(lane), member))
     });
     let held = row.cells.iter().enumerate().filter(|(_, cell)| is_held(cell));
     let leader = row.leader.map(|store| number(store.0));
-    Json::Object(vec![
+    json!({
         // A set of one or none: ITF knows no absence.
-        ("leader", Json::Object(vec![("#set", Json::list(leader))])),
-        ("version", number(row.epoch.version)),
-        ("conf_ver", number(row.epoch.conf_ver)),
-        ("members", map(members)),
-        ("held_by", Json::Object(vec![("#set", Json::list(held.map(|(lane, _)| at(lane))))])),
-    ])
+        "leader": {"#set": leader.as_slice()},
+        "version": number(row.epoch.version),
+        "conf_ver": number(row.epoch.conf_ver),
+        "members": map(members),
+        "held_by": {"#set": Value::from_iter(held.map(|(lane, _)| at(lane)))},
+    })
 }
 
 fn is_held(cell: &Cell) -> bool {
@@ -92,21 +93,21 @@ fn is_held(cell: &Cell) -> bool {
     }
 }
 
-fn table(table: &TableRow) -> Json {
-    Json::Object(vec![
-        ("tiflash_replicas", number(table.replica_count)),
-        ("available", Json::Bool(table.available)),
-        ("progress_bp", number(table.progress_bp)),
-    ])
+fn table(table: &TableRow) -> Value {
+    json!({
+        "tiflash_replicas": number(table.replica_count),
+        "available": table.available,
+        "progress_bp": number(table.progress_bp),
+    })
 }
 
-fn map(pairs: impl Iterator<Item = (Json, Json)>) -> Json {
-    Json::Object(vec![("#map", Json::list(pairs.map(|(key, value)| Json::list([key, value]))))])
+fn map(pairs: impl Iterator<Item = (Value, Value)>) -> Value {
+    json!({"#map": Vec::from_iter(pairs)})
 }
 
-fn number(number: u64) -> Json {
+fn number(number: u64) -> Value {
     match number < EXACT {
-        true => Json::Number(number),
-        false => Json::Object(vec![("#bigint", Json::text(number.to_string()))]),
+        true => json!(number),
+        false => json!({"#bigint": number.to_string()}),
     }
 }

@@ -4,11 +4,11 @@
 //! execution). Then each event has two lines: its time and text; its host and the vector clock.
 //! The clocks follow from the causes of events, also of those that are left out.
 
+use serde_json::Value;
 use sim::{Event, Millis};
 
 use super::participants::{Leaders, Participant};
 use super::plain;
-use crate::json::Json;
 use crate::narration::{Importance, Names, describe, significance};
 
 /// How ShiViz is to read the log.
@@ -59,9 +59,7 @@ fn merge(clock: &mut Vec<u32>, other: &[u32]) {
     clock.iter_mut().zip(other).for_each(|(own, other)| *own = (*own).max(*other));
 }
 
-fn written(clock: &[u32], hosts: &[Participant]) -> Json {
+fn written(clock: &[u32], hosts: &[Participant]) -> Value {
     let known = hosts.iter().zip(clock).filter(|(_, count)| 0 < **count);
-    Json::Map(
-        known.map(|(host, count)| (host.to_string(), Json::Number((*count).into()))).collect(),
-    )
+    known.map(|(host, count)| (host.to_string(), *count)).collect()
 }

@@ -10,7 +10,6 @@ use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
 
 use super::{Fields, Level, LogFile, LogLine, Printer, connections};
 use crate::answer::stage_json;
-use crate::json::Json;
 
 /// The lines that an event leaves in the logs: mostly one, two where the real program prints two,
 /// none where it prints none.
@@ -272,7 +271,7 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
         // Of an available table TiDB renews the progress without a word.
         E::TableNotReady { available: true, .. } => return Vec::new(),
         E::TableNotReady { table, progress_bp, .. } => {
-            let progress = Json::BasisPoints(*progress_bp);
+            let progress = *progress_bp as f64 / 10_000.0;
             let fields: Fields<'_> = &[("tableID", table), ("progress", &progress)];
             tidb.info("ddl_tiflash_api.go:525", "Tiflash replica is not available", fields)
         }
