@@ -10,7 +10,7 @@
 //! - `seeds 5`: answers and printed facts are the same with each of these seeds
 //!
 //! A line that does not hold everywhere says in brackets where it does. Equal events between two
-//! commands are one line. `UPDATE_GOLDEN=1` records; `SCRIPTS=merge` plays only files whose path
+//! commands are one line. `UPDATE_EXPECT=1` records; `SCRIPTS=merge` plays only files whose path
 //! contains the word.
 
 use std::fmt::Write as _;

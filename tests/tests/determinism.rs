@@ -16,7 +16,7 @@ const CHECKED: std::ops::Range<u64> = 0..500;
 fn runs_are_as_recorded() {
     let printed = format!(
         "# The digest of the random runs of seeds {} to {}, the same natively and in wasm.\n\
-         # Recorded by `UPDATE_GOLDEN=1 cargo test -p tests determinism`.\n{:016x}\n",
+         # Recorded by `UPDATE_EXPECT=1 cargo test -p tests determinism`.\n{:016x}\n",
         COMPARED.start,
         COMPARED.end - 1,
         digest(COMPARED)

@@ -14,7 +14,7 @@ use sim::{EventKind, Release, invariants};
 use tests::golden;
 
 const BEGIN: &str =
-    "<!-- Written by tests/tests/fidelity.rs; UPDATE_GOLDEN=1 writes it anew. -->\n";
+    "<!-- Written by tests/tests/fidelity.rs; UPDATE_EXPECT=1 writes it anew. -->\n";
 const END: &str = "<!-- End of what is written. -->";
 
 /// How many seeds of the sweep are compared with the recorded findings. `cargo xtask sweep --table`
@@ -29,10 +29,7 @@ fn the_counts_are_those_of_the_code() {
     let (_, after) = rest.split_once(END).expect("the end is marked");
     let content = counts();
     let now = format!("{before}{BEGIN}{content}{END}{after}");
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        return fs::write(&path, now).expect("it can be written");
-    }
-    assert!(text == now, "FIDELITY.md has other counts; UPDATE_GOLDEN=1 writes them:\n{content}");
+    expect_test::expect_file![path].assert_eq(&now);
 }
 
 #[test]

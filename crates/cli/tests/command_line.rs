@@ -1,7 +1,7 @@
 //! What the program prints and how it exits, for each call in `calls.golden`.
 //!
 //! A call is a line that begins with `$`. It may have variables before the program's name and a
-//! file of standard input after `<`, as in a shell. With `UPDATE_GOLDEN` the answers are recorded
+//! file of standard input after `<`, as in a shell. With `UPDATE_EXPECT` the answers are recorded
 //! anew.
 
 use std::fs::{self, File};
@@ -25,16 +25,7 @@ fn calls_are_answered_as_recorded() {
             None => format!("{line}\n"),
         })
         .collect();
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(&path, answered).expect("the file was just read");
-        return;
-    }
-    let lines = recorded.lines().zip(answered.lines()).enumerate();
-    let other = lines.into_iter().find(|(_, (recorded, answered))| recorded != answered);
-    assert!(
-        recorded == answered,
-        "calls.golden is no longer so; UPDATE_GOLDEN=1 records it. First difference: {other:#?}"
-    );
+    expect_test::expect_file![path].assert_eq(&answered);
 }
 
 /// What the program prints, first to standard output, then to standard error; and its exit code.

@@ -129,7 +129,7 @@ fn mistakes_are_answered_as_recorded() {
             format!("> {line}\n{caret}^\n{error}\n\n")
         })
         .collect();
-    compare("mistakes.golden", recorded, &answered);
+    expect_test::expect_file!["mistakes.golden"].assert_eq(&answered);
 }
 
 /// What operators type while zones of a cluster are down, with prompts, pipes and comments as they
@@ -160,17 +160,7 @@ fn commands_of_an_incident_are_understood_as_recorded() {
         }
         answered += &format!("{answer}\n\n");
     }
-    compare("incident.golden", recorded, &answered);
-}
-
-/// Compares with what was recorded; with `UPDATE_GOLDEN` set it is recorded anew.
-fn compare(file: &str, recorded: &str, answered: &str) {
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        let path = format!("{}/tests/{file}", env!("CARGO_MANIFEST_DIR"));
-        std::fs::write(path, answered).expect("the file was just read");
-    } else {
-        assert!(recorded == answered, "{file} has changed; UPDATE_GOLDEN=1 records:\n{answered}");
-    }
+    expect_test::expect_file!["incident.golden"].assert_eq(&answered);
 }
 
 /// What an operator knows from the real tools is never called wrong, and no hint destroys data.

@@ -35,17 +35,7 @@ fn mistakes_in_files_are_answered_as_recorded() {
             format!("{file}\n----\n{error}\n====\n")
         })
         .collect();
-    compare("file_mistakes.golden", recorded, &answered);
-}
-
-/// Compares with what was recorded; with `UPDATE_GOLDEN` set it is recorded anew.
-fn compare(file: &str, recorded: &str, answered: &str) {
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        let path = format!("{}/tests/{file}", env!("CARGO_MANIFEST_DIR"));
-        std::fs::write(path, answered).expect("the file was just read");
-    } else {
-        assert!(recorded == answered, "{file} has changed; UPDATE_GOLDEN=1 records:\n{answered}");
-    }
+    expect_test::expect_file!["file_mistakes.golden"].assert_eq(&answered);
 }
 
 #[test]

@@ -63,17 +63,10 @@ pub(crate) fn removal_asked() -> Cluster {
     cluster
 }
 
-/// Compares an answer with the recorded one; with `UPDATE_GOLDEN` set it is recorded anew.
+/// Compares an answer with the recorded one; with `UPDATE_EXPECT` set it is recorded anew.
 pub(super) fn compare(name: &str, answer: &str) {
     let path = format!("{}/src/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        std::fs::write(&path, format!("{answer}\n")).expect("the folder is part of the crate");
-    }
-    let recorded = std::fs::read_to_string(&path).expect("the file is part of the crate");
-    assert!(
-        recorded.trim_end() == answer,
-        "{name} has changed; UPDATE_GOLDEN=1 records:\n{answer}"
-    );
+    expect_test::expect_file![path].assert_eq(&format!("{answer}\n"));
 }
 
 fn apply(cluster: &mut Cluster, command: Command) {
