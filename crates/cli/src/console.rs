@@ -45,7 +45,7 @@ pub(crate) struct Options {
 }
 
 /// What the console knows besides the simulation's commands.
-const OWN: [(&str, &str); 4] = [
+pub(crate) const OWN: [(&str, &str); 4] = [
     ("summary", "Show what was lost and what is missing, as `regionscope run` does at the end"),
     ("step [N]", "List the scenario's steps, or run one"),
     ("save FILE", "Save the run as a scenario file: `regionscope run` and the page open it"),

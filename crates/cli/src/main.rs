@@ -9,6 +9,8 @@ mod folder;
 mod help;
 mod jq_process;
 mod list;
+#[cfg(test)]
+mod manual_tests;
 mod output;
 mod plan;
 mod plan_json;

@@ -1,0 +1,55 @@
+//! The manual keeps up with the program. `UPDATE_EXPECT=1` writes the tables of docs/console.md.
+
+use clap::CommandFactory;
+use commands::Tool;
+use expect_test::expect_file;
+use view::Lang;
+
+use crate::{Arguments, console};
+
+const GENERATED: &str = "<!-- Generated from the grammar by crates/cli/src/manual_tests.rs. -->\n";
+
+#[test]
+fn the_console_page_lists_the_grammar() {
+    let file = expect_file!["../../../docs/console.md"];
+    let recorded = file.data();
+    let (introduction, _) = recorded.split_once(GENERATED).expect("the place is marked");
+    let mut page = format!("{introduction}{GENERATED}");
+    for (tool, heading) in [
+        (Tool::PdCtl, "pd-ctl"),
+        (Tool::Sql, "SQL"),
+        (Tool::Other, "Machines, faults, other tools and waits"),
+    ] {
+        // Only test builds have the `tikv-test` commands.
+        let released = commands::syntaxes().filter(|syntax| !syntax.words.starts_with("tikv-test"));
+        let of_tool = released.filter(|syntax| syntax.tool == tool);
+        page +=
+            &table(heading, of_tool.map(|syntax| row(&syntax.usage(), Lang::En.text(syntax.help))));
+    }
+    page +=
+        &table("Only in `regionscope console`", console::OWN.map(|(usage, help)| row(usage, help)));
+    file.assert_eq(&page);
+}
+
+fn table(heading: &str, rows: impl IntoIterator<Item = String>) -> String {
+    format!("\n### {heading}\n\n| Command | Effect |\n|---|---|\n{}", String::from_iter(rows))
+}
+
+fn row(usage: &str, help: &str) -> String {
+    format!("| `{}` | {} |\n", usage.replace('|', "\\|"), help.replace('|', "\\|"))
+}
+
+#[test]
+fn the_command_line_page_has_every_command_and_flag() {
+    let page = include_str!("../../../docs/command-line.md");
+    for command in Arguments::command().get_subcommands().filter(|command| !command.is_hide_set()) {
+        let name = command.get_name();
+        let section = page.split("\n### ").find(|section| section.lines().next() == Some(name));
+        let section = section.unwrap_or_else(|| panic!("`{name}` has no section"));
+        let shown = command.get_arguments().filter(|argument| !argument.is_hide_set());
+        for flag in shown.filter_map(|argument| argument.get_long()) {
+            let is_named = section.split(['`', ' ']).any(|word| word == format!("--{flag}"));
+            assert!(is_named, "`{name} --{flag}` is not described");
+        }
+    }
+}
