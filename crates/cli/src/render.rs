@@ -22,10 +22,10 @@ pub(crate) struct Options {
     #[arg(long, value_enum)]
     format: Format,
     /// The time to export, such as 90s or 1h30m [default: the end of the run]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = moment)]
     at: Option<Millis>,
     /// Where the sequence diagram begins [default: two minutes before its end]
-    #[arg(long, value_name = "TIME", value_parser = source::moment)]
+    #[arg(long, value_name = "TIME", value_parser = moment)]
     from: Option<Millis>,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
     #[arg(long, value_name = "RELEASE", value_parser = source::release)]
@@ -49,6 +49,14 @@ enum Format {
 
 /// How long a sequence is where nothing is said of it.
 const STRETCH_MS: u64 = 120_000;
+
+/// Reads a time for clap. A bare number is milliseconds, which older scripts rely on.
+fn moment(text: &str) -> Result<Millis, String> {
+    match text.parse::<u64>() {
+        Ok(ms) => source::moment(&format!("{ms}ms")),
+        Err(_) => source::moment(text),
+    }
+}
 
 /// Carries it out.
 pub(crate) fn render(options: &Options) -> Result<Ending> {

@@ -40,6 +40,8 @@ pub struct Finding {
     pub store: Option<u64>,
     /// What is wrong.
     pub what: String,
+    /// Deprecated: the table's advice as text. See docs/compatibility.md.
+    pub mend: String,
 }
 
 /// `precheck tpcc.stock`: a line for each issue.
@@ -63,6 +65,7 @@ impl Precheck {
             region: issue.region().map(|region| region.0),
             store: issue.store().map(|store| store.0),
             what: issue_words(issue, lang),
+            mend: String::new(),
         };
         let (healthy, table) = (issues.is_empty(), table.to_owned());
         let findings = issues.iter().map(finding).collect();
@@ -79,7 +82,10 @@ impl Precheck {
         while advisor.work(SLICE_ITEMS) {
             goes_on();
         }
-        self.advice = Some(advisor.found().iter().map(AdviceText::of).collect());
+        let advice: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
+        let mend = advice::text(&advice, Lang::En);
+        self.findings.iter_mut().for_each(|finding| finding.mend.clone_from(&mend));
+        self.advice = Some(advice);
     }
 
     /// The answer in lines.
