@@ -2,14 +2,15 @@
 //! of, and ends as it is recorded.
 //!
 //! A file is a comment that says what the link is of, the link, and what came of it.
-//! `UPDATE_GOLDEN` records anew what comes of a link, never the link itself: a model that has
+//! `UPDATE_EXPECT` records anew what comes of a link, never the link itself: a model that has
 //! become better may end a run otherwise, but the run has to open.
 
 use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
 
-use scenario::{Run, Saved};
+use anyhow::{Context, Result};
+use scenario::{Input, Opened, Run, RunInput, Saved, Scenario, Target};
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("links")
@@ -57,10 +58,97 @@ fn every_link_that_was_given_out_opens_and_ends_as_recorded() {
         let again = Saved::from_link(&saved.link()).expect("it was just written");
         assert_eq!(again.record, saved.record, "{name}");
         let now = format!("{about}\n{link}\n{}", printed(saved));
-        if std::env::var_os("UPDATE_GOLDEN").is_some() {
-            fs::write(&path, now).expect("it was just read");
-        } else {
-            assert!(now == text, "{name}: recorded\n{text}\nbut now\n{now}");
-        }
+        expect_test::expect_file![path].assert_eq(&now);
     }
+}
+
+/// Exercise pd-10350, solved by its second cure.
+fn solved() -> Result<(Saved, Run)> {
+    let saved = Saved::from_query("?incident=pd-10350&a=8.5.8&at=700000&cure=2")?;
+    let saved = saved.context("it names a run")?;
+    let run = Run::replay(saved.scenario.clone(), &saved.record)?;
+    Ok((saved, run))
+}
+
+#[test]
+fn a_shared_link_tells_when_its_run_ends_differently() -> Result<()> {
+    let (saved, run) = solved()?;
+    let opened = Opened::from_link(&saved.share_link(&run)?)?;
+    assert_eq!(opened.saved, saved);
+    let outcome = opened.outcome.context("a shared link has an outcome")?;
+    assert_eq!(outcome.notice(&run), None);
+
+    // A changed scenario under the same record stands in for a changed simulation.
+    let changed = |from: &str, to: &str| -> Result<Run> {
+        let scenario = Scenario::parse("changed", &saved.scenario.to_string().replace(from, to))?;
+        Ok(Run::replay(scenario, &saved.record)?)
+    };
+    let later = changed("wait 30s", "wait 31s")?;
+    assert_ne!(later.story_end(), run.story_end());
+    assert_eq!(outcome.notice(&later), None, "timing alone is no difference");
+    let mut unsolved = changed("cancel-delete 4", "4")?;
+    let notice = outcome.notice(&unsolved).context("the exercise is no longer solved")?;
+    assert!(notice.en.contains("Cluster A, exercise solved: was yes, now no."), "{notice:?}");
+    assert!(notice.en.contains("Offline stores: was 0, now 1."), "{notice:?}");
+    assert!(notice.zh.contains("是 → 否"), "{notice:?}");
+
+    unsolved.advance(unsolved.now().after(1));
+    assert_eq!(outcome.notice(&unsolved), None, "only the link's own end is compared");
+    assert_eq!(Opened::from_link(&saved.share_link(&unsolved)?)?.outcome, None);
+    Ok(())
+}
+
+#[test]
+fn links_survive_mail_and_chat_programs() -> Result<()> {
+    let (saved, run) = solved()?;
+    let packed = "#v1.DQL_CAACKDgAAAD1GgA".to_owned();
+    let short = saved.query().context("it has a short address")?;
+    for tail in [short, format!("#{}", saved.share_link(&run)?), packed] {
+        let link = format!("https://example.org/lab/{tail}");
+        let expected = Opened::from_address(&link);
+        assert!(matches!(expected, Some(Ok(_))), "{link}");
+        let ends = [".", ")", ").", "。", "=", "%3D", "%E3%80%82", "&", "&lang=en", "?fbclid=x"];
+        let mut altered = ends.map(|end| format!("{link}{end}")).to_vec();
+        let (front, back) = link.split_at(link.len() - 9);
+        altered.extend([" ", "%20", "\r\n", "\n> ", "\u{200b}"].map(|gap| [front, back].join(gap)));
+        altered.extend([
+            format!("<{link}>"),
+            format!("{link}&utm_source=a%26at%3D1&from=singlemessage&from=x"),
+            link.replace('&', "&amp;"),
+            link.replace('-', "%2D").replace('_', "%5f").replace('#', "%23"),
+            link.replace("/#", "/?utm_source=mail#"),
+        ]);
+        for altered in altered {
+            assert!(Opened::from_address(&altered) == expected, "{altered}");
+        }
+        let two = Opened::from_address(&format!("{link}\n{link}"));
+        assert!(matches!(two, Some(Err(_))), "neither of two links is dropped silently");
+        assert_eq!(Opened::from_address(&format!("# {link}\n{}", saved.file())), None);
+    }
+    for foreign in ["?fbclid=IwAR0", "?lang=en", "?<b>=1"] {
+        assert_eq!(Opened::from_query(foreign), Ok(None));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_run_that_is_too_large_for_a_link_is_still_a_file() -> Result<()> {
+    // Names that hardly compress exceed the characters; long equal ones exceed the unpacked size.
+    let names: [fn(u64) -> String; 2] =
+        [|n| format!("{:x}", n.wrapping_mul(0x9e37_79b9_7f4a_7c15)), |_| "x".repeat(60)];
+    let (mut saved, run) = solved()?;
+    for name in names {
+        saved.record.inputs.clear();
+        for n in 0..15_000 {
+            let request = scenario::parse(&format!("CREATE TABLE test.t{};", name(n)))?;
+            let action = RunInput::Issue { request, target: Target::All };
+            saved.record.inputs.push(Input { at: saved.record.until, action });
+        }
+        for error in [saved.share_link(&run).err(), Saved::from_link(&saved.link()).err()] {
+            let message = error.context("the link is too long")?.to_string();
+            assert!(message.contains("131072 characters, and 1 MiB"), "{message}");
+        }
+        assert!(Saved::from_file("run.scn", &saved.file())? == saved);
+    }
+    Ok(())
 }

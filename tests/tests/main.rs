@@ -4,6 +4,7 @@
 mod actions;
 mod advice;
 mod clients;
+mod compat;
 mod dependencies;
 mod determinism;
 mod exports;
@@ -18,6 +19,7 @@ mod knobs;
 mod library;
 mod limits;
 mod links;
+mod revisions;
 mod merges;
 mod no_panic;
 mod pd_control_jq;

@@ -2,7 +2,7 @@
 
 use std::io::Write as _;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::Args;
 use scenario::{Attempt, MAX_LINK_CHARS, Opened, Run, revision};
 use sim::Release;
@@ -29,6 +29,7 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
             _ => names.push(run.clone()),
         }
     }
+    ensure!(!names.is_empty(), "standard input has no link");
     let (mut out, mut all_solved) = (terminal::stdout(), true);
     for name in names {
         let Opened { saved, outcome, .. } = source::open(&name)?;

@@ -1,0 +1,156 @@
+//! Command lines of earlier versions keep their exit statuses and JSON fields, and the program
+//! prints the notices about old or altered input. `tests/compat/README.md` describes the fixtures.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+fn fixtures(commit: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat").join(commit)
+}
+
+/// Runs `ARGUMENT… [< FILE]` in a folder.
+fn call(folder: &Path, line: &str) -> Result<Output> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
+    let (arguments, input) = line.split_once(" < ").unwrap_or((line, ""));
+    if !input.is_empty() {
+        command.stdin(File::open(folder.join(input))?);
+    }
+    Ok(command.args(arguments.split(' ')).current_dir(folder).output()?)
+}
+
+/// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
+fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
+    let kind = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "boolean",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(items) => {
+            items.iter().for_each(|item| fields(item, &format!("{path}[]"), found));
+            "array"
+        }
+        Value::Object(members) => {
+            for (key, member) in members {
+                let is_data = key.contains([' ', '.']) || key.parse::<u64>().is_ok();
+                fields(member, &format!("{path}.{}", if is_data { "*" } else { key }), found);
+            }
+            "object"
+        }
+    };
+    found.extend([format!("{path} {kind}"), format!("{path} any")]);
+}
+
+#[test]
+fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+    let mut faults = Vec::new();
+    for commit in ["55eb78a", "c5760fc"] {
+        let folder = fixtures(commit);
+        let recorded = fs::read_to_string(folder.join("commands.txt"))?;
+        let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
+        assert!(20 < calls.len(), "{commit}");
+        for recorded in calls {
+            let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
+            let line = lines.next().context("a command line")?;
+            let output = call(&folder, line)?;
+            let status = format!("exit {}", output.status.code().context("it exits by itself")?);
+            let mut found = BTreeSet::from([status]);
+            if let Ok(json) = serde_json::from_slice(&output.stdout) {
+                fields(&json, "", &mut found);
+            }
+            let missing = lines.filter(|expected| !found.contains(*expected));
+            faults.extend(missing.map(|expected| format!("{commit}: {line}: no `{expected}`")));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn deprecated_fields_equal_their_replacements() -> Result<()> {
+    let loops = ["/resolves/1/needless_loops", "/resolves/1/orphaned_resolve_loops"];
+    for (line, [old, new]) in [
+        ("contrast pd-9624 --until 1s --json", ["/worlds", "/clusters"]),
+        ("run pd-9624 --until 10m --json", ["/ghost_peers", "/dead_peers"]),
+        ("run tikv-9590 --until 10m --json", loops),
+    ] {
+        let json: Value = serde_json::from_slice(&call(&fixtures(""), line)?.stdout)?;
+        assert!(json.pointer(&format!("{old}/0")).is_some(), "{line}: {old} is empty");
+        assert_eq!(json.pointer(old), json.pointer(new), "{line}");
+    }
+    Ok(())
+}
+
+#[test]
+fn notices_go_to_standard_error_once() -> Result<()> {
+    let link = include_str!("../../../tests/cases/ends-differently.link").trim();
+    let differs = "Cluster A, exercise solved: was yes, now no.";
+    for (line, status, notice) in [
+        ("run scenarios/tikv-9590.scn --until 1s --json", 0, "It opens as 5.0.0-rc"),
+        ("run tikv-9590 --tikv 4.0.16 --until 1s", 0, "It opens as 5.0.0-rc"),
+        ("run #v1.DQL_CAACKDgAAAD1GgA --until 1s", 0, "revision 1 of tikv-18440"),
+        (&format!("verify {link}"), 1, differs),
+        (&format!("run {link} --json"), 0, differs),
+        (&format!("contrast {link} --until 1s"), 0, differs),
+        (&format!("render {link} --format svg"), 0, differs),
+    ] {
+        let output = call(&fixtures("55eb78a"), line)?;
+        assert_eq!(output.status.code(), Some(status), "{line}");
+        assert_eq!(String::from_utf8(output.stderr)?.matches(notice).count(), 1, "{line}");
+        assert!(!String::from_utf8(output.stdout)?.contains(notice), "{line}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
+    let links = fs::read_to_string(fixtures("c5760fc").join("solved-links.txt"))?;
+    let (front, back) = links.lines().next().context("a link")?.split_at(72);
+    let short = "https://example.org/lab/?lang=en&amp;incident=pd%2D10350&at=700000&cure=2";
+    let list = format!("\u{feff}<{front}\r\n{back}>.\r\n{short}\r\n{front} {back}。\r\n");
+    let folder = tempfile::tempdir()?;
+    let utf16 = |unit: fn(u16) -> [u8; 2]| list.encode_utf16().flat_map(unit).collect();
+    for bytes in [list.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+        fs::write(folder.path().join("links.txt"), bytes)?;
+        let output = call(folder.path(), "verify - < links.txt")?;
+        assert!(output.stderr.is_empty(), "{output:?}");
+        assert_eq!(String::from_utf8(output.stdout)?.lines().count(), 3);
+    }
+    assert_eq!(call(folder.path(), "verify -")?.status.code(), Some(64), "the list is empty");
+    Ok(())
+}
+
+#[test]
+fn a_file_may_be_named_like_a_link() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::write(folder.path().join("v2.scn"), "scenario own-cluster\n")?;
+    let output = call(folder.path(), "run v2.scn")?;
+    assert!(output.status.success(), "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn contrast_takes_the_first_two_clusters_of_a_run() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let run = "scenario own-cluster\nrun\ncluster 8.5.2\ncluster 8.5.5\ncluster 8.5.8\n\
+               at 0s in c stop store 1\nuntil 1s\n";
+    fs::write(folder.path().join("three.scn"), run)?;
+    let output = call(folder.path(), "contrast three.scn")?;
+    assert!(output.status.success(), "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn a_masked_file_holds_the_same_cluster() -> Result<()> {
+    let output = call(&fixtures("c5760fc"), "plan masked-plan.txt --tikv 8.5.8 --json")?;
+    let plan: Value = serde_json::from_slice(&output.stdout)?;
+    assert_eq!(plan["read"]["stores"], 7);
+    assert_eq!(plan["read"]["regions"], 70);
+    assert_eq!(plan["failed"], serde_json::json!([1, 4, 5, 6]));
+    assert_eq!(plan["regions"]["majority_lost"], 38);
+    Ok(())
+}

@@ -1,0 +1,305 @@
+//! Links, files and browser storage of earlier versions, in `tests/compat`, open whole.
+//!
+//! `crates/cli/tests/compat.rs` checks the command lines; browser tests check the page addresses.
+
+use std::fs;
+
+use anyhow::{Context, Result};
+use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
+use serde_json::Value;
+use sim::Release;
+use tests::project::{self, File};
+use view::summary::WorldSummary;
+
+const OLD: &str = "55eb78a";
+const RELEASED: &str = "c5760fc";
+
+fn fixture(commit: &str, name: &str) -> String {
+    fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
+}
+
+fn fixtures(commit: &str, folder: &str, count: usize) -> Vec<File> {
+    let files = project::files(&format!("tests/compat/{commit}/{folder}"), "").expect(folder);
+    assert_eq!(files.len(), count, "{commit}/{folder}");
+    files
+}
+
+fn open_line(text: &str, index: usize) -> Saved {
+    let link = text.lines().nth(index).expect("the line is there");
+    Opened::from_address(link).expect(link).expect(link).saved
+}
+
+/// A run file in a commit's format, with one cluster and these further lines.
+fn run_file(commit: &str, cluster: &str, lines: &str) -> Result<Opened> {
+    let keyword = if commit == OLD { "world" } else { "cluster" };
+    let scenario = fixture(commit, "scenarios/small.scn");
+    let text = format!("{scenario}\nrun\n{keyword} {cluster}\n{lines}\nuntil 1s\n");
+    Opened::from_file(commit, &text).with_context(|| format!("{cluster}: {lines}"))
+}
+
+fn stored_text(commit: &str, name: &str) -> String {
+    let storage: Value = serde_json::from_str(&fixture(commit, name)).expect(name);
+    storage["regionscope.run"].as_str().expect("it has runs").to_owned()
+}
+
+fn runs_in(journal: &str) -> Vec<Opened> {
+    let open = |run: &str| {
+        let file: Vec<&str> = run.lines().skip(1).filter(|line| !line.starts_with("== ")).collect();
+        Opened::from_file("run", &file.join("\n")).expect("a stored run opens")
+    };
+    journal.split("== run ").skip(1).map(open).collect()
+}
+
+#[test]
+fn links_hold_the_runs_that_their_version_recorded() -> Result<()> {
+    for commit in [OLD, RELEASED] {
+        for File { path, text } in fixtures(commit, "links", 14) {
+            // The front page adds the revision to the short addresses of the first commit.
+            let text = if commit == OLD { text.replace("\n?", "\n?rev=1&") } else { text };
+            let saved = open_line(&text, 1);
+            assert_eq!(Saved::from_link(&saved.link())?.record, saved.record, "{path}");
+            assert_eq!(Saved::from_file(&path, &saved.file())?, saved, "{path}");
+            let Saved { scenario, record, looked_at } = saved;
+            let mut found = vec![
+                format!("scenario {} seed {}", scenario.id, record.seed),
+                format!("inputs {} until {} ms", record.inputs.len(), record.until.0),
+            ];
+            found.extend(looked_at.map(|at| format!("looked at {} ms", at.0)));
+            // `links.rs` replays the links of the release to their ends.
+            let record = if commit == OLD { record } else { record.cut(sim::Millis(70_000)) };
+            for world in Run::replay(scenario, &record)?.worlds() {
+                assert!(world.cluster.broken_invariants().is_empty(), "{path}");
+                found.push(world.release.map_or("a mixture", Release::name).to_owned());
+            }
+            // The fingerprints after the colons belong to that version's simulation.
+            let text = text.replace("\ndeeds", "\ninputs").replace("\n6.1.0-rc", "\nbefore-6.1.0");
+            let recorded = text.lines().skip(2).filter_map(|line| line.split(':').next());
+            assert_eq!(found, recorded.collect::<Vec<_>>(), "{path}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn damaged_packed_links_are_refused() {
+    let text = fixture(OLD, "links/every-kind-of-deed.txt");
+    let link = text.lines().nth(1).expect("the link is there");
+    for at in "#v1.".len()..link.len() {
+        let other = if link[at..].starts_with('A') { "B" } else { "A" };
+        for wrong in [&link[..at], &format!("{}{other}{}", &link[..at], &link[at + 1..])] {
+            assert_eq!(Saved::from_link(wrong), Err(scenario::LinkError::Damaged), "{wrong}");
+        }
+    }
+}
+
+#[test]
+fn run_files_hold_the_same_runs_as_their_links() -> Result<()> {
+    let mut pairs = Vec::new();
+    for File { path, text } in fixtures(OLD, "runs", 4) {
+        let name = path.rsplit('/').next().context("a name")?.replace(".scn", ".txt");
+        pairs.push((text, open_line(&fixture(OLD, &format!("links/{name}")), 1)));
+    }
+    for (file, links, index) in [
+        ("runs/solved-tikv-18440.scn", "solved-links.txt", 1),
+        ("runs/own-zone-lost.scn", "links.txt", 2),
+    ] {
+        pairs.push((fixture(RELEASED, file), open_line(&fixture(RELEASED, links), index)));
+    }
+    for (file, link) in pairs {
+        let file = Saved::from_file("run.scn", &file)?;
+        assert_eq!((file.record, file.looked_at), (link.record, link.looked_at));
+        assert_eq!(file.scenario.setup, link.scenario.setup);
+    }
+    Ok(())
+}
+
+#[test]
+fn scenario_files_keep_every_step_and_check() -> Result<()> {
+    for (commit, count) in [(OLD, 13), (RELEASED, 19)] {
+        for File { path, text } in fixtures(commit, "scenarios", count) {
+            let Opened { saved: Saved { scenario, .. }, notices, .. } =
+                Opened::from_file(&path, &text)?;
+            assert_eq!(Scenario::parse(&path, &text)?, scenario);
+            let steps = text.lines().filter(|line| ["step", "optional step"].contains(line));
+            assert_eq!(scenario.steps.len(), steps.count(), "{path}");
+            let ending = text.lines().skip_while(|line| !line.starts_with("expect "));
+            let checks = scenario.expectations.iter().flat_map(|expected| &expected.checks);
+            assert_eq!(checks.count(), ending.filter(|l| l.starts_with(' ')).count(), "{path}");
+            assert!(commit == OLD || notices.is_empty(), "{path}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn old_words_are_replaced_only_where_they_are_keywords() -> Result<()> {
+    let title = "world 4.0.16: wait until ghosts at least 1,  1 black-lists 2";
+    let text = format!(
+        "scenario x\ntitle en {title}\nstore 1 tikv\n  zone black-lists\nexpect 4.0.16\n\
+         ghosts at least 2\nnot  needless loops at least 1\n1 black-lists 2\n"
+    );
+    let scenario = Scenario::parse("x.scn", &text)?;
+    assert_eq!(scenario.title.en, title);
+    let written = scenario.to_string();
+    assert!(written.contains("zone black-lists"), "{written}");
+    let ending = "expect 5.0.0-rc\n    dead peers at least 2\n    \
+                  not orphaned resolve loops at least 1\n    1 blacklists 2\n";
+    assert!(written.ends_with(ending), "{written}");
+    let error = Scenario::parse("x.scn", &(text + "mistake\n")).expect_err("it has a mistake");
+    assert_eq!(error.error.line, 9, "the error is the real one, not an old word");
+    Ok(())
+}
+
+#[test]
+fn every_command_is_read_as_its_version_read_it() -> Result<()> {
+    for commit in [OLD, RELEASED] {
+        let grammar = fixture(commit, "grammar.tsv");
+        assert!(200 < grammar.lines().count());
+        for line in grammar.lines() {
+            let (typed, printed) = line.split_once('\t').unwrap_or((line, line));
+            let saved =
+                run_file(commit, "8.5.2", &format!("at 0s {typed}\nat 0s {printed}"))?.saved;
+            assert_eq!(saved.record.inputs[0], saved.record.inputs[1], "{commit}: {line}");
+            assert_eq!(Saved::from_file(line, &saved.file())?.record, saved.record);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
+    let lines = "at 0s stop store 0\nat 0s in a cut 1 0,2\nat 0s stop store 1";
+    let Opened { saved, notices, .. } = run_file(OLD, "8.5.2", lines)?;
+    assert_eq!(saved.record.inputs.len(), 1);
+    assert!(notices[1].en.ends_with(": stop store 0; cut 1 0,2."), "{notices:?}");
+    assert!(run_file(OLD, "8.5.2", "at 0s stop store x").is_err());
+    assert!(run_file(RELEASED, "8.5.2", lines).is_err());
+    Ok(())
+}
+
+/// Test builds always have the feature, so only the manifest shows whether the product has it.
+#[test]
+fn the_product_reads_the_tikv_test_commands_of_old_runs() {
+    let manifest = include_str!("../../crates/scenario/Cargo.toml");
+    let mut tables = manifest.split("\n[");
+    let dependencies = tables.find(|table| table.starts_with("dependencies]"));
+    assert!(dependencies.is_some_and(|table| table.contains("\"tikv-test\"")));
+}
+
+#[test]
+fn knob_values_keep_their_meaning() -> Result<()> {
+    for commit in [OLD, RELEASED] {
+        let knobs = fixture(commit, "knobs.txt");
+        let knobs = knobs.replace("EveryStore TikvOnly", "AllStores TikvStores");
+        assert!(24 <= knobs.lines().count());
+        for line in knobs.lines() {
+            let (knob, values) = line.split_once(' ').context("a knob has values")?;
+            for (number, value) in values.split(' ').enumerate() {
+                let cluster = format!("like 8.5.2 {knob} {number}");
+                let opened = run_file(commit, &cluster, &format!("at 0s knobs of a {cluster}"))?;
+                let (release, knobs) = opened.saved.record.worlds[0];
+                let is_set = format!("{knobs:#?}").contains(&format!(" {knob}: {value},"));
+                assert!(is_set, "{commit}: `{knob} {number}` meant {value}");
+                let change = RunInput::SetKnobs { world: 0, release, knobs };
+                assert_eq!(opened.saved.record.inputs[0].action, change);
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
+    for commit in [OLD, RELEASED] {
+        let releases = fixture(commit, "releases.txt");
+        assert!(18 <= releases.lines().count());
+        for name in releases.lines() {
+            let today = name.replace("4.0.16", "5.0.0-rc").replace("6.1.0-rc", "before-6.1.0");
+            let query = Opened::from_query(&format!("?incident=tikv-9590&a={name}"))?;
+            for opened in [run_file(commit, name, "")?, query.context("it names a run")?] {
+                assert_eq!(opened.saved.record.worlds[0].0.map(Release::name), Some(&*today));
+                let is_announced = opened.notices.iter().any(|n| n.en.contains("as 5.0.0-rc"));
+                assert_eq!(is_announced, name == "4.0.16");
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn session_storage_of_the_first_commit_is_converted() -> Result<()> {
+    let stored = stored_text(OLD, "session-storage.json");
+    let journal = migration::journal(&stored).context("it is the old format")?;
+    assert!(journal.starts_with("== run 2\n== bookmark 62000 before the recovery\n"));
+    let runs = runs_in(&journal);
+    let ids: Vec<&str> = runs.iter().map(|run| run.saved.scenario.id.as_str()).collect();
+    assert_eq!(ids, ["tikv-18440", "tikv-18440", "tikv-9590", "small"]);
+    assert_eq!(scenario::revision::of(&runs[0].saved.scenario), Some(1));
+    let file = runs[0].saved.file();
+    let lines = file.lines().skip_while(|line| *line != "run").skip(1).map(str::trim);
+    let expected = [
+        "cluster 8.5.2",
+        "cluster 8.5.8",
+        "at 0s step 1",
+        "at 61s pd-ctl store",
+        "at 62s in b stop store 6",
+        "at 63s knobs of a like 8.5.2 store_delete_check 2",
+        "at 64s wait until dead peers at least 1 for at most 5s",
+        "until 70s",
+    ];
+    assert_eq!(lines.collect::<Vec<_>>(), expected);
+    assert_eq!(runs[2].saved.record.worlds[0].0, Some(Release::V5_0_0Rc));
+
+    let cluster = stored.lines().nth(1).context("a cluster")?;
+    let branch = format!("{stored}regionscope 1 small 7 0 2\nsame\n{cluster}\nat 9 step 0\n");
+    let branch = runs_in(&migration::journal(&branch).context("it has a branch")?).remove(4).saved;
+    assert_eq!((&branch.scenario, branch.record.until.0), (&runs[3].saved.scenario, 9));
+    for other in ["", &journal, &stored[..60], &stored.replace("step 0", "dance 0")] {
+        assert_eq!(migration::journal(other), None);
+    }
+    Ok(())
+}
+
+#[test]
+fn local_storage_of_the_release_holds_the_runs_of_its_links() {
+    let runs = runs_in(&stored_text(RELEASED, "local-storage.json"));
+    assert_eq!(runs.len(), 7);
+    let links = fixture(RELEASED, "solved-links.txt") + &fixture(RELEASED, "links.txt");
+    for index in 0..6 {
+        let record = open_line(&links, index).record;
+        assert!(runs.iter().any(|run| record.is_within(&run.saved.record)), "link {index}");
+    }
+}
+
+#[test]
+fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
+    let links = fixture(RELEASED, "links.txt");
+    let replay = |index| {
+        let Saved { scenario, record, looked_at } = open_line(&links, index);
+        Run::replay(scenario, &record.cut(looked_at.unwrap_or(record.until)))
+    };
+    let summaries = |run: &Run| -> Vec<WorldSummary> {
+        run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release)).collect()
+    };
+    let is_running = |run: &Run, id| {
+        run.worlds()[0].cluster.store(sim::StoreId(id)).map(|store| store.is_running())
+    };
+    let (branch, own, carried) = (replay(0)?, replay(1)?, replay(2)?);
+    assert_eq!([&branch, &own, &carried].map(|run| run.now().0 / 100), [7528, 400, 16298]);
+    assert_eq!([&branch, &own, &carried].map(|run| run.worlds().len()), [3, 1, 2]);
+    for (cluster, lacks_tiflash) in summaries(&branch).iter().zip([true, false, true]) {
+        assert_eq!(cluster.recovery.stage, "Finished");
+        let orders = cluster.affected_tables.iter().find(|table| table.name == "test.orders");
+        let orders = orders.context("test.orders is affected")?;
+        assert_eq!((0 < orders.lost_writes, orders.waits_for_tiflash), (true, lacks_tiflash));
+    }
+    assert_eq!([2, 7, 8].map(|id| is_running(&own, id)), [false, true, true].map(Some));
+    assert!(summaries(&own)[0].tables.iter().any(|table| table.name == "test.items"));
+    assert_eq!(carried.scenario().title.en, "Zone \"z1\" <lost> & found");
+    assert_eq!(is_running(&carried, 12), Some(true));
+    for cluster in summaries(&carried) {
+        assert_eq!(cluster.recovery.stage, "Finished");
+        assert_eq!(cluster.tables.iter().filter(|table| table.available).count(), 1);
+    }
+    Ok(())
+}

@@ -1,0 +1,91 @@
+//! A library scenario changes its cluster or commands only by a new revision.
+
+use anyhow::{Context, Result};
+use scenario::{Opened, Saved, Scenario, library, revision};
+use tests::project;
+
+const CHECKSUMS: &str = include_str!("../../crates/scenario/revisions/checksums.txt");
+
+/// The lines of a scenario that decide how a saved run replays and whether it is solved.
+fn script(mut scenario: Scenario) -> String {
+    const PROSE: [&str; 8] = ["title", "opening", "text", "look", "say", "broken", "whole", "hint"];
+    scenario.causes.clear();
+    scenario.expectations.clear();
+    let is_prose = |line: &&str| line.split(' ').next().is_some_and(|word| PROSE.contains(&word));
+    scenario.to_string().lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
+}
+
+fn checksum_line(id: &str, number: u64) -> Option<String> {
+    let mut crc = flate2::Crc::new();
+    crc.update(script(revision::load(id, number)?).as_bytes());
+    Some(format!("{id} {number} {:08x}", crc.sum()))
+}
+
+#[test]
+fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
+    let listed: Vec<&str> = CHECKSUMS.lines().filter(|line| !line.starts_with('#')).collect();
+    for line in &listed {
+        let words: Vec<&str> = line.split(' ').collect();
+        let (id, number) = (words[0], words[1].parse()?);
+        assert!(
+            checksum_line(id, number).as_deref() == Some(line),
+            "revision {number} of {id} has changed, and links depend on it. Keep the previous file \
+             as crates/scenario/revisions/{id}.{number}.scn: see docs/compatibility.md"
+        );
+    }
+    let mut missing = Vec::new();
+    for id in library::ids().chain(library::clusters().map(|(id, _)| id)) {
+        let numbers = revision::UNMARKED..=revision::current(id);
+        missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
+    }
+    missing.retain(|line| !listed.contains(&line.as_str()));
+    assert!(missing.is_empty(), "add to revisions/checksums.txt:\n{}", missing.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn revisions_equal_the_files_of_their_commits() -> Result<()> {
+    for (commit, number, count) in [("55eb78a", 1, 12), ("c5760fc", 2, 17)] {
+        let mut compared = 0;
+        for file in project::files(&format!("tests/compat/{commit}/scenarios"), ".scn")? {
+            let original = Scenario::parse(&file.path, &file.text)?;
+            if let Some(kept) = revision::load(&original.id, number) {
+                assert_eq!(script(kept), script(original), "{}", file.path);
+                compared += 1;
+            }
+        }
+        assert_eq!(compared, count, "{commit}");
+    }
+    Ok(())
+}
+
+#[test]
+fn rewording_needs_no_revision_but_other_changes_do() -> Result<()> {
+    let text = library::text("pd-10350").context("it is in the library")?;
+    let is_same = |from: &str, to: &str| -> Result<bool> {
+        assert!(text.contains(from), "{from}");
+        let changed = Scenario::parse("changed", &text.replace(from, to))?;
+        Ok(script(changed) == script(Scenario::parse("original", text)?))
+    };
+    assert!(is_same(" en ", " en Reworded ")?);
+    assert!(is_same("\nstep\n", "\n# A comment.\nstep\n")?);
+    assert!(!is_same("wait 30s", "wait 90s")?);
+    assert!(!is_same("\nstep\n", "\nstep\nstep\n")?);
+    assert!(!is_same("zone dc1", "zone dc2")?);
+    assert!(!is_same("not store 4 is Offline", "store 4 is Up")?);
+    Ok(())
+}
+
+#[test]
+fn an_earlier_revision_is_announced_and_survives_sharing() -> Result<()> {
+    let query = "?incident=pd-10350&a=8.5.8&at=60000&rev=1";
+    let opened = Opened::from_query(query)?.context("it names a run")?;
+    assert!(opened.saved.file().contains("pd-ctl store delete 1540"));
+    assert!(opened.notices[0].en.contains("revision 1 of pd-10350"));
+    let restored = Saved::from_file("stored", &opened.saved.file())?;
+    assert_eq!(restored.query().as_deref(), Some(query));
+    assert_eq!(Opened::from_link(&restored.link())?, opened);
+    let newer = Opened::from_file("link", "scenario pd-10350 revision 99").expect_err("it is new");
+    assert!(newer.to_string().contains("newer RegionScope"), "{newer}");
+    Ok(())
+}
