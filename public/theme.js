@@ -21,7 +21,7 @@
   };
   // A page of the site opens the lab in its own language.
   const address = new URL(location);
-  const lang = { en: "en", zh: "zh-CN" }[address.searchParams.get("lang")];
+  const lang = new Map([["en", "en"], ["zh", "zh-CN"]]).get(address.searchParams.get("lang"));
   if (lang) {
     address.searchParams.delete("lang");
     history.replaceState(null, "", address);
@@ -33,8 +33,8 @@
   }
   // What is drawn before the page begins is its first incident.
   if (location.search || location.hash) root.dataset.asked = "";
-  root.dataset.theme = remembered("theme") ?? root.dataset.theme;
-  root.lang = lang ?? remembered("lang") ?? (navigator.language.startsWith("zh") ? "zh-CN" : root.lang);
+  root.dataset.theme = ["light", "dark"].find((theme) => theme === remembered("theme")) ?? "auto";
+  root.lang = lang ?? ((remembered("lang") ?? navigator.language).startsWith("zh") ? "zh-CN" : "en");
   follow();
   for (const [, query] of Object.values(asked)) query.addEventListener("change", follow);
 })();

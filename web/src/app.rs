@@ -10,14 +10,16 @@ use view::Lang;
 use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::components::page;
-use crate::effects::{self, BoxWatch, Gesture, Gestures, Keystroke, share};
+use crate::effects::storage::{self, BrowserArea};
+use crate::effects::{self, BoxWatch, Gesture, Gestures, Keystroke, crash, share};
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
+use crate::model::storage::RunStorage;
 use crate::model::{
     AddressMsg, BookmarkMsg, BranchMsg, ConsoleMsg, Effect, Ended, GraphMsg, MatrixForm, Model,
-    Msg, Preference, Seek, ShareMsg, Sheet, Theme, Unit, Update, Way,
+    Msg, Preference, SavingMsg, Seek, ShareMsg, Sheet, Theme, Unit, Update, Way, journal,
 };
 
 /// The incident that the page opens on.
@@ -30,14 +32,13 @@ const REPLAY_MS: f64 = 14.0;
 /// Begins with the run that was kept, or else with the incident.
 /// Takes several turns: in between the browser answers input, which a slow phone needs.
 pub(crate) fn begin(lang: Lang) {
-    let (address, kept) = (share::address(), effects::kept_runs());
     next_turn(move || {
         let scenario = library::load(INCIDENT).expect("the incident is part of the program");
         next_turn(move || {
             let Saved { scenario, record, .. } = Saved::opening(scenario);
             let session = Session::open(Rc::new(scenario), record, OnReady::default());
             next_turn(move || {
-                let opened = open(session, lang, address, kept);
+                let opened = open(session, lang);
                 next_turn(|| show(opened));
             });
         });
@@ -52,13 +53,24 @@ fn next_turn(work: impl FnOnce() + 'static) {
 struct Opened {
     model: Model,
     effects: Vec<Effect>,
+    storage: RunStorage<BrowserArea>,
 }
 
 /// Opens a session in this language, with the runs and the look that were kept, and with what the
 /// address asks for.
-fn open(session: Session, lang: Lang, address: Address, (runs, ended): (String, Ended)) -> Opened {
+fn open(session: Session, lang: Lang) -> Opened {
+    let mut storage = RunStorage::new(storage::shared(), storage::tab());
+    let (runs, ended) = storage.load();
+    crash::hold_runs(journal::FILE_NAME, &runs, true);
+    let crashes = crash::count();
+    let ended = crashes.filter(|count| 0 < *count).map_or(ended, Ended::Crashed);
+    let mut address = share::address();
+    // A reload continues the run. To follow the same link again is a first visit, and opens it.
+    if crashes.is_some() && storage.is_applied(&address.request()) {
+        address = Address { page: address.page, ..Address::default() };
+    }
     let mut model = Model::with(session).restored(&runs, ended);
-    let kept = |name| effects::remembered(name).unwrap_or_default();
+    let kept = |name| storage::remembered(name).unwrap_or_default();
     model.remember_overlays(&kept("history"), &kept("recent"));
     let begin = [
         Msg::Prefer(Preference::Lang(lang)),
@@ -67,21 +79,25 @@ fn open(session: Session, lang: Lang, address: Address, (runs, ended): (String, 
         Msg::Prefer(Preference::Motion(kept("motion") == "less")),
         Msg::Prefer(Preference::Shortcuts(kept("shortcuts") != "off")),
         Msg::Address(match ended {
-            Ended::Broke => AddressMsg::AfterCrash(address),
+            Ended::Crashed(_) => AddressMsg::AfterCrash(address),
             Ended::Left | Ended::Closed => AddressMsg::Open(address),
         }),
     ];
     let form = MatrixForm::from_name(&kept("form"));
     let form = form.map(|form| Msg::Prefer(Preference::Matrix(form)));
-    let given = effects::given_file();
+    let given = storage::given_file();
     let given = given.map(|text| Msg::Share(ShareMsg::Chosen("my-cluster.scn".into(), Some(text))));
-    let effects = form
+    let mut effects: Vec<Effect> = form
         .into_iter()
         .chain(begin)
         .chain(given)
         .flat_map(|msg| model.update(msg).effects)
         .collect();
-    Opened { model, effects }
+    if ended == Ended::Left {
+        // Some of this tab's runs may be unsaved: try again, and warn again.
+        effects.push(model.kept());
+    }
+    Opened { model, effects, storage }
 }
 
 /// Shows the page in place of its poster.
@@ -107,6 +123,7 @@ impl PartialEq for Props {
 /// The page.
 pub(crate) struct App {
     model: Model,
+    storage: RunStorage<BrowserArea>,
     frame: Option<AnimationFrame>,
     /// The element that gets the focus once it is drawn.
     focus: Option<String>,
@@ -126,10 +143,12 @@ impl Component for App {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> App {
-        let Opened { model, effects } = ctx.props().opened.take().expect("the page is shown once");
+        let Opened { model, effects, storage } =
+            ctx.props().opened.take().expect("the page is shown once");
         let shortcuts = Rc::new(Cell::new(model.settings.shortcuts));
         let mut app = App {
             model,
+            storage,
             frame: None,
             focus: None,
             last_frame: None,
@@ -146,6 +165,9 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        if crash::has_crashed() {
+            return false;
+        }
         let update = if let Msg::Frame(at) = msg { self.frame(at) } else { self.model.update(msg) };
         let redraw = self.perform(ctx, update);
         self.shortcuts.set(self.model.settings.shortcuts);
@@ -187,6 +209,21 @@ impl App {
         update
     }
 
+    fn keep(&mut self, runs: &str) {
+        let is_stored = self.storage.save(runs, storage::unix_ms());
+        crash::hold_runs(journal::FILE_NAME, runs, is_stored);
+        crash::reset_count();
+        self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
+    }
+
+    fn mark_address_applied(&self) {
+        self.storage.set_applied(&share::address().request());
+        // Any count tells the next page that it was reloaded.
+        if crash::count().is_none() {
+            crash::reset_count();
+        }
+    }
+
     fn ask_for_frame(&mut self, ctx: &Context<Self>) {
         if !self.model.wants_frames() {
             self.frame = None;
@@ -207,10 +244,12 @@ impl App {
         }
         for effect in update.effects {
             match effect {
-                Effect::Keep(text) => effects::keep_runs(&text),
+                Effect::Keep(text) => self.keep(&text),
+                Effect::Discard(run) => self.storage.discard(&run),
+                Effect::AddressApplied => self.mark_address_applied(),
                 Effect::Then(msg) => ctx.link().send_message(msg),
                 Effect::Focus(id) => self.focus = Some(id),
-                Effect::Remember(name, value) => effects::remember(name, &value),
+                Effect::Remember(name, value) => storage::remember(name, &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
@@ -220,7 +259,10 @@ impl App {
                     let shown = move |copied| send.emit(Msg::Share(ShareMsg::Copied(copied)));
                     share::copy(&text, shown);
                 }
-                Effect::SetAddress(address) => share::set_address(&address),
+                Effect::SetAddress(address) => {
+                    share::set_address(&address);
+                    self.mark_address_applied();
+                }
                 Effect::Save { name, kind, text } => share::save(&name, kind, &text),
                 Effect::SavePng { name, svg } => share::save_png(&name, &svg),
                 Effect::ShowDialog(id) => share::show_dialog(id),
@@ -246,7 +288,7 @@ fn watch_size(ctx: &Context<App>) -> Option<BoxWatch> {
 fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
     share::on_fragment(move |address| {
-        link.send_message(Msg::Address(AddressMsg::Open(address)));
+        link.send_message(Msg::Address(AddressMsg::Fragment(address)));
     })
 }
 

@@ -27,6 +27,7 @@ mod map_gestures;
 mod marks;
 mod matrix;
 mod menu;
+mod notices;
 mod palette;
 mod pd_strip;
 mod peers;

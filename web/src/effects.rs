@@ -10,11 +10,13 @@ use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement,
-    MouseEvent, ResizeObserver, Storage,
+    MouseEvent, ResizeObserver,
 };
 
+pub(crate) mod crash;
 mod overlays;
 pub(crate) mod share;
+pub(crate) mod storage;
 mod tips;
 
 pub(crate) use overlays::{
@@ -22,33 +24,7 @@ pub(crate) use overlays::{
 };
 pub(crate) use tips::explain_terms;
 
-use crate::model::{Ended, Theme};
-
-/// Under this name the runs' causes are kept.
-const RUN: &str = "regionscope.run";
-/// Under this name they are kept as they were before the last action.
-const BEFORE: &str = "regionscope.run-before";
-/// Under this name it is kept that the page broke off.
-const CRASHED: &str = "regionscope.crashed";
-/// Under this name it is kept that a run is being restored: if that breaks the page, it is not
-/// tried again.
-const RESTORING: &str = "regionscope.restoring";
-
-/// Under this name another page of the site leaves a file to open; `plan.js` does.
-const GIVEN: &str = "regionscope.open";
-
-/// Shows a panic instead of leaving a dead page. The run's causes are kept already.
-pub(crate) fn report_panics() {
-    std::panic::set_hook(Box::new(|info| {
-        put(runs(), CRASHED, "1");
-        if let Some(place) = element("crash-reason") {
-            place.set_text_content(Some(&info.to_string()));
-        }
-        if let Some(notice) = element("crash") {
-            let _ = notice.remove_attribute("hidden");
-        }
-    }));
-}
+use crate::model::Theme;
 
 /// The element of an id.
 pub(crate) fn element(id: &str) -> Option<Element> {
@@ -59,76 +35,9 @@ fn gloo_document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
 }
 
-fn storage() -> Option<Storage> {
-    web_sys::window()?.local_storage().ok()?
-}
-
-/// Where a tab keeps its runs: a page that is loaded again finds them.
-fn runs() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
-}
-
-fn put(storage: Option<Storage>, key: &str, value: &str) {
-    if let Some(storage) = storage {
-        // A full or forbidden storage must not stop the run.
-        let _ = storage.set_item(key, value);
-    }
-}
-
-fn get(storage: Option<Storage>, key: &str) -> Option<String> {
-    storage?.get_item(key).ok()?
-}
-
-/// The value of a key, which is forgotten.
-fn take(storage: Option<Storage>, key: &str) -> Option<String> {
-    let value = get(storage.clone(), key)?;
-    let _ = storage?.remove_item(key);
-    Some(value)
-}
-
-/// Keeps the runs, and what was kept until now beside them. The next tab finds them as well.
-pub(crate) fn keep_runs(text: &str) {
-    let _ = take(runs(), RESTORING);
-    if let Some(before) = get(runs(), RUN).filter(|before| before != text) {
-        put(runs(), BEFORE, &before);
-    }
-    put(runs(), RUN, text);
-    put(storage(), RUN, text);
-}
-
-/// The runs of the page that was here before, or of the last tab that was open. Those that break
-/// the page twice are not given again.
-pub(crate) fn kept_runs() -> (String, Ended) {
-    let (broke, again) = (take(runs(), CRASHED).is_some(), take(runs(), RESTORING).is_some());
-    let (kept, ended) = match (broke, get(runs(), RUN)) {
-        (true, _) => (get(runs(), BEFORE).filter(|_| !again), Ended::Broke),
-        (false, Some(kept)) => (Some(kept), Ended::Left),
-        (false, None) => (get(storage(), RUN), Ended::Closed),
-    };
-    let kept = kept.unwrap_or_default();
-    put(runs(), RUN, &kept);
-    put(runs(), RESTORING, "1");
-    (kept, ended)
-}
-
-/// A scenario file that another page of the site gives to this tab.
-pub(crate) fn given_file() -> Option<String> {
-    take(runs(), GIVEN)
-}
-
-/// Remembers a preference.
-pub(crate) fn remember(name: &str, value: &str) {
-    put(storage(), &format!("regionscope.{name}"), value);
-}
-
-/// A remembered preference.
-pub(crate) fn remembered(name: &str) -> Option<String> {
-    get(storage(), &format!("regionscope.{name}"))
-}
-
 #[wasm_bindgen]
 extern "C" {
-    /// A promise of what jq makes of a text in JSON; `start.js` has it.
+    /// A promise of what jq makes of a text in JSON; `jq-runner.js` has it.
     #[wasm_bindgen(js_name = filterJson)]
     fn promise_filtered(json: &str, filter: &str) -> js_sys::Object;
 }

@@ -14,6 +14,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Starts the page in the language of a tag such as `zh-CN`.
 #[wasm_bindgen]
 pub fn start(tag: &str) {
-    effects::report_panics();
+    effects::crash::report_panics();
     app::begin(Lang::from_tag(tag));
 }

@@ -19,9 +19,11 @@ pub(crate) mod palette;
 mod palette_match;
 mod playback;
 pub(crate) mod runs;
+mod saving;
 pub(crate) mod session;
 pub(crate) mod share;
 pub(crate) mod sheet;
+pub(crate) mod storage;
 pub(crate) mod story;
 mod update;
 mod worlds;
@@ -30,7 +32,7 @@ use sim::sorted::SortedSet;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use scenario::{Query, Request, RunInput, Text, library};
+use scenario::{Query, Request, RunInput, RunLimit, Text, library};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
@@ -49,6 +51,8 @@ use inspect::{Side, SideMsg};
 pub(crate) use overlays::{OverlayMsg, Overlays};
 use playback::Playback;
 pub(crate) use runs::Runs;
+use saving::Saving;
+pub(crate) use saving::SavingMsg;
 #[cfg(test)]
 use session::OnReady;
 use session::{Session, WorldKnobs};
@@ -124,6 +128,8 @@ pub(crate) enum Msg {
     Address(AddressMsg),
     /// Something about sharing.
     Share(ShareMsg),
+    /// Something about the stored runs.
+    Saving(SavingMsg),
     /// The notice was read.
     CloseNotice,
 }
@@ -238,6 +244,10 @@ pub(crate) enum MatrixForm {
 pub(crate) enum Effect {
     /// Keep the run's causes, so that it survives a crash.
     Keep(String),
+    /// Remove a run from the storage.
+    Discard(journal::Section),
+    /// Note that a reload must not open the current address again.
+    AddressApplied,
     /// Send this back, after the effects before it.
     Then(Msg),
     /// Remember a preference.
@@ -323,6 +333,7 @@ pub(crate) struct Model {
     pub(crate) exercise: Exercise,
     pub(crate) notice: Option<Notice>,
     pub(crate) share: Share,
+    pub(crate) saving: Saving,
     /// What is shown: the views of the moment looked at.
     pub(crate) frame: Rc<Frame>,
     /// What the side of the page tells of it.
@@ -348,6 +359,10 @@ pub(crate) enum Notice {
     Skipped,
     /// Play has stopped: only what repeats has happened for long.
     Quiet,
+    /// The run cannot go on.
+    Limit(RunLimit),
+    /// jq could not be downloaded.
+    JqMissing,
 }
 
 /// Why there is a run to be restored.
@@ -355,8 +370,8 @@ pub(crate) enum Notice {
 pub(crate) enum Ended {
     /// The page was left, or loaded again.
     Left,
-    /// The page broke; what was kept last is what broke it, and is left out.
-    Broke,
+    /// The page crashed, so many times in a row.
+    Crashed(u32),
     /// Its tab was closed: this is a new one.
     Closed,
 }
@@ -392,6 +407,7 @@ impl Model {
             exercise: Exercise::default(),
             notice: None,
             share: Share::default(),
+            saving: Saving::default(),
             frame,
             story: Story::default(),
             side: Side::default(),

@@ -6,7 +6,7 @@ language = Language
 
 ## Notices
 
-run-skipped = The page stopped working while it opened a run. It did not open that run again
+run-skipped = The page stopped working, so it did not open the last run again. No saved run was removed
 paused-quiet = no change for 30 min
 
 ## Page
@@ -150,7 +150,7 @@ peer-down = down
 peer-tombstone = destroyed
 invariants-hold = All invariants hold
 invariants-broken = Invariant violated
-run-restored = The page stopped working. Your run was restored without its last command
+run-restored = The page stopped working. Your run was restored without its last command. The whole run is kept as a branch
 close = Close
 more = more
 
@@ -188,6 +188,15 @@ start-afresh = Start over
 run-continued = Your last run was restored
 run-return = Go back
 run-kept = Your run of “{ $title }” was saved
+runs-download = Download all runs
+runs-unsaved = Your work is not saved: the browser’s storage is full or blocked. Download it before you reload or close this tab
+runs-unreadable = { $count } of your saved runs cannot be read. The text is kept, and is part of the download. Reason: { $reason }
+runs-remove = Remove unreadable runs
+runs-damaged = the text is incomplete or damaged
+runs-crashing = the page stopped working three times in a row
+download-failed = A download failed. Check your network connection. If the site was updated since you opened this tab, reload the page
+try-again = Try again
+jq-shortened = … The lab shows at most { $lines } lines or { $characters } characters of a filter’s output.
 runs-of-other-scenarios = Runs of other scenarios
 cluster-copy = Duplicate this cluster
 cluster-remove = Remove this cluster
@@ -404,7 +413,7 @@ share-choose-file = Open a file…
 share-paste = Or paste a link, a scenario or a saved run
 share-open-pasted = Open
 share-nothing-pasted = Paste a link or a scenario first
-share-unreadable = The file is not a text file or is larger than 1 MiB
+share-unreadable = The file is not a text file or is larger than { $limit } MiB
 share-not-opened = Cannot open: { $reason }
 share-link-length = { $characters } characters
 share-link-too-long = { $characters } characters. Some mail and chat programs cut off links after { $limit } characters. Save the run as a file instead.

@@ -6,7 +6,7 @@ language = 语言
 
 ## Notices
 
-run-skipped = 页面在打开某次运行时停止工作，该运行未再次打开
+run-skipped = 页面曾停止工作，因此没有再次打开上次的运行。已保存的运行均未删除
 paused-quiet = 30 分钟无变化
 
 ## Page
@@ -147,7 +147,7 @@ peer-down = down
 peer-tombstone = 已销毁
 invariants-hold = 所有不变量成立
 invariants-broken = 不变量被违反
-run-restored = 页面曾停止工作。已恢复运行，最后一条命令除外
+run-restored = 页面曾停止工作。已恢复运行，最后一条命令除外。完整的运行已保留为分支
 close = 关闭
 more = 更多
 
@@ -185,6 +185,15 @@ start-afresh = 重新开始
 run-continued = 已恢复上次的运行
 run-return = 返回
 run-kept = “{ $title }”的运行已保存
+runs-download = 下载全部运行
+runs-unsaved = 你的操作尚未保存：浏览器存储已满或被禁用。请在重新加载或关闭此标签页之前下载
+runs-unreadable = 有 { $count } 个已保存的运行无法读取。其文本仍然保留，并包含在下载的文件中。原因：{ $reason }
+runs-remove = 删除无法读取的运行
+runs-damaged = 文本不完整或已损坏
+runs-crashing = 页面连续三次停止工作
+download-failed = 下载失败，请检查网络连接。如果网站在此标签页打开后有过更新，请重新加载页面
+try-again = 重试
+jq-shortened = ……过滤器的输出最多显示 { $lines } 行或 { $characters } 个字符。
 runs-of-other-scenarios = 其他场景的运行
 cluster-copy = 复制此集群
 cluster-remove = 移除此集群
@@ -401,7 +410,7 @@ share-choose-file = 打开文件……
 share-paste = 或粘贴链接、场景或已保存的运行
 share-open-pasted = 打开
 share-nothing-pasted = 请先粘贴链接或场景
-share-unreadable = 该文件不是文本文件，或超过 1 MiB
+share-unreadable = 该文件不是文本文件，或超过 { $limit } MiB
 share-not-opened = 无法打开：{ $reason }
 share-link-length = { $characters } 个字符
 share-link-too-long = { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。

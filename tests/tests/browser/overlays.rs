@@ -89,8 +89,8 @@ const OVERLAYS: &[(&str, &str, &str)] = &[
     (
         "crash",
         "document.getElementById('crash-reason').textContent = 'panicked at src/lib.rs';
-         document.getElementById('crash').hidden = false",
-        "document.getElementById('crash').hidden = true",
+         document.getElementById('crash').showModal()",
+        "document.getElementById('crash').close()",
     ),
 ];
 

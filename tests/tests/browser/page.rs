@@ -11,6 +11,9 @@ const LONG: Duration = Duration::from_secs(180);
 /// The scenario's end.
 const TWO_HOURS_MS: &str = "7200000";
 
+/// WebDriver's Enter key.
+pub(crate) const ENTER: &str = "\u{e007}";
+
 /// Plays all steps as fast as the page can, to the scenario's end.
 pub(crate) fn play_to_the_end(browser: &Browser) -> Result<()> {
     browser.test_id("play-all")?;
@@ -63,4 +66,23 @@ pub(crate) fn choose(browser: &Browser, preference: &str, value: &str) -> Result
         return new Promise(done => requestAnimationFrame(() => setTimeout(done, 200)));";
     browser.test_id(&format!("{preference}-{value}"))?;
     browser.execute(script, &[json!(preference), json!(value)]).map(drop)
+}
+
+/// Submits a line in the console.
+pub(crate) fn enter(browser: &Browser, line: &str) -> Result<()> {
+    browser.type_all("console-input", line)?;
+    browser.test_id("console-input")?.send_keys(ENTER)
+}
+
+/// Reloads the page, and waits for the new document.
+pub(crate) fn reload(browser: &Browser) -> Result<()> {
+    browser.session().post("refresh", &json!({})).map(drop)
+}
+
+/// Waits until the first element that matches a CSS selector contains a text.
+pub(crate) fn wait_for_text(browser: &Browser, selector: &str, text: &str) -> Result<()> {
+    let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
+    browser.wait_until(format!("{text:?} in {selector}"), || {
+        Ok(browser.execute(script, &[json!(selector), json!(text)])? == true)
+    })
 }

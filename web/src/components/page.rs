@@ -1,6 +1,5 @@
 //! The whole page, put together.
 
-use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::above::{above, is_covered};
@@ -10,15 +9,15 @@ use super::exercise::exercise;
 use super::filter::filter_bar;
 use super::header::header;
 use super::legend::Legend;
-use super::sends;
+use super::notices::notices;
 use super::settings::settings;
-use super::share::{share_dialog, share_notice};
+use super::share::share_dialog;
 use super::side::side;
 use super::steps::steps;
 use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::world;
-use crate::model::{BranchMsg, Model, Msg, Notice};
+use crate::model::{Model, Msg};
 
 /// The page as the model has it.
 pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
@@ -42,10 +41,7 @@ pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
             <Legend {lang} form={model.matrix_form()} send={send.clone()} />
             { side(model, send) }
             <footer class="foot">
-                <div class="notices">
-                    { notice(model, send) }
-                    { share_notice(model, send) }
-                </div>
+                { notices(model, send) }
                 { time_bar(model, send) }
                 <ConsolePanel {lang} console={model.console.clone()} held={model.held_name()}
                     {worlds} target={model.target()} send={send.clone()} />
@@ -62,44 +58,4 @@ pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
 /// How the worlds lie beside each other.
 fn worlds_class(worlds: usize) -> yew::Classes {
     classes!("worlds", (2 < worlds).then_some("many"), (worlds == 3).then_some("three"))
-}
-
-fn notice(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let Some(notice) = model.notice else {
-        return Html::default();
-    };
-    let afresh = ("afresh", lang.text("start-afresh"), Msg::Restart);
-    let (shown, (id, word, msg)) = match notice {
-        Notice::Restored => (lang.text("run-restored").to_owned(), afresh),
-        Notice::Continued => (lang.text("run-continued").to_owned(), afresh),
-        Notice::Skipped => (lang.text("run-skipped").to_owned(), afresh),
-        // It is said beside the clock, so that the page does not move.
-        Notice::Quiet => return Html::default(),
-        Notice::Removed(number) => {
-            let msg = Msg::Branch(BranchMsg::Switch(number));
-            (
-                lang.text("cluster-removed").to_owned(),
-                ("go-back", lang.text("cluster-restore"), msg),
-            )
-        }
-        Notice::Suspended(number) => {
-            let title = model.runs.saved(number).map(|run| &run.scenario.title);
-            let title = title.map_or("", |title| title.get(lang));
-            let back = ("go-back", lang.text("run-return"), Msg::Branch(BranchMsg::Switch(number)));
-            (text!(lang, "run-kept", title), back)
-        }
-    };
-    html! {
-        <p class="notice" role="status" data-testid="notice">
-            { shown }
-            <button type="button" data-testid={id} onclick={sends(send, msg.clone())}>
-                { word }
-            </button>
-            <button type="button" data-testid="close-notice"
-                onclick={sends(send, Msg::CloseNotice)}>
-                { lang.text("close") }
-            </button>
-        </p>
-    }
 }

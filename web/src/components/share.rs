@@ -57,6 +57,14 @@ fn content(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
+    if let Some(reason) = &share.no_link {
+        return html! {
+            <section>
+                <h3>{ lang.text("share-links") }</h3>
+                <p class="share-refused" data-testid="no-link">{ reason.get(lang) }</p>
+            </section>
+        };
+    }
     let shown = share.copied.map(|copied| match copied {
         true => lang.text("share-copied"),
         false => lang.text("share-not-copied"),
@@ -189,18 +197,18 @@ fn button(
     }
 }
 
-/// Why the page's address was not opened, or which releases stand for those it names.
+/// Why the page's address was not opened, or the notices about the run that was opened.
 pub(crate) fn share_notice(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let why = model.share.notice.iter();
     let why = why.map(|why| text!(lang, "share-not-opened", reason = why.get(lang)));
-    let releases = model.share.releases.iter().map(|note| note.get(lang).to_owned());
-    let notices: Vec<String> = why.chain(releases).collect();
+    let notes = model.share.notes.iter().map(|note| note.get(lang).to_owned());
+    let notices: Vec<String> = why.chain(notes).collect();
     if notices.is_empty() {
         return Html::default();
     }
     html! {
-        <p class="notice share-notice" role="alert" data-testid="share-notice">
+        <p class="notice" role="alert" data-testid="share-notice">
             { notices.join(" ") }
             <button type="button" data-testid="close-share-notice"
                 onclick={sends(send, Msg::Address(AddressMsg::CloseNotice))}>

@@ -13,7 +13,7 @@ use super::world::name;
 use crate::effects;
 use crate::model::branches::BranchRow;
 use crate::model::session::Bookmark;
-use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Preference, Seek, Sheet};
+use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
 /// The sheet over the page, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
@@ -110,6 +110,7 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
                     { for others.into_iter().map(|(number, title)| html! {
                         <li class="branch">
                             <p class="branch-head">
+                                <span class="letter">{ number }</span>
                                 <strong>{ title.get(lang).to_owned() }</strong>
                                 <button type="button" data-testid={format!("switch-{number}")}
                                     onclick={send.reform(move |_| {
@@ -117,11 +118,20 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
                                     })}>
                                     { lang.text("branch-show") }
                                 </button>
+                                <button type="button" data-testid={format!("delete-{number}")}
+                                    onclick={sends(send, Msg::Branch(BranchMsg::Delete(number)))}>
+                                    { lang.text("remove") }
+                                </button>
                             </p>
                         </li>
                     }) }
                 </ul>
             }
+            <h3>{ lang.text("share-files") }</h3>
+            <button type="button" data-testid="download-runs"
+                onclick={sends(send, Msg::Saving(SavingMsg::Download))}>
+                { lang.text("runs-download") }
+            </button>
         </>
     }
 }

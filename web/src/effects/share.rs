@@ -30,7 +30,8 @@ pub(crate) fn address() -> Address {
 pub(crate) fn set_address(address: &str) {
     let history = web_sys::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(address));
+        let state = history.state().unwrap_or(JsValue::NULL);
+        let _ = history.replace_state_with_url(&state, "", Some(address));
     }
 }
 
@@ -49,19 +50,13 @@ pub(crate) fn copy(text: &str, callback: impl Fn(bool) + 'static) {
         select_link();
         return callback(false);
     };
-    let done = Closure::once_into_js(move |failed: JsValue| {
+    when_settled(&window.navigator().clipboard().write_text(text), move |failed| {
         let copied = failed.is_undefined();
         if !copied {
             select_link();
         }
         callback(copied);
     });
-    let done: &js_sys::Function = done.unchecked_ref();
-    let promise: &js_sys::Object = &window.navigator().clipboard().write_text(text);
-    let then = js_sys::Reflect::get(promise, &JsValue::from_str("then"));
-    if let Some(then) = then.ok().and_then(|then| then.dyn_into::<js_sys::Function>().ok()) {
-        let _ = then.call2(promise, done, done);
-    }
 }
 
 fn select_link() {
@@ -135,7 +130,7 @@ pub(crate) fn read_file(event: &Event, callback: impl Fn(String, Option<String>)
     let name: String = file.name().chars().take(80).collect();
     // The same file may be chosen again.
     input.set_value("");
-    if f64::from(LARGEST_FILE) < file.size() {
+    if (LARGEST_FILE as f64) < file.size() {
         return callback(name, None);
     }
     when_settled(&file.text(), move |text| {

@@ -7,6 +7,7 @@ use sim::Millis;
 use super::advice::Search;
 use super::clock::Playing;
 use super::console::answers;
+use super::journal::Section;
 use super::runs::SavedRun;
 use super::session::{OnReady, Session};
 use super::{Effect, Model, Msg, Notice, Update};
@@ -45,8 +46,10 @@ impl Model {
                 self.notice = None;
             }
             BranchMsg::Delete(number) => {
+                let discard = self.runs.saved(number).map(Section::of).map(Effect::Discard);
                 self.runs.delete(number);
-                return Update { redraw: true, effects: vec![self.kept()] };
+                let effects = discard.into_iter().chain([self.kept()]).collect();
+                return Update { redraw: true, effects };
             }
             BranchMsg::Undo => {
                 if let Some(Notice::Removed(number)) = self.notice {
@@ -128,6 +131,7 @@ impl Model {
     /// Has inputs kept outside, then performed one after the other at the newest moment.
     pub(super) fn perform_now(&mut self, inputs: Vec<RunInput>) -> Update {
         let shown = &mut self.runs.shown;
+        shown.is_viewed = false;
         let inputs: Vec<RunInput> = inputs.into_iter().filter_map(|it| shown.defer(it)).collect();
         let mut effects = vec![Effect::Keep(self.runs.journal(&inputs))];
         effects.extend(inputs.into_iter().map(|input| Effect::Then(Msg::CarryOut(input))));
@@ -176,9 +180,17 @@ impl Model {
     /// Goes on with the replay of the run on the screen by a slice. Returns whether there is more
     /// to do.
     pub(super) fn replay(&mut self) -> bool {
+        if self.run().limit().is_some() && self.run().now() < self.runs.shown.record().until {
+            // The rest of the record cannot be replayed, and would be lost with the next save.
+            self.runs.keep_copy();
+            self.report_limit();
+        }
         let Some(OnReady { inputs, look_at }) = self.runs.shown.replay() else {
             return true;
         };
+        let outcome = self.runs.shown.outcome.take();
+        let difference = outcome.and_then(|outcome| outcome.notice(self.run()));
+        self.share.notes.extend(difference);
         self.leave_screen();
         if !inputs.is_empty() || look_at.is_some() {
             self.playback.cursor = None;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use scenario::{Outcome, Query, Request, Run, Target};
 use sim::Refusal;
+use text::text;
 use view::Lang;
 use view::answer;
 use view::why::Question;
@@ -14,6 +15,10 @@ use super::inspect::Asked;
 
 /// How many answers are kept.
 const KEPT: usize = 200;
+
+/// Limits of the output of a filter that is shown. The layout of more would freeze the page.
+const MAX_JQ_LINES: usize = 20_000;
+const MAX_JQ_CHARS: usize = 2_000_000;
 
 /// Something in the console.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,6 +41,8 @@ pub(crate) enum ConsoleMsg {
     CloseOffers,
     /// The answer was read.
     CloseAnswer,
+    /// Repeat the filters for which jq could not be downloaded.
+    FilterAgain,
     /// What jq made of answers in JSON.
     Filtered {
         /// The answers.
@@ -66,6 +73,8 @@ pub(crate) struct Console {
     pub(super) recalled: Option<usize>,
     /// Answers that jq has not been given yet, each with its filter.
     unfiltered: Vec<(String, String)>,
+    /// The answers to the last filter, if jq could not be downloaded for them.
+    failed: Vec<Entry>,
 }
 
 /// A line and its answer.
@@ -160,6 +169,7 @@ impl Console {
     /// Writes down an answer.
     pub(crate) fn answer(&mut self, entry: Entry) {
         if let Some(filter) = &entry.filter {
+            self.failed.clear();
             self.unfiltered.push((entry.text.clone(), filter.clone()));
         }
         let entries = Rc::make_mut(&mut self.entries);
@@ -189,13 +199,33 @@ impl Console {
         let is_it =
             |entry: &&mut Entry| entry.filter.as_deref() == Some(filter) && entry.text == json;
         for entry in entries.filter(is_it) {
-            entry.filter = None;
-            entry.text = text.unwrap_or_else(|| lang.text("jq-missing")).to_owned();
-            if text.is_none() {
-                entry.kind = EntryKind::Refused;
+            if let Some(text) = text {
+                entry.text = shortened(text, lang);
+            } else {
+                self.failed.push(entry.clone());
+                (entry.kind, entry.text) = (EntryKind::Refused, lang.text("jq-missing").to_owned());
             }
+            entry.filter = None;
         }
     }
+
+    /// Gives the answers to jq again that it could not be downloaded for.
+    pub(super) fn filter_again(&mut self) {
+        self.begin_answer();
+        for entry in std::mem::take(&mut self.failed) {
+            self.answer(entry);
+        }
+    }
+}
+
+/// The beginning of a filter's output. An error of jq comes last, and is kept.
+fn shortened(output: &str, lang: Lang) -> String {
+    let lines = output.split_inclusive('\n').take(MAX_JQ_LINES);
+    let shown: String = lines.flat_map(str::chars).take(MAX_JQ_CHARS).collect();
+    let Some(last) = output[shown.len()..].lines().next_back() else { return shown };
+    let error = Some(last).filter(|it| it.starts_with("jq: error") && it.len() < MAX_JQ_CHARS);
+    let note = text!(lang, "jq-shortened", lines = MAX_JQ_LINES, characters = MAX_JQ_CHARS);
+    [shown.trim_end(), &note].into_iter().chain(error).collect::<Vec<_>>().join("\n")
 }
 
 /// The answers to what was issued, one a world, or one for all if they are the same.

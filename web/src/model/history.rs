@@ -35,7 +35,7 @@ impl History {
     fn go_on(&mut self) {
         let next = self.replay.next(&mut self.run).map_or(self.until, |next| next.min(self.until));
         let now = self.run.now();
-        self.is_ready = next <= now;
+        self.is_ready = next <= now || self.run.limit().is_some();
         if !self.is_ready {
             self.run.advance(next.min(now.after(SLICE_MS)));
         }

@@ -2,6 +2,7 @@
 //! the screen first. If the page breaks off, the next one replays them.
 //!
 //! ```text
+//! == regionscope runs 2
 //! == run 2
 //! == bookmark 62000 before the recovery
 //! scenario tikv-18440
@@ -11,64 +12,143 @@
 //!     at 61500ms stop store 6
 //!     until 62s
 //! == run 1
+//! == viewed
 //! …
 //! ```
 
+use std::fmt;
 use std::rc::Rc;
 
-use scenario::{FileError, Saved};
+use scenario::{Opened, Saved, Text, migration};
 use sim::Millis;
 
-use super::runs::SavedRun;
+use super::runs::{RunKind, SavedRun};
 use super::session::Bookmark;
+use super::share::{both, word};
 
-/// The text of runs.
-pub(crate) fn write<'a>(runs: impl Iterator<Item = &'a SavedRun>) -> String {
-    let mut out = String::new();
-    for SavedRun { number, bookmarks, file, .. } in runs {
-        out.push_str(&format!("== run {number}\n"));
-        for Bookmark { at, name } in bookmarks {
-            out.push_str(&format!("== bookmark {} {name}\n", at.0));
-        }
-        out.push_str(file);
-    }
-    out
+/// The name of a downloaded journal.
+pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
+
+/// The version mark. The previous format had none, and no lines for the kind of a run.
+const HEADER: &str = "== regionscope runs 2";
+const RUN: &str = "== run ";
+const BOOKMARK: &str = "== bookmark ";
+const VIEWED: &str = "== viewed\n";
+const UNTOUCHED: &str = "== untouched\n";
+
+/// The unparsed text of one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Section {
+    number: u32,
+    /// The lines below `== run N`.
+    pub(super) body: String,
 }
 
-/// The runs of a text, and what is wrong with those that cannot be read.
-pub(crate) fn read(text: &str) -> (Vec<SavedRun>, Vec<FileError>) {
-    let (mut runs, mut errors) = (Vec::new(), Vec::new());
-    let text = text.strip_prefix("== run ").unwrap_or_default();
-    for text in text.split("\n== run ").filter(|text| !text.is_empty()) {
-        match read_one(text) {
+impl Section {
+    pub(super) fn of(run: &SavedRun) -> Section {
+        let mut body = kind_line(run.kind).to_owned();
+        for Bookmark { at, name } in &run.bookmarks {
+            body.push_str(&format!("{BOOKMARK}{} {name}\n", at.0));
+        }
+        body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
+        Section { number: run.number, body }
+    }
+
+    pub(super) fn kind(&self) -> RunKind {
+        let mut marked = [RunKind::Untouched, RunKind::Viewed].into_iter();
+        marked.find(|kind| self.body.starts_with(kind_line(*kind))).unwrap_or(RunKind::Own)
+    }
+}
+
+impl fmt::Display for Section {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{RUN}{}\n{}", self.number, self.body)
+    }
+}
+
+/// A section that is damaged, or needs a newer version.
+#[derive(Debug, PartialEq)]
+pub(super) struct Unreadable {
+    pub(super) section: Section,
+    pub(super) reason: Text,
+}
+
+fn kind_line(kind: RunKind) -> &'static str {
+    match kind {
+        RunKind::Untouched => UNTOUCHED,
+        RunKind::Viewed => VIEWED,
+        RunKind::Own => "",
+    }
+}
+
+/// Whether a file is a downloaded journal.
+pub(super) fn is_journal(text: &str) -> bool {
+    text.lines().next() == Some(HEADER)
+}
+
+/// The journal of these sections; empty if there are none.
+pub(super) fn join(sections: impl Iterator<Item = Section>) -> String {
+    let text: String = sections.map(|section| section.to_string()).collect();
+    if text.is_empty() { text } else { format!("{HEADER}\n{text}") }
+}
+
+/// The sections of a journal of any version. Text before the first run is a section, too.
+pub(super) fn split(text: &str) -> Vec<Section> {
+    let migrated = migration::journal(text);
+    let text = migrated.as_deref().unwrap_or(text);
+    let mut sections = Vec::new();
+    let mut current = Section { number: 0, body: String::new() };
+    for line in text.lines().skip(usize::from(is_journal(text))) {
+        match line.strip_prefix(RUN).and_then(|number| number.parse().ok()) {
+            Some(number) => {
+                sections.push(current);
+                current = Section { number, body: String::new() };
+            }
+            None => current.body.extend([line, "\n"]),
+        }
+    }
+    sections.push(current);
+    sections.retain(|section| !section.body.trim().is_empty());
+    sections
+}
+
+/// The runs of a journal, and the sections that cannot be read.
+pub(super) fn read(text: &str) -> (Vec<SavedRun>, Vec<Unreadable>) {
+    let (mut runs, mut unreadable) = (Vec::new(), Vec::new());
+    for section in split(text) {
+        match read_one(&section) {
             Ok(run) => runs.push(run),
-            Err(error) => errors.push(error),
+            Err(reason) => unreadable.push(Unreadable { section, reason }),
         }
     }
-    (runs, errors)
+    (runs, unreadable)
 }
 
-fn read_one(text: &str) -> Result<SavedRun, FileError> {
-    let (number, mut file) = text.split_once('\n').unwrap_or((text, ""));
+fn read_one(section: &Section) -> Result<SavedRun, Text> {
+    let (number, kind) = (section.number, section.kind());
+    let mut file = &section.body[kind_line(kind).len()..];
     let mut bookmarks = Vec::new();
-    while let Some((line, rest)) =
-        file.strip_prefix("== bookmark ").and_then(|file| file.split_once('\n'))
-    {
+    while let Some((line, rest)) = file.strip_prefix(BOOKMARK).and_then(|it| it.split_once('\n')) {
         file = rest;
         let (at, name) = line.split_once(' ').unwrap_or((line, ""));
-        if let Ok(at) = at.parse() {
-            bookmarks.push(Bookmark { at: Millis(at), name: name.to_owned() });
-        }
+        let at = Millis(at.parse().map_err(|_| word("runs-damaged"))?);
+        bookmarks.push(Bookmark { at, name: name.to_owned() });
     }
-    let Saved { scenario, record, looked_at: _ } =
-        Saved::from_file(&format!("run {number}"), file)?;
+    // A text that is cut above its commands could pass for a scenario file.
+    if !file.contains("\nrun\n") {
+        return Err(word("runs-damaged"));
+    }
+    let Opened { saved: Saved { scenario, record, .. }, notices, .. } =
+        Opened::from_file(&format!("run {number}"), file).map_err(|error| both(&error))?;
     Ok(SavedRun {
-        number: number.parse().unwrap_or_default(),
+        number,
+        kind: RunKind::of(&scenario, &record, &bookmarks, kind == RunKind::Viewed),
         scenario: Rc::new(scenario),
         record,
         bookmarks,
+        notices,
         end: None,
-        file: format!("{}\n", file.trim_end()).into(),
+        file: file.into(),
     })
 }
 
@@ -78,13 +158,17 @@ mod tests {
 
     use super::*;
 
+    fn write<'a>(runs: impl Iterator<Item = &'a SavedRun>) -> String {
+        join(runs.map(Section::of))
+    }
+
     fn run(number: u32, changed: (&str, &str)) -> SavedRun {
         let text = library::text("tikv-18440").expect("it is in the library");
         let text = text.replace(changed.0, changed.1);
         let inputs = "at 0s step 1\n at 61s stop store 6\n at 61s in b pd-ctl store\n";
         let file =
             format!("{text}\nrun\n seed 7\n cluster 8.5.2\n cluster 8.5.8\n {inputs} until 99s\n");
-        let mut run = read_one(&format!("{number}\n{file}")).expect("it is a run");
+        let mut run = read_one(&Section { number, body: file }).expect("it is a run");
         run.bookmarks.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
         run
     }
@@ -109,7 +193,7 @@ mod tests {
         let (read, errors) = read(&written);
         assert_eq!(read.iter().map(|run| run.number).collect::<Vec<_>>(), [3]);
         assert_eq!(errors.len(), 1);
-        assert!(errors[0].to_string().starts_with("run 1:"), "{}", errors[0]);
+        assert!(errors[0].reason.en.starts_with("run 1:"), "{:?}", errors[0].reason);
         for text in ["", "regionscope 1 tikv-18440 7 5 1"] {
             assert!(super::read(text).0.is_empty(), "{text:?}");
         }

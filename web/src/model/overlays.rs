@@ -9,7 +9,7 @@ use view::{ClusterView, EntityRef};
 use super::console::{Entry, EntryKind};
 use super::menu::{Menu, MenuMsg};
 use super::palette::{Palette, PaletteMsg};
-use super::{ConsoleMsg, Effect, Model, Msg, Update};
+use super::{ConsoleMsg, Effect, Model, Msg, Notice, Update};
 
 /// Something of menus and their like.
 #[derive(Clone, Debug, PartialEq)]
@@ -195,6 +195,13 @@ impl Model {
             }
             ConsoleMsg::Filtered { json, filter, text } => {
                 self.console.show_filtered(&json, &filter, text.as_deref(), self.lang);
+                if text.is_none() {
+                    self.notice = Some(Notice::JqMissing);
+                }
+            }
+            ConsoleMsg::FilterAgain => {
+                self.notice = None;
+                self.console.filter_again();
             }
             ConsoleMsg::Submit => {
                 let line = self.console.take();

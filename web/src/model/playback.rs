@@ -199,6 +199,10 @@ impl Model {
         if self.playback.cursor.is_none() && self.is_view_due() {
             self.see_newest();
         }
+        if self.playback.clock.is_playing() && self.playback.cursor.is_none() && self.report_limit()
+        {
+            return self.pause();
+        }
         let is_playing = self.playback.clock.playing == Playing::Freely;
         if is_playing && self.exercise.is_awaited && self.is_solved() {
             return self.pause();
@@ -209,6 +213,13 @@ impl Model {
         let drawn = self.playback.drawn.replace(self.frame.clone());
         let is_other = !drawn.is_some_and(|drawn| Rc::ptr_eq(&drawn, &self.frame));
         Update { redraw: self.playback.clock.is_playing() || is_ready || is_other, effects }
+    }
+
+    /// Shows a notice if the run has reached a limit. Returns whether it has.
+    pub(super) fn report_limit(&mut self) -> bool {
+        let limit = self.run().limit();
+        self.notice = limit.map(Notice::Limit).or(self.notice);
+        limit.is_some()
     }
 
     pub(super) fn toggle_play(&mut self) -> Update {
@@ -271,6 +282,7 @@ impl Model {
             (None, Way::Forth) if shown < now || self.runs.shown.is_replaying() => now,
             (None, Way::Forth) => {
                 self.let_pass(unit);
+                self.report_limit();
                 self.run().now()
             }
         }
@@ -330,7 +342,7 @@ impl Model {
                 let limit = self.run().now().after(limit);
                 while !self.run().is_idle()
                     && self.run().issued().len() == asked
-                    && self.run().now() < limit
+                    && self.runs.shown.can_advance_to(limit)
                 {
                     self.runs.shown.work(limit, Playing::Step);
                 }

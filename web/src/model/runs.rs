@@ -8,13 +8,13 @@ use view::timeline::Frame;
 
 use super::clock::Playing;
 use super::exercise::Exercise;
+use super::journal::Section;
 use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
-use super::share::both;
 use super::story::Story;
-use super::{Effect, Ended, Graph, Model, Notice, Update, journal};
+use super::{Effect, Graph, Model, Notice, Update, journal};
 
-/// So many runs are kept beside the one on the screen; the oldest goes first.
-const MOST_SAVED: usize = 24;
+/// So many runs that were only viewed are kept; the oldest goes first. The user's own all stay.
+const MAX_VIEWED_RUNS: usize = 24;
 
 /// While time passes, what is kept is brought up to date a millisecond later for so many bytes of
 /// it: to keep a large scenario takes longer than a frame.
@@ -28,8 +28,40 @@ pub(crate) struct Runs {
     pub(super) before: Option<Session>,
     /// In the order in which they were last shown.
     saved: Vec<SavedRun>,
+    /// Stored text that cannot be read. It is saved again until the user removes it.
+    pub(crate) unreadable: Vec<Section>,
     /// How long ago they were kept outside, in milliseconds of playing.
     pub(super) unkept_ms: f64,
+}
+
+/// How much the user would lose with a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RunKind {
+    /// A scenario of the library at its beginning.
+    Untouched,
+    /// Opened from a link and not changed.
+    Viewed,
+    /// Anything else.
+    Own,
+}
+
+impl RunKind {
+    pub(super) fn of(
+        scenario: &Scenario,
+        record: &Record,
+        bookmarks: &[Bookmark],
+        is_viewed: bool,
+    ) -> RunKind {
+        if !bookmarks.is_empty() {
+            RunKind::Own
+        } else if !is_begun(scenario, record) && library::has(scenario) {
+            RunKind::Untouched
+        } else if is_viewed {
+            RunKind::Viewed
+        } else {
+            RunKind::Own
+        }
+    }
 }
 
 /// A run that is not on the screen.
@@ -39,10 +71,32 @@ pub(crate) struct SavedRun {
     pub(crate) scenario: Rc<Scenario>,
     pub(crate) record: Record,
     pub(crate) bookmarks: Vec<Bookmark>,
+    pub(super) kind: RunKind,
+    /// Notices of migration, for when the run is shown.
+    pub(super) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
     pub(crate) end: Option<Rc<Frame>>,
     /// The text of its file.
     pub(super) file: Rc<str>,
+}
+
+impl SavedRun {
+    fn is_within(&self, scenario: &Rc<Scenario>, record: &Record) -> bool {
+        Rc::ptr_eq(&self.scenario, scenario) && self.record.is_within(record)
+    }
+
+    /// Takes the place of a run that is within this one.
+    fn absorb(&mut self, other: SavedRun) {
+        self.kind = self.kind.max(other.kind);
+        merge_bookmarks(&mut self.bookmarks, other.bookmarks);
+    }
+}
+
+/// Adds the bookmarks of moments that have none yet.
+fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>, more: Vec<Bookmark>) {
+    bookmarks.extend(more);
+    bookmarks.sort_by_key(|bookmark| bookmark.at);
+    bookmarks.dedup_by_key(|bookmark| bookmark.at);
 }
 
 impl Runs {
@@ -50,7 +104,7 @@ impl Runs {
     pub(super) fn new(mut shown: Session) -> Runs {
         shown.number = 1;
         shown.capture();
-        Runs { shown, before: None, saved: Vec::new(), unkept_ms: 0.0 }
+        Runs { shown, before: None, saved: Vec::new(), unreadable: Vec::new(), unkept_ms: 0.0 }
     }
 
     /// The run that is on the screen just now.
@@ -102,6 +156,8 @@ impl Runs {
         let saved = Saved { scenario: (**scenario).clone(), record, looked_at: None };
         SavedRun {
             number: *number,
+            kind: RunKind::of(scenario, &saved.record, bookmarks, self.shown.is_viewed),
+            notices: Vec::new(),
             scenario: scenario.clone(),
             bookmarks: bookmarks.clone(),
             end: self.shown.timeline().newest().filter(|_| !self.shown.is_replaying()).cloned(),
@@ -114,18 +170,24 @@ impl Runs {
     /// inputs `next` are about to be performed in it: should one break the page, it is known.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
         let shown = self.save(next);
-        let text = journal::write([&shown].into_iter().chain(&self.saved));
+        let runs = [&shown].into_iter().chain(&self.saved).map(Section::of);
+        let text = journal::join(runs.chain(self.unreadable.iter().cloned()));
         self.unkept_ms = -(text.len() as f64 / KEPT_BYTES_A_MS);
         text
     }
 
     /// Shows another run, which gets a number if it has none. The one before is saved, if anything
     /// was done in it.
-    pub(super) fn show(&mut self, mut session: Session) {
-        session.capture();
-        if is_begun(&self.shown.scenario, &self.shown.record()) {
-            self.saved.push(self.save(&[]));
+    pub(super) fn show(&mut self, session: Session) {
+        let left = self.save(&[]);
+        if left.kind != RunKind::Untouched {
+            self.saved.push(left);
         }
+        self.put_on_screen(session);
+    }
+
+    fn put_on_screen(&mut self, mut session: Session) {
+        session.capture();
         let shown = std::mem::replace(&mut self.shown, session);
         let before = self.before.take().unwrap_or(shown);
         let is_alike = Rc::ptr_eq(&before.scenario, &self.shown.scenario)
@@ -140,37 +202,53 @@ impl Runs {
     /// Shows another run, and keeps the one before even if nothing was done in it.
     pub(super) fn show_beside(&mut self, session: Session) {
         self.saved.push(self.save(&[]));
-        self.show(session);
+        self.put_on_screen(session);
     }
 
-    /// The first number that no saved run has.
-    fn free_number(&self) -> u32 {
-        let is_free = |number: &u32| self.saved(*number).is_none();
-        (1..).find(is_free).expect("there are more numbers than runs")
+    /// Keeps a copy of the run on the screen as a branch.
+    pub(super) fn keep_copy(&mut self) {
+        self.saved.push(SavedRun { number: self.free_number(), ..self.save(&[]) });
+    }
+
+    fn is_free(&self, number: u32) -> bool {
+        number != 0 && number != self.shown.number && self.saved(number).is_none()
+    }
+
+    /// The first number that no run has.
+    pub(super) fn free_number(&self) -> u32 {
+        (1..).find(|number| self.is_free(*number)).expect("there are more numbers than runs")
     }
 
     /// Shows another run in the place of the one before, which is forgotten.
-    pub(super) fn replace(&mut self, session: Session) {
-        let number = self.shown.number;
-        self.show(session);
-        self.delete(number);
-        self.shown.number = number;
+    pub(super) fn replace(&mut self, mut session: Session) {
+        session.number = self.shown.number;
+        self.put_on_screen(session);
     }
 
-    /// Adds runs that were saved earlier.
-    pub(super) fn add(&mut self, runs: Vec<SavedRun>) {
+    /// Adds the runs of a journal, and returns the number of its first. Runs of different tabs can
+    /// have the same number, so some get a new one.
+    pub(super) fn add(&mut self, runs: Vec<SavedRun>) -> Option<u32> {
+        let start = self.saved.len();
         for mut run in runs {
             run.scenario = self.shared(run.scenario);
+            if !self.is_free(run.number) {
+                run.number = self.free_number();
+            }
             self.saved.push(run);
         }
+        let first = self.saved.get(start)?.number;
+        // A journal begins with the run that was shown last.
+        self.saved[start..].rotate_left(1);
+        Some(first)
     }
 
     /// Shows a saved run.
     pub(super) fn switch(&mut self, number: u32) {
         let Some(at) = self.saved.iter().position(|run| run.number == number) else { return };
-        let SavedRun { scenario, record, bookmarks, .. } = self.saved.remove(at);
+        let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(at);
         let mut session = Session::open(scenario, record, OnReady::default());
         (session.number, session.bookmarks) = (number, bookmarks);
+        (session.is_viewed, session.notices) = (kind == RunKind::Viewed, notices);
         self.show(session);
     }
 
@@ -179,27 +257,33 @@ impl Runs {
         self.saved.retain(|run| run.number != number);
     }
 
-    /// Forgets the saved runs that another run went through as well, and the oldest if there are
-    /// too many.
+    /// Merges each saved run into one that went through it as well, and forgets the oldest viewed
+    /// runs if there are too many.
     fn forget_repeated(&mut self) {
-        let shown = self.shown.record();
+        let shown = self.shown.record().into_owned();
         let mut kept: Vec<SavedRun> = Vec::new();
-        for run in std::mem::take(&mut self.saved) {
-            let is_within = |scenario: &Rc<Scenario>, record: &Record| {
-                Rc::ptr_eq(&run.scenario, scenario) && run.record.is_within(record)
-            };
-            let is_repeated = is_within(&self.shown.scenario, &shown)
-                || kept.iter().any(|other| is_within(&other.scenario, &other.record));
-            if !is_repeated {
-                kept.retain(|other| {
-                    !(Rc::ptr_eq(&run.scenario, &other.scenario)
-                        && other.record.is_within(&run.record))
-                });
-                kept.push(run);
+        for mut run in std::mem::take(&mut self.saved) {
+            if run.is_within(&self.shown.scenario, &shown) {
+                self.shown.is_viewed &= run.kind != RunKind::Own;
+                merge_bookmarks(&mut self.shown.bookmarks, run.bookmarks);
+                continue;
+            }
+            // Of two equal runs the later one stays, with its names of bookmarks.
+            while let Some(at) = kept.iter().position(|it| it.is_within(&run.scenario, &run.record))
+            {
+                run.absorb(kept.remove(at));
+            }
+            match kept.iter_mut().find(|other| run.is_within(&other.scenario, &other.record)) {
+                Some(longer) => longer.absorb(run),
+                None => kept.push(run),
             }
         }
-        kept.drain(..kept.len().saturating_sub(MOST_SAVED));
-        drop(shown);
+        let mut viewed = kept.iter().filter(|run| run.kind != RunKind::Own).count();
+        kept.retain(|run| {
+            let is_dropped = run.kind != RunKind::Own && MAX_VIEWED_RUNS < viewed;
+            viewed -= usize::from(is_dropped);
+            !is_dropped
+        });
         self.saved = kept;
     }
 }
@@ -211,7 +295,7 @@ impl Model {
     }
 
     /// Has all runs kept outside as they are.
-    pub(super) fn kept(&mut self) -> Effect {
+    pub(crate) fn kept(&mut self) -> Effect {
         Effect::Keep(self.runs.journal(&[]))
     }
 
@@ -219,6 +303,8 @@ impl Model {
     pub(super) fn change_run(&mut self, change: impl FnOnce(&mut Runs)) {
         let scenario = self.runs.shown.scenario.clone();
         change(&mut self.runs);
+        self.share.notes = std::mem::take(&mut self.runs.shown.notices);
+        self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
         self.playback.cursor = None;
@@ -283,30 +369,5 @@ impl Model {
         let Scenario { id, title, .. } = &*self.runs.shown.scenario;
         let is_it = |(other, its): &(&str, Text)| (*other, its) == (id.as_str(), title);
         (!self.incidents.iter().any(is_it)).then_some(title)
-    }
-
-    /// A model that knows the runs of a page before it. It goes on with the one that was on the
-    /// screen there; a new tab leaves them to be gone back to.
-    pub(crate) fn restored(mut self, journal: &str, ended: Ended) -> Model {
-        let (runs, errors) = journal::read(journal);
-        self.share.notice = errors.first().map(both);
-        let Some(first) = runs.first() else {
-            self.notice = (ended == Ended::Broke).then_some(Notice::Skipped);
-            return self;
-        };
-        let (first, is_begun) = (first.number, is_begun(&first.scenario, &first.record));
-        self.runs.add(runs);
-        let notice = match ended {
-            Ended::Broke => Notice::Restored,
-            Ended::Left => Notice::Continued,
-            Ended::Closed => Notice::Suspended(first),
-        };
-        if ended == Ended::Closed {
-            self.runs.shown.number = self.runs.free_number();
-        } else {
-            self.change_run(|runs| runs.switch(first));
-        }
-        self.notice = is_begun.then_some(notice);
-        self
     }
 }

@@ -5,7 +5,8 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use scenario::{
-    Divergence, Input, Issued, Outcome, Record, Replay, Request, Run, RunInput, Scenario,
+    Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request, Run, RunInput,
+    Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
@@ -52,6 +53,12 @@ pub(crate) struct Session {
     pub(crate) number: u32,
     /// By time.
     pub(crate) bookmarks: Vec<Bookmark>,
+    /// Whether it was opened from a link, and has had no input since.
+    pub(super) is_viewed: bool,
+    /// Notices of migration, until the run is shown.
+    pub(super) notices: Vec<Text>,
+    /// How the run ended when its link was made, until the replay has reached that moment.
+    pub(super) outcome: Option<RecordedOutcome>,
     /// Shared with the other runs of this scenario.
     pub(super) scenario: Rc<Scenario>,
     run: Run,
@@ -114,6 +121,9 @@ impl Session {
         Session {
             number: 0,
             bookmarks: Vec::new(),
+            is_viewed: false,
+            notices: Vec::new(),
+            outcome: None,
             scenario,
             run,
             state: if is_new { RunState::Ready } else { RunState::Replaying(replay, on_ready) },
@@ -194,7 +204,12 @@ impl Session {
     /// last line is done.
     pub(crate) fn work(&mut self, goal: Millis, playing: Playing) -> bool {
         let is_done = self.advance_slice(goal, playing);
-        !is_done || self.run.now() < goal && !(playing == Playing::Step && self.run.is_idle())
+        !is_done || self.can_advance_to(goal) && !(playing == Playing::Step && self.run.is_idle())
+    }
+
+    /// Whether `goal` is ahead, and no limit has stopped the clock.
+    pub(super) fn can_advance_to(&self, goal: Millis) -> bool {
+        self.run.now() < goal && self.run.limit().is_none()
     }
 
     /// Goes a slice on, to `goal` at most, and records each moment at which something notable
@@ -204,7 +219,7 @@ impl Session {
         let until = goal.min(now.after(SLICE_MS)).max(now);
         let was_under_way = self.run.is_under_way();
         let mut left = SLICE_ITEMS;
-        while self.run.now() < until && !(playing == Playing::Step && self.run.is_idle()) {
+        while self.can_advance_to(until) && !(playing == Playing::Step && self.run.is_idle()) {
             self.run.advance_bounded(until, &mut left);
             if self.run.is_under_way() {
                 return false;
@@ -233,7 +248,7 @@ impl Session {
         let limit = self.run.now().after(limit_ms);
         self.run.settle();
         let mut is_noticed = self.note_events();
-        while self.run.now() < limit && !is_noticed {
+        while self.can_advance_to(limit) && !is_noticed {
             self.run.advance_to_event(limit);
             is_noticed = self.note_events();
         }

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use scenario::{Saved, Text, release_notes};
+use scenario::{MAX_FILE_BYTES, Opened, Saved, Text};
 use sim::Millis;
+use text::text;
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
@@ -12,14 +13,15 @@ use view::narration::Names;
 use view::timeline::Frame;
 
 use super::clock::Playing;
+use super::runs::RunKind;
 use super::session::OnReady;
-use super::{Effect, Model, Notice, Session, Update};
+use super::{BranchMsg, Effect, Model, Notice, Session, Update, journal};
 
 /// The playback speed of a cure that is opened from an address: 4 times real time.
 const WATCHED: usize = 3;
 
-/// The largest file that is read, in bytes.
-pub(crate) const LARGEST_FILE: u32 = 1 << 20;
+/// The largest file that is read, in bytes. A download of all runs can exceed the limit for one.
+pub(crate) const LARGEST_FILE: usize = 4 * MAX_FILE_BYTES;
 
 /// Something about sharing.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,10 +53,12 @@ pub(crate) enum ShareMsg {
 /// Something about the page's address.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AddressMsg {
-    /// It is this one, as it was opened or changed by hand.
+    /// It is this one, as it was opened.
     Open(Address),
     /// The same after a page that broke off: what it asks for may have been the cause.
     AfterCrash(Address),
+    /// Its fragment was changed, by hand or by a link within the page.
+    Fragment(Address),
     /// What was said of it was read.
     CloseNotice,
 }
@@ -105,6 +109,13 @@ pub(crate) struct Address {
     pub(crate) fragment: String,
 }
 
+impl Address {
+    /// Query and fragment, which say what to open.
+    pub(crate) fn request(&self) -> String {
+        format!("{}#{}", self.query, self.fragment)
+    }
+}
+
 /// The state of the dialog, and what is to be said of the address.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Share {
@@ -113,6 +124,8 @@ pub(crate) struct Share {
     pub(crate) page: String,
     /// The link as it was when the dialog was opened.
     pub(crate) link: String,
+    /// Why the run has no link.
+    pub(crate) no_link: Option<Text>,
     /// The address for people, if there is one.
     pub(crate) address: Option<String>,
     /// Which world is exported.
@@ -125,8 +138,8 @@ pub(crate) struct Share {
     pub(crate) refused: Option<Text>,
     /// Why the page's address was not opened.
     pub(crate) notice: Option<Text>,
-    /// Which releases stand for those that the page's address names.
-    pub(crate) releases: Vec<Text>,
+    /// Notices about the run that was opened: of migration, or of another outcome.
+    pub(crate) notes: Vec<Text>,
 }
 
 impl Model {
@@ -136,8 +149,8 @@ impl Model {
         match msg {
             ShareMsg::Show => {
                 self.playback.clock.playing = Playing::Paused;
+                self.make_link();
                 let saved = self.saved();
-                self.share.link = self.link(&saved);
                 let page = &self.share.page;
                 self.share.address = saved.query().map(|query| format!("{page}{query}"));
                 (self.share.copied, self.share.refused) = (None, None);
@@ -147,8 +160,13 @@ impl Model {
             ShareMsg::Closed => self.share.is_open = false,
             ShareMsg::CopyLink => {
                 if !self.share.is_open {
-                    self.share.link = self.link(&self.saved());
+                    self.make_link();
                 }
+                if self.share.no_link.is_some() {
+                    return self.use_share(ShareMsg::Show);
+                }
+                // A reload continues the stored run, which must not be behind the link.
+                effects.push(self.kept());
                 effects.push(Effect::SetAddress(self.share.link.clone()));
                 effects.push(Effect::Copy(self.share.link.clone()));
             }
@@ -165,14 +183,15 @@ impl Model {
             ShareMsg::World(world) => self.share.world = world,
             ShareMsg::Input(text) => self.share.text = text,
             ShareMsg::OpenPasted => {
-                let opened = open_text(&self.share.text);
-                return self.open_shared(opened);
+                let opened = self.open_text(self.share.text.clone().trim());
+                return self.close_if_opened(opened);
             }
             ShareMsg::Chosen(name, text) => {
-                let unreadable = || word("share-unreadable");
-                let opened = text.as_ref().ok_or_else(unreadable);
-                let opened = opened.and_then(|text| open_file(&name, text));
-                return self.open_shared(opened);
+                let limit = LARGEST_FILE >> 20;
+                let text =
+                    text.ok_or_else(|| Text::of(|lang| text!(lang, "share-unreadable", limit)));
+                let opened = text.and_then(|text| self.open_file(&name, &text));
+                return self.close_if_opened(opened);
             }
         }
         Update { redraw: true, effects }
@@ -183,6 +202,10 @@ impl Model {
         let mut effects = Vec::new();
         match msg {
             AddressMsg::Open(address) => return self.open_address(address),
+            AddressMsg::Fragment(address) if Saved::is_link(&address.fragment) => {
+                return self.open_address(address);
+            }
+            AddressMsg::Fragment(_) => effects.push(Effect::AddressApplied),
             AddressMsg::AfterCrash(Address { page, query, fragment }) => {
                 if !query.is_empty() || Saved::is_link(&fragment) {
                     self.notice = Some(Notice::Skipped);
@@ -192,14 +215,20 @@ impl Model {
             }
             AddressMsg::CloseNotice => {
                 self.share.notice = None;
-                self.share.releases.clear();
+                self.share.notes.clear();
             }
         }
         Update { redraw: true, effects }
     }
 
-    fn link(&self, saved: &Saved) -> String {
-        format!("{}#{}", self.share.page, saved.link())
+    fn make_link(&mut self) {
+        if self.run().is_under_way() {
+            self.runs.shown.capture();
+        }
+        (self.share.link, self.share.no_link) = match self.saved().share_link(self.run()) {
+            Ok(link) => (format!("{}#{link}", self.share.page), None),
+            Err(error) => (String::new(), Some(error.text())),
+        };
     }
 
     /// The run as it is kept and shared, with the moment that is looked at.
@@ -243,65 +272,90 @@ impl Model {
         Effect::Save { name, kind, text }
     }
 
-    /// Opens what was pasted or chosen, or says in the dialog why not.
-    fn open_shared(&mut self, opened: Result<Saved, Text>) -> Update {
+    /// Opens pasted text: a link, an address, or the content of a file.
+    fn open_text(&mut self, text: &str) -> Result<Update, Text> {
+        if text.is_empty() {
+            return Err(word("share-nothing-pasted"));
+        }
+        match Opened::from_address(text).filter(|_| !journal::is_journal(text)) {
+            Some(opened) => Ok(self.open_saved(opened?, RunKind::Viewed)),
+            None => self.open_file("text", text),
+        }
+    }
+
+    /// Opens a scenario, a saved run, or a download of all runs.
+    fn open_file(&mut self, name: &str, text: &str) -> Result<Update, Text> {
+        if journal::is_journal(text) {
+            let first = self.add_journal(text).ok_or_else(|| word("runs-damaged"))?;
+            return Ok(self.branch(BranchMsg::Switch(first)));
+        }
+        let opened = Opened::from_file(name, text).map_err(|error| both(&error))?;
+        Ok(self.open_saved(opened, RunKind::Own))
+    }
+
+    /// Closes the dialog, or says in it why nothing was opened.
+    fn close_if_opened(&mut self, opened: Result<Update, Text>) -> Update {
         match opened {
-            Ok(saved) => {
-                let mut update = self.open_saved(saved);
-                let page = std::mem::take(&mut self.share.page);
-                self.share = Share { page, ..Share::default() };
+            Ok(mut update) => {
+                let Share { page, notes, .. } = std::mem::take(&mut self.share);
+                self.share = Share { page, notes, ..Share::default() };
                 update.effects.push(Effect::CloseDialog(SHARE));
                 update
             }
             Err(refused) => {
+                // A file from the planner arrives while the dialog is closed.
+                if !self.share.is_open {
+                    self.share.notice = Some(refused.clone());
+                }
                 self.share.refused = Some(refused);
                 Update::redraw()
             }
         }
     }
 
-    /// Opens what the page's address says.
-    fn open_address(&mut self, address: Address) -> Update {
-        if !Saved::is_link(&address.fragment) {
-            let opened = Saved::from_query(&address.query).map_err(|error| error.text());
-            // Who asks for a cure wants to watch it.
-            let has_cure = matches!(&opened, Ok(Some(saved)) if saved.has_cure());
-            let update = self.open_found(address, opened);
-            if has_cure {
-                self.playback.clock.playing = Playing::Step;
-                self.playback.clock.speed = WATCHED;
-            }
-            return update;
-        }
-        let opened = Saved::from_link(&address.fragment);
-        self.open_found(address, opened.map(Some).map_err(|error| error.text()))
-    }
-
-    /// Opens what was found in the page's address; if that is wrong, the page stays as it is and
-    /// says why.
-    fn open_found(&mut self, address: Address, opened: Result<Option<Saved>, Text>) -> Update {
-        self.share.page = address.page.clone();
-        match opened {
+    /// Opens what the page's address says; if that is wrong, the page stays as it is and says why.
+    fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
+        self.share.page = page;
+        let is_link = Saved::is_link(&fragment);
+        let opened = match is_link {
+            true => Opened::from_link(&fragment).map(Some).map_err(|error| error.text()),
+            false => Opened::from_query(&query).map_err(|error| error.text()),
+        };
+        let mut update = match opened {
             Ok(None) => Update::nothing(),
-            Ok(Some(saved)) => {
-                let update = self.open_saved(saved);
-                self.share.releases = release_notes(&address.query);
+            Ok(Some(opened)) => {
+                // Who asks for a cure wants to watch it.
+                let has_cure = !is_link && opened.saved.has_cure();
+                let update = self.open_saved(opened, RunKind::Viewed);
+                if has_cure {
+                    self.playback.clock.playing = Playing::Step;
+                    self.playback.clock.speed = WATCHED;
+                }
                 update
             }
+            // It stays unapplied: after a reload, a newer version may be able to open it.
             Err(why) => {
                 self.share.notice = Some(why);
-                Update::redraw()
+                return Update::redraw();
             }
-        }
+        };
+        update.effects.push(Effect::AddressApplied);
+        update
     }
 
     /// Replays a run that was opened, then shows the moment that was looked at.
-    fn open_saved(&mut self, Saved { scenario, record, looked_at }: Saved) -> Update {
+    fn open_saved(&mut self, Opened { saved, notices, outcome }: Opened, kind: RunKind) -> Update {
         self.share.notice = None;
-        self.share.releases.clear();
-        let scenario = self.runs.shared(Rc::new(scenario));
-        let on_ready = OnReady { inputs: Vec::new(), look_at: looked_at };
-        self.open_run(Session::open(scenario, record, on_ready))
+        let scenario = self.runs.shared(Rc::new(saved.scenario));
+        let on_ready = OnReady { inputs: Vec::new(), look_at: saved.looked_at };
+        let mut session = Session::open(scenario, saved.record, on_ready);
+        session.is_viewed = kind == RunKind::Viewed;
+        (session.notices, session.outcome) = (notices, outcome);
+        let update = self.open_run(session);
+        // Somebody who opens an exercise again may be looking for their earlier work.
+        let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
+        self.notice = earlier.map(|run| Notice::Suspended(run.number)).or(self.notice);
+        update
     }
 }
 
@@ -313,28 +367,6 @@ pub(crate) fn file_name(saved: &Saved, ending: &str) -> String {
     // Ids are small letters, digits and `-`: the grammar sees to it.
     let id: String = saved.scenario.id.chars().take(40).collect();
     format!("regionscope-{id}{ending}")
-}
-
-/// Opens a text that was pasted: a link, an address, a scenario or a saved run.
-fn open_text(text: &str) -> Result<Saved, Text> {
-    let text = text.trim();
-    let is_line = !text.contains('\n');
-    match text {
-        "" => Err(word("share-nothing-pasted")),
-        _ if is_line && (text.contains("#v") || Saved::is_link(text)) => {
-            Saved::from_link(text).map_err(|error| error.text())
-        }
-        _ if is_line && text.contains('?') => {
-            let query = text.split_once('?').map_or(text, |(_, query)| query);
-            let opened = Saved::from_query(query).map_err(|error| error.text())?;
-            opened.ok_or_else(|| word("share-nothing-pasted"))
-        }
-        text => open_file("text", text),
-    }
-}
-
-fn open_file(name: &str, text: &str) -> Result<Saved, Text> {
-    Saved::from_file(name, text).map_err(|error| both(&error))
 }
 
 /// What the parser says is the same in both languages.

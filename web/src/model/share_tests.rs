@@ -50,11 +50,11 @@ fn an_address_for_people_opens_the_run_at_its_moment() {
 fn an_address_with_another_patch_release_says_which_one_stands_for_it() {
     let mut model = page();
     drop(model.update(address("?incident=tikv-18440&a=8.5.3&b=8.5.9", "")));
-    let notes: Vec<&str> = model.share.releases.iter().map(|note| note.en.as_str()).collect();
+    let notes: Vec<&str> = model.share.notes.iter().map(|note| note.en.as_str()).collect();
     assert_eq!(notes.len(), 2);
     assert_eq!(notes[0], "8.5.3 behaves like 8.5.2.");
     drop(model.update(Msg::Address(AddressMsg::CloseNotice)));
-    assert!(model.share.releases.is_empty());
+    assert!(model.share.notes.is_empty());
 }
 
 #[test]

@@ -348,8 +348,12 @@ fn time_series_are_drawn_while_they_are_open() {
     assert!(drawn.iter().all(|chart| chart.lines.len() == 2 && chart.now.len() == 2));
 }
 
+mod compat;
 mod exercise;
 mod gone;
+mod limits;
 mod refused;
+mod stored;
 mod suspended;
+mod tab;
 mod time;

@@ -92,6 +92,7 @@ impl Model {
             }
             Msg::Address(msg) => self.use_address(msg),
             Msg::Share(msg) => self.use_share(msg),
+            Msg::Saving(msg) => self.use_saving(msg),
             Msg::CloseNotice => {
                 self.notice = None;
                 Update::redraw()

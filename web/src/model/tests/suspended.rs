@@ -169,12 +169,12 @@ fn a_file_that_is_opened_is_shown_under_its_own_title() {
 #[test]
 fn what_broke_the_page_is_not_opened_again() {
     let address = |query: &str| share::Address { query: query.to_owned(), ..Default::default() };
-    let mut model = page().restored("", Ended::Broke);
+    let mut model = page().restored("", Ended::Crashed(2));
     assert_eq!(model.notice, Some(Notice::Skipped), "the kept runs broke it twice");
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address("?incident=pd-9624"))));
     assert_eq!(model.run().scenario().id, "tikv-18440");
     let kept = with_an_action().runs.journal(&[]);
-    let mut model = page().restored(&kept, Ended::Broke);
+    let mut model = page().restored(&kept, Ended::Crashed(1));
     send(&mut model, Msg::Address(AddressMsg::AfterCrash(address(""))));
     assert_eq!(model.notice, Some(Notice::Restored), "nothing was asked for");
     let broken = AddressMsg::AfterCrash(address("?incident=pd-9624"));

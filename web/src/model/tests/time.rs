@@ -235,8 +235,8 @@ fn all_branches_are_kept_and_restored() {
     assert_eq!(journal::read(text).0.len(), 2, "kept before it is done");
     replay(&mut model);
     let new = prints(&model);
-    let mut restored = page().restored(text, Ended::Broke);
-    assert_eq!(restored.notice, Some(Notice::Restored));
+    assert_eq!(page().restored(text, Ended::Crashed(1)).notice, Some(Notice::Restored));
+    let mut restored = page().restored(text, Ended::Left);
     while restored.wants_frames() {
         frame(&mut restored);
     }
@@ -266,7 +266,7 @@ fn a_kept_run_that_does_not_fit_its_scenario_is_left_out_and_reported() {
     let kept = format!("{before}step 99{after}");
     let restored = page().restored(&kept, Ended::Left);
     assert_eq!((restored.frame.at, restored.notice), (Millis::ZERO, None));
-    let shown = restored.share.notice.expect("it is said").en;
+    let shown = restored.saving.unreadable.expect("it is said").en;
     assert!(shown.contains("the scenario has no step 99"), "{shown}");
 }
 

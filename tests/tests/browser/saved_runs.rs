@@ -1,0 +1,142 @@
+//! Runs survive other tabs, reloads and crashes, or the page warns and offers them as a file.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+use tests::browser::Browser;
+
+use crate::access::Axe;
+use crate::page::{ENTER, elapsed, enter, reload, wait_for_text};
+
+const PRECIOUS: &str = "CREATE TABLE test.precious";
+
+/// Yew panics when the browser refuses to insert a node.
+const PANIC: &str = "Node.prototype.insertBefore = () => { throw new Error('refused'); };";
+
+/// The next frame calls a WebAssembly function that consists of `unreachable`.
+const TRAP: &str = "const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0,
+        7, 5, 1, 1, 102, 0, 0, 10, 5, 1, 3, 0, 0, 11];
+    const module = new WebAssembly.Module(new Uint8Array(bytes));
+    performance.now = new WebAssembly.Instance(module).exports.f;";
+
+fn begin_work(browser: &Browser) -> Result<()> {
+    browser.visit("?incident=own-cluster")?;
+    browser.wait_until("the cluster", || Ok(elapsed(browser)? == "10000"))?;
+    enter(browser, PRECIOUS)?;
+    wait_for_text(browser, ".marks", PRECIOUS)
+}
+
+/// Runs a script as soon as a command is submitted, and waits for the crash dialog.
+fn crash(browser: &Browser, script: &str) -> Result<()> {
+    browser.execute(&format!("addEventListener('keydown', () => {{ {script} }}, true)"), &[])?;
+    enter(browser, "add store 9 tikv")?;
+    browser.find("#crash[open]").map(drop)
+}
+
+/// Presses a download button by keyboard, and returns the text of the file.
+fn download(browser: &Browser, selector: &str) -> Result<String> {
+    let intercept = "URL.createObjectURL = blob => { window.downloaded = blob; return ''; };
+        HTMLAnchorElement.prototype.click = () => {};";
+    browser.execute(intercept, &[])?;
+    browser.find(selector)?.send_keys(ENTER)?;
+    let text = browser.execute("return downloaded.text()", &[])?;
+    Ok(text.as_str().context("the file is text")?.to_owned())
+}
+
+fn switch_tab(browser: &Browser, handle: &Value) -> Result<()> {
+    browser.session().post("window", &json!({ "handle": handle })).map(drop)
+}
+
+fn new_tab(browser: &Browser) -> Result<()> {
+    let tab = browser.session().post("window/new", &json!({ "type": "tab" }))?;
+    switch_tab(browser, &tab["handle"])?;
+    browser.resize(1440, 900)
+}
+
+#[test]
+fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()> {
+    let browser = Browser::open("crash")?;
+    begin_work(&browser)?;
+    for (script, reason) in [(PANIC, "panicked at"), (TRAP, "RuntimeError")] {
+        crash(&browser, script)?;
+        wait_for_text(&browser, "#crash-reason", reason)?;
+        browser.press('\u{e00c}')?;
+        browser.find("#crash[open] #crash-reload")?.send_keys(ENTER)?;
+        browser.wait_until("a new page", || Ok(browser.count("#crash[open]")? == 0))?;
+        wait_for_text(&browser, "[data-testid=notice]", "without its last command")?;
+        wait_for_text(&browser, ".marks", PRECIOUS)?;
+        browser.wait_until("four stores", || Ok(browser.count("#matrix-0 .lane")? == 4))?;
+        ensure!(browser.count(".of-branch")? == 2, "the whole run is a branch");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_second_tab_erases_nothing() -> Result<()> {
+    let browser = Browser::open("two tabs")?;
+    browser.test_id("play")?;
+    let first = browser.session().get("window")?;
+    new_tab(&browser)?;
+    begin_work(&browser)?;
+    browser.go("about:blank")?;
+    switch_tab(&browser, &first)?;
+    enter(&browser, "stop store 6")?;
+    new_tab(&browser)?;
+    browser.visit("?incident=own-cluster")?;
+    browser.test_id("go-back")?.click()?;
+    wait_for_text(&browser, ".marks", PRECIOUS)
+}
+
+#[test]
+fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<()> {
+    let browser = Browser::open("address once")?;
+    browser.visit("?incident=pd-10350&a=8.5.8&at=630000&lang=en")?;
+    browser.wait_until("the exercise", || Ok(elapsed(&browser)? == "630000"))?;
+    enter(&browser, "pd-ctl store cancel-delete 4")?;
+    browser.test_id("exercise-link")?;
+    reload(&browser)?;
+    browser.test_id("exercise-link")?.click()?;
+    browser.press('b')?;
+    enter(&browser, PRECIOUS)?;
+    reload(&browser)?;
+    wait_for_text(&browser, ".marks", PRECIOUS)?;
+    ensure!(browser.count(".of-branch")? == 0, "the link was opened beside the run");
+    browser.press('h')?;
+    browser.find(".bookmark-list li").map(drop)
+}
+
+#[test]
+fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()> {
+    let browser = Browser::open("full storage")?;
+    let fill = "for (const area of [localStorage, sessionStorage])
+        for (let size = 1 << 23; size; size >>= 1)
+            try { area.setItem(size, 'x'.repeat(size)); } catch {}";
+    browser.execute(fill, &[])?;
+    begin_work(&browser)?;
+    ensure!(download(&browser, "[data-testid=download-unsaved]")?.contains(PRECIOUS));
+    crash(&browser, PANIC)?;
+    browser.find("#crash-unsaved:not([hidden])")?;
+    let file = download(&browser, "#crash-download")?;
+    reload(&browser)?;
+    browser.test_id("open-share")?.click()?;
+    browser.type_all("paste", &file)?;
+    browser.test_id("open-pasted")?.click()?;
+    wait_for_text(&browser, ".marks", PRECIOUS)
+}
+
+#[test]
+fn old_storage_opens_beside_damaged_values() -> Result<()> {
+    let browser = Browser::open("old storage")?;
+    browser.test_id("play")?;
+    let fill = "Object.assign(localStorage, JSON.parse(arguments[0]),
+        { 'regionscope.lang': 'fr', 'regionscope.v2.run.0': 'damaged text' })";
+    browser.execute(fill, &[json!(include_str!("../../compat/c5760fc/local-storage.json"))])?;
+    reload(&browser)?;
+    wait_for_text(&browser, "[data-testid=notice]", "Zone \"z1\" <lost> & found")?;
+    browser.find("html[lang=en][data-theme=dark]")?;
+    Axe::load()?.look(&browser, "an unreadable run")?;
+    browser.test_id("go-back")?.click()?;
+    browser.wait_until("the end of the run", || Ok(elapsed(&browser)? == "1629872"))?;
+    let file = download(&browser, "[data-testid=download-unreadable]")?;
+    ensure!(file.contains("damaged text") && file.matches("\nrun\n").count() == 7);
+    Ok(())
+}

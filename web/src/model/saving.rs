@@ -1,0 +1,109 @@
+//! Restoring stored runs, and what the user can do when they cannot be saved or read.
+
+use scenario::Text;
+
+use super::journal::{self, Unreadable};
+use super::runs::RunKind;
+use super::session::OnReady;
+use super::share::word;
+use super::{Effect, Ended, Model, Notice, Update};
+
+/// A message about the stored runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SavingMsg {
+    /// Whether the browser stored the user's work.
+    Stored(bool),
+    /// Download all runs as one file, including the unreadable ones.
+    Download,
+    CloseWarning,
+    CloseUnreadable,
+    RemoveUnreadable,
+}
+
+/// The warnings about stored runs.
+#[derive(Debug, Default)]
+pub(crate) struct Saving {
+    has_failed: bool,
+    /// A closed warning returns only after saving has worked in between.
+    is_warning_closed: bool,
+    /// Why a stored run cannot be read, until the notice is closed.
+    pub(crate) unreadable: Option<Text>,
+}
+
+impl Saving {
+    pub(crate) fn shows_warning(&self) -> bool {
+        self.has_failed && !self.is_warning_closed
+    }
+}
+
+impl Model {
+    pub(super) fn use_saving(&mut self, msg: SavingMsg) -> Update {
+        let mut effects = Vec::new();
+        match msg {
+            SavingMsg::Stored(is_stored) if is_stored != self.saving.has_failed => {
+                return Update::nothing();
+            }
+            SavingMsg::Stored(is_stored) => {
+                (self.saving.has_failed, self.saving.is_warning_closed) = (!is_stored, false);
+            }
+            SavingMsg::Download => effects.push(Effect::Save {
+                name: journal::FILE_NAME.to_owned(),
+                kind: "text/plain",
+                text: self.runs.journal(&[]),
+            }),
+            SavingMsg::CloseWarning => self.saving.is_warning_closed = true,
+            SavingMsg::CloseUnreadable => self.saving.unreadable = None,
+            SavingMsg::RemoveUnreadable => {
+                self.saving.unreadable = None;
+                effects.extend(self.runs.unreadable.drain(..).map(Effect::Discard));
+                effects.push(self.kept());
+            }
+        }
+        Update { redraw: true, effects }
+    }
+
+    /// Adds the runs of a journal. Returns the number of the first readable one.
+    pub(super) fn add_journal(&mut self, text: &str) -> Option<u32> {
+        let (runs, unreadable) = journal::read(text);
+        for Unreadable { section, reason } in unreadable {
+            self.saving.unreadable = Some(reason);
+            self.runs.unreadable.push(section);
+        }
+        self.runs.add(runs)
+    }
+
+    /// Takes over the stored runs. A reloaded tab continues the first; a new tab offers it.
+    /// Each crash in a row makes the lab try less, but no run is removed.
+    pub(crate) fn restored(mut self, text: &str, ended: Ended) -> Model {
+        if let Ended::Crashed(3..) = ended {
+            // No run was open at the last crash, so reading them may be the cause.
+            self.runs.unreadable = journal::split(text);
+            let has_runs = !self.runs.unreadable.is_empty();
+            self.saving.unreadable = has_runs.then(|| word("runs-crashing"));
+            return self;
+        }
+        // The stored runs keep their numbers, and the opening run takes a free one.
+        self.runs.shown.number = 0;
+        let first = self.add_journal(text).and_then(|number| self.runs.saved(number)).cloned();
+        self.runs.shown.number = self.runs.free_number();
+        self.notice = matches!(ended, Ended::Crashed(_)).then_some(Notice::Skipped);
+        let Some(first) = first else { return self };
+        let is_touched = first.kind != RunKind::Untouched;
+        match (ended, first.record.inputs.split_last()) {
+            (Ended::Closed, _) => {
+                self.notice = is_touched.then_some(Notice::Suspended(first.number));
+            }
+            (Ended::Left, _) => {
+                self.change_run(|runs| runs.switch(first.number));
+                self.notice = is_touched.then_some(Notice::Continued);
+            }
+            (Ended::Crashed(1), Some((last, before))) => {
+                self.change_run(|runs| runs.switch(first.number));
+                self.show_branch(&first.record, before.len(), last.at, OnReady::default());
+                self.notice = Some(Notice::Restored);
+            }
+            (Ended::Crashed(_), _) => {}
+        }
+        self
+    }
+}
