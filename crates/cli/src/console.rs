@@ -71,7 +71,7 @@ pub(crate) fn console(options: &Options) -> Result<Ending> {
 /// What the scenario does until a moment. If a step is under way then, it is as if its commands had
 /// been typed: what it would do next is left to the console.
 fn typed_until(saved: Saved, at: Millis) -> Result<Saved> {
-    let run = Playback::begin(saved.clone(), Some(at))?.finish(|_| {});
+    let run = Playback::begin(saved.clone(), Some(at))?.finish(|_| {}).run;
     if run.is_idle() {
         return Ok(Saved { record: run.record().clone(), ..saved });
     }
@@ -218,6 +218,9 @@ impl Console {
             exchange.print_answer(out)?;
             self.has_failed |= exchange.failed;
         }
+        if is_wait {
+            self.report_limit(out)?;
+        }
         if is_help {
             for (usage, what) in OWN {
                 writeln!(out, "{usage:<62} {what}")?;
@@ -264,7 +267,12 @@ impl Console {
             exchange.print(out, &self.run, &mut last_step)?;
             self.has_failed |= exchange.failed;
         }
-        Ok(())
+        Ok(self.report_limit(out)?)
+    }
+
+    /// Says why no more time passes, if the run has reached a limit.
+    fn report_limit(&mut self, out: &mut impl Write) -> io::Result<()> {
+        self.run.limit().map_or(Ok(()), |limit| self.refuse(out, &limit.text(Lang::En)))
     }
 
     fn refuse(&mut self, out: &mut impl Write, why: &str) -> io::Result<()> {

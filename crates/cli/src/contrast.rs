@@ -17,7 +17,7 @@ use view::why::WhyGraph;
 
 use crate::Ending;
 use crate::report::{self, Expected, Fact};
-use crate::source::{self, Playback, Source};
+use crate::source::{self, Playback, Played, Source};
 use crate::terminal::{self, BOLD};
 
 /// What to run, under which two releases, and until when.
@@ -74,7 +74,7 @@ pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     let (a, b) = (worlds.next().unwrap_or(faulty), worlds.next().unwrap_or(fixed));
     saved.record.worlds =
         vec![options.a.map_or(a, source::world), options.b.map_or(b, source::world)];
-    let run = Playback::begin(saved, options.until)?.finish(|_| {});
+    let Played { run, cut_short } = Playback::begin(saved, options.until)?.finish(|_| {});
     let divergence = run.divergence().map(|divergence| difference(&run, divergence));
     let worlds = run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release));
     let worlds: Vec<WorldSummary> = worlds.collect();
@@ -98,7 +98,7 @@ pub(crate) fn contrast(options: &Options) -> Result<Ending> {
         Expected::print(&expected, &run, &mut out)?;
     }
     out.flush()?;
-    Ok(Expected::ending(&expected))
+    Ok(cut_short.unwrap_or(Expected::ending(&expected)))
 }
 
 fn difference(run: &Run, divergence: &Divergence) -> Difference {

@@ -10,7 +10,7 @@ use view::answer::Precheck;
 
 use crate::Ending;
 use crate::progress::Progress;
-use crate::source::{self, Playback, Source};
+use crate::source::{self, Playback, Played, Source};
 use crate::terminal;
 
 /// What to check, and when.
@@ -35,7 +35,7 @@ pub(crate) struct Options {
 pub(crate) fn precheck(options: &Options) -> Result<Ending> {
     let Options { source, table, tikv, at, json } = options;
     let saved = source.load_in(*tikv)?;
-    let run = Playback::begin(saved, *at)?.finish(|_| {});
+    let Played { run, cut_short } = Playback::begin(saved, *at)?.finish(|_| {});
     let cluster = &run.worlds()[0].cluster;
     let found = Precheck::of(cluster, table, Lang::En);
     let mut found = found.map_err(|_| anyhow!("there is no table {table}; {}", tables(cluster)))?;
@@ -50,7 +50,7 @@ pub(crate) fn precheck(options: &Options) -> Result<Ending> {
         writeln!(out, "{}", found.text(Lang::En))?;
     }
     out.flush()?;
-    Ok(Ending::of(found.healthy))
+    Ok(cut_short.unwrap_or(Ending::of(found.healthy)))
 }
 
 fn tables(cluster: &Cluster) -> String {

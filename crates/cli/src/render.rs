@@ -10,7 +10,7 @@ use view::export::svg::svg;
 use view::narration::Names;
 use view::{ClusterView, Projector};
 
-use crate::source::{self, Language, Playback, Source};
+use crate::source::{self, Language, Playback, Played, Source};
 use crate::{Ending, terminal};
 
 /// What to render, and as what.
@@ -64,7 +64,7 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
     let playback = Playback::begin(options.source.load_in(options.tikv)?, options.at)?;
     let mut projector = Projector::default();
     let mut views: Vec<ClusterView> = Vec::new();
-    let run = playback.finish(|run| {
+    let Played { run, cut_short } = playback.finish(|run| {
         // Only a trace has room for more than the last view.
         if !matches!(options.format, Format::Itf) {
             views.clear();
@@ -86,5 +86,5 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
         Format::Shiviz => shiviz(events, until, &names),
     };
     terminal::print_document(text.as_bytes())?;
-    Ok(Ending::AsExpected)
+    Ok(cut_short.unwrap_or(Ending::AsExpected))
 }

@@ -14,7 +14,7 @@ use view::summary::WorldSummary;
 
 use crate::Ending;
 use crate::report::{self, Expected};
-use crate::source::{self, Playback, Source};
+use crate::source::{self, Playback, Played, Source};
 use crate::terminal::{self, BAD, WARNING};
 use crate::transcript::{Exchange, Transcript};
 
@@ -73,7 +73,7 @@ struct Report<'a> {
 pub(crate) fn run(options: &Options) -> Result<Ending> {
     let mut playback = Playback::begin(options.source.load_in(options.tikv)?, options.until)?;
     let transcript = Transcript::of(&mut playback.run);
-    let run = playback.finish(|_| {});
+    let Played { run, cut_short } = playback.finish(|_| {});
     let world = WorldSummary::of(&run.worlds()[0].cluster, run.worlds()[0].release);
     let expected = Expected::of(&run);
     let mut out = terminal::stdout();
@@ -93,7 +93,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
         }
     }
     out.flush()?;
-    Ok(Expected::ending(&expected))
+    Ok(cut_short.unwrap_or(Expected::ending(&expected)))
 }
 
 /// Prints what was typed and answered, and between it the log, where it is asked for.

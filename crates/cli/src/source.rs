@@ -8,15 +8,15 @@ use anyhow::{Context, Result, anyhow, bail};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
-    FileError, Input, Opened, Record, RecordedOutcome, Replay, Run, RunInput, Saved, Scenario,
-    Target, library, release_named, release_note,
+    FileError, Input, Opened, Outcome, Record, RecordedOutcome, Replay, Run, RunInput, Saved,
+    Scenario, Target, library, release_named, release_note,
 };
 use sim::ids::SECOND;
 use sim::{Knobs, Millis, Release};
 use view::Lang;
 
 use crate::progress::Progress;
-use crate::{help, terminal};
+use crate::{Ending, help, terminal};
 
 /// What to run, and how long.
 #[derive(Args)]
@@ -114,7 +114,7 @@ impl Playback {
     }
 
     /// Plays it to its end, and looks at it once a simulated second.
-    pub(crate) fn finish(mut self, mut look: impl FnMut(&Run)) -> Run {
+    pub(crate) fn finish(mut self, mut look: impl FnMut(&Run)) -> Played {
         let mut progress = Progress::begin();
         loop {
             let next = self.replay.next(&mut self.run);
@@ -124,10 +124,28 @@ impl Playback {
             match next {
                 Some(next) => self.run.advance(next.min(second)),
                 None if self.awaits_script && !self.run.is_idle() => self.run.advance(second),
-                None => return self.run,
+                None => break,
             }
         }
+        // A run may also end exactly at the limit.
+        let outcomes = self.run.issued().last().into_iter().flat_map(|issued| &issued.outcomes);
+        let was_waiting =
+            outcomes.flatten().any(|outcome| matches!(outcome, Outcome::NotReached(_)));
+        let had_more = self.run.now() < self.replay.until() || self.awaits_script && was_waiting;
+        let limit = self.run.limit().filter(|_| had_more);
+        drop(progress);
+        if let Some(limit) = limit {
+            terminal::print_note(&limit.text(Lang::En));
+        }
+        Played { run: self.run, cut_short: limit.map(|_| Ending::NotEnoughData) }
     }
+}
+
+/// A run at the end of its playback.
+pub(crate) struct Played {
+    pub(crate) run: Run,
+    /// The ending that replaces any verdict if a limit has stopped the run early.
+    pub(crate) cut_short: Option<Ending>,
 }
 
 /// Whether a run took the scenario as it is written to its end: only then what the scenario expects
@@ -150,7 +168,7 @@ pub(crate) fn saved(name: &str) -> Result<Saved> {
     let Opened { saved, outcome, .. } = open(name)?;
     if outcome.is_some() {
         let (run, replay) = Replay::begin(saved.scenario.clone(), saved.record.clone())?;
-        let run = Playback { run, replay, awaits_script: false }.finish(|_| {});
+        let run = Playback { run, replay, awaits_script: false }.finish(|_| {}).run;
         compare_outcome(outcome.as_ref(), &run);
     }
     Ok(saved)

@@ -9,7 +9,7 @@ use sim::Release;
 use view::Lang;
 
 use crate::Ending;
-use crate::source::{self, Playback};
+use crate::source::{self, Playback, Played};
 use crate::terminal::{self, BAD, GOOD};
 
 /// The runs to check.
@@ -34,10 +34,11 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     for name in names {
         let Opened { saved, outcome, .. } = source::open(&name)?;
         let title = saved.scenario.title.get(Lang::En).to_owned();
-        let run = Playback::begin(saved, None)?.finish(|_| {});
+        let Played { run, cut_short } = Playback::begin(saved, None)?.finish(|_| {});
         out.flush()?;
         source::compare_outcome(outcome.as_ref(), &run);
-        match fault(&run) {
+        let stopped = cut_short.map(|_| "the run has stopped at a limit".to_owned());
+        match stopped.or_else(|| fault(&run)) {
             None => {
                 let commands = run.attempt(0).map_or(0, |attempt| attempt.commands);
                 writeln!(out, "{GOOD}solved{GOOD:#}      {title}, {commands} commands")?;

@@ -154,6 +154,16 @@ fn a_wait_ends_at_the_time_limit() {
 }
 
 #[test]
+fn only_a_run_that_a_limit_cuts_short_fails() {
+    let (succeeded, output) = program("run", &case("day-31.scn"), "");
+    assert!(succeeded, "{output}");
+    let cluster = "scenario x\nstore 1 tikv stopped\nregion 10 keys .. voters 1\n";
+    let scenario = format!("{cluster}step\ntitle en Long\n    stop pd\n    wait 40d\n");
+    let (succeeded, output) = program("run", &scenario, "");
+    assert!(!succeeded && output.contains("31 days"), "{output}");
+}
+
+#[test]
 fn a_wait_ends_at_the_history_limit() {
     let cluster = "scenario x\nstore 1,2 tikv\nstore 3 tikv stopped\ntable a.b\n\
         region 10 table a.b rows .. leader 1 voters 1 2 3\n";

@@ -31,7 +31,7 @@ pub mod story {
 pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Scenario, Step, Text};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
-    RecordedOutcome, Saved, moment, release_notes,
+    RecordedOutcome, Saved, moment,
 };
 pub use release_note::{release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};

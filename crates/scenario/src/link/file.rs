@@ -19,10 +19,11 @@
 //! Without the line `run` and what follows, it is a scenario at its beginning. A scenario of the
 //! library can be given by one line, as links do: `scenario tikv-18440 revision 2`.
 
+use sim::limits::MAX_RUN_MS;
 use sim::{Knobs, Millis, Release};
 
 use super::world::{Difference, difference, knob_named, world};
-use super::{LONGEST_RUN_MS, MOST_WORLDS, Opened, Saved};
+use super::{MOST_WORLDS, Opened, Saved};
 use crate::file::{FileError, reader};
 use crate::run::Target;
 use crate::run::record::{Input, Record, RunInput, check};
@@ -301,5 +302,5 @@ fn next_moment(words: &mut Words<'_>) -> Result<Millis, ParseError> {
     let what = "expect-moment";
     let word = words.clone().word(what)?;
     let ms = words.span()?;
-    if ms <= LONGEST_RUN_MS { Ok(Millis(ms)) } else { Err(word.expected("expect-days")) }
+    if ms <= MAX_RUN_MS { Ok(Millis(ms)) } else { Err(word.expected("expect-days")) }
 }

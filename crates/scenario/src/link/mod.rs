@@ -25,7 +25,7 @@ use crate::run::record::Record;
 pub use error::LinkError;
 pub use file::moment;
 pub use outcome::RecordedOutcome;
-pub use query::{QueryError, release_notes};
+pub use query::QueryError;
 
 /// The version of the links that are written.
 const VERSION: u64 = 2;
@@ -35,8 +35,6 @@ pub const MAX_LINK_CHARS: usize = 131_072;
 pub const MAX_LINK_TEXT_BYTES: usize = 1 << 20;
 /// The level of compression, of 10.
 const LEVEL: u8 = 9;
-/// The longest run: 31 days, in milliseconds.
-const LONGEST_RUN_MS: u64 = 31 * 24 * sim::ids::HOUR;
 /// The most worlds there are side by side.
 pub const MOST_WORLDS: usize = 4;
 

@@ -9,11 +9,12 @@
 
 use std::fmt;
 
+use sim::limits::MAX_RUN_MS;
 use sim::{Millis, Release};
 use text::text;
 
 use super::error::quoted;
-use super::{LONGEST_RUN_MS, MOST_WORLDS, Opened, Saved, address};
+use super::{MOST_WORLDS, Opened, Saved, address};
 use crate::file::{Scenario, Text};
 use crate::release_note::{release_named, release_note};
 use crate::run::record::{Input, RunInput};
@@ -115,7 +116,7 @@ impl Opened {
             saved.record.seed = number("seed", seed, u64::MAX)?;
         }
         if let Some(at) = given.at {
-            saved.record.until = Millis(number("at", at, LONGEST_RUN_MS)?);
+            saved.record.until = Millis(number("at", at, MAX_RUN_MS)?);
             saved.record.inputs = every_step(&saved.scenario);
         }
         if let Some(cure) = given.cure {
@@ -179,11 +180,6 @@ impl Saved {
         }
         Some(query)
     }
-}
-
-/// What is to be said of the releases that such an address names. See [`release_note`].
-pub fn release_notes(query: &str) -> Vec<Text> {
-    Opened::from_query(query).ok().flatten().map(|opened| opened.notices).unwrap_or_default()
 }
 
 /// The revision of an address without `rev`. Times and cures belong to the steps that they were
