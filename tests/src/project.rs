@@ -43,7 +43,7 @@ fn collect(folder: &Path, ending: &str, paths: &mut Vec<PathBuf>) -> Result<()> 
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if path.is_dir() {
-            if !name.starts_with('.') && name != "target" {
+            if !name.starts_with('.') && name != "target" && name != "node_modules" {
                 collect(&path, ending, paths)?;
             }
         } else if name.ends_with(ending) {

@@ -54,6 +54,26 @@ fn random_sessions_do_not_panic() {
     }
 }
 
+/// Each file of `no_panic/found` is a session as the search reports it.
+#[test]
+fn sessions_that_once_panicked_are_accepted() -> anyhow::Result<()> {
+    let files = tests::project::files("tests/tests/no_panic/found", ".txt")?;
+    assert!(!files.is_empty());
+    for file in files {
+        let (head, lines) = file.text.split_once("\n\n").expect("an empty line ends the cluster");
+        let [release, seed, cluster] = head.splitn(3, '\n').collect::<Vec<_>>()[..] else {
+            panic!("{} lacks its release or seed", file.path);
+        };
+        let release = Release::from_name(release.trim_start_matches("# TiKV ")).expect("a release");
+        let seed = seed.trim_start_matches("seed ").parse()?;
+        let mut session = Session::new(&Start { cluster: cluster.to_owned(), release, seed });
+        for line in lines.lines() {
+            assert!(session.play(line), "{}: {line}", file.path);
+        }
+    }
+    Ok(())
+}
+
 #[test]
 fn a_planted_panic_is_caught_and_shortened() {
     let play = |lines: &[String]| {

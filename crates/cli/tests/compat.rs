@@ -87,7 +87,7 @@ fn deprecated_fields_equal_their_replacements() -> Result<()> {
 
 #[test]
 fn notices_go_to_standard_error_once() -> Result<()> {
-    let link = include_str!("../../../tests/cases/ends-differently.link").trim();
+    let link = include_str!("../../../tests/inputs/ends-differently.link").trim();
     let differs = "Cluster A, exercise solved: was yes, now no.";
     for (line, status, notice) in [
         ("run scenarios/tikv-9590.scn --until 1s --json", 0, "It opens as 5.0.0-rc"),

@@ -43,7 +43,7 @@ fn is_own_scenario_at_its_moment(browser: &Browser) -> Result<()> {
 #[test]
 fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Result<()> {
     let story =
-        Story::tell(&Scenario::parse("user-text.scn", include_str!("../../cases/user-text.scn"))?);
+        Story::tell(&Scenario::parse("user-text.scn", include_str!("../../inputs/user-text.scn"))?);
     let bundle = Bundle::of_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");

@@ -42,7 +42,9 @@ pub(super) struct Generator<'a> {
 
 impl<'a> Generator<'a> {
     pub(super) fn new(rules: &'a Rules, seed: u64) -> Generator<'a> {
-        Generator { rules, prng: Prng::new(seed), steps: vec!["@session".to_owned()], focus: None }
+        let is_dense = super::SEEDS <= seed && seed % 2 == 1;
+        let session = if is_dense { "@dense-session" } else { "@session" };
+        Generator { rules, prng: Prng::new(seed), steps: vec![session.to_owned()], focus: None }
     }
 
     /// The lines of a scenario file that describe a cluster.

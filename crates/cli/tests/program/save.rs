@@ -35,7 +35,7 @@ fn a_script_can_save_to_the_same_name_again() -> Result<()> {
         let (status, text) = outcome(regionscope(CAPS, call, &input).current_dir(&folder));
         assert_eq!(status, Some(0), "{text}");
         let saved = fs::read_to_string(folder.path().join("out"))?;
-        assert!(saved.contains(&format!("until {seconds}s")), "{saved}");
+        assert!(saved.contains(&format!("wait {seconds}s")), "{saved}");
     }
     Ok(())
 }

@@ -66,7 +66,7 @@ fn the_four_runs_of_55eb78a_survive_the_migration() {
 #[test]
 fn a_link_says_so_only_if_it_ends_differently() {
     let mut tab = Tab::new(&MemoryArea::default());
-    tab.paste(fixture!("cases/ends-differently.link"));
+    tab.paste(fixture!("inputs/ends-differently.link"));
     let notes = &tab.model.share.notes;
     assert!(notes.iter().any(|note| note.en.contains("ends differently")), "{notes:?}");
     tab.send(Msg::Share(ShareMsg::Show));

@@ -137,7 +137,7 @@ impl PeerFsm {
         // A pre-vote promises nothing. These votes are written down, so that two peers of the
         // region cannot become force leader in the same term.
         self.node.raft.pre_vote = false;
-        self.drive(ctx, |node| node.campaign().expect("MsgHup is never refused"));
+        self.start_election(ctx);
         if self.node.raft.state != StateRole::Candidate {
             self.node.raft.pre_vote = true;
             return self.refuse_force_leader(ForceLeaderRefusal::CannotCampaign, cause, ctx);

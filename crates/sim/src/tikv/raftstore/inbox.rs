@@ -157,6 +157,8 @@ impl Store {
         let (region, store, id) = (envelope.region, self.id(), envelope.to.id);
         let mut storage = PeerStorage::uninitialized(region);
         storage.hard_state = self.hard_states.remove(&region).unwrap_or_default();
+        // Only term and vote carry over. A peer that tikv-ctl left without members had a log.
+        storage.hard_state.commit = 0;
         let mut fsm = PeerFsm::new(store, id, storage, 1, envelope.cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
         self.peers.insert(region, Box::new(fsm));

@@ -236,8 +236,15 @@ impl PeerFsm {
 
     /// Stands for election at once, as a new region's first peer does.
     pub(crate) fn campaign(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        self.drive(ctx, |node| node.campaign().expect("MsgHup is never refused"));
+        self.start_election(ctx);
         self.handle_ready(ctx, out);
+    }
+
+    /// Makes raft-rs stand for election, unless the peer is still applying a snapshot.
+    pub(super) fn start_election(&mut self, ctx: &mut Context) {
+        if !self.is_applying_snapshot() {
+            self.drive(ctx, |node| node.campaign().expect("MsgHup is never refused"));
+        }
     }
 
     /// Keeps the raft-base-tick going, from sleep if need be.
