@@ -177,15 +177,6 @@ fn a_command_with_the_id_zero_does_not_cost_an_old_run() -> Result<()> {
     Ok(())
 }
 
-/// Test builds always have the feature, so only the manifest shows whether the product has it.
-#[test]
-fn the_product_reads_the_tikv_test_commands_of_old_runs() {
-    let manifest = include_str!("../../crates/scenario/Cargo.toml");
-    let mut tables = manifest.split("\n[");
-    let dependencies = tables.find(|table| table.starts_with("dependencies]"));
-    assert!(dependencies.is_some_and(|table| table.contains("\"tikv-test\"")));
-}
-
 #[test]
 fn knob_values_keep_their_meaning() -> Result<()> {
     for commit in [OLD, RELEASED] {

@@ -22,7 +22,6 @@ mod select;
 mod stores;
 mod tables;
 mod tikv_ctl;
-#[cfg(feature = "tikv-test")]
 mod tikv_test;
 mod tiup;
 mod waits;
@@ -69,7 +68,6 @@ const SYNTAX: &[&[Syntax]] = &[
     policies::SYNTAX,
     select::SYNTAX,
     waits::SYNTAX,
-    #[cfg(feature = "tikv-test")]
     tikv_test::SYNTAX,
 ];
 

@@ -69,7 +69,6 @@ fn line(command: &Command) -> String {
         Command::Upgrade(release) => tiup::upgrade_line(*release),
         // Nobody types this: the page has a list for it, and a saved run its own line.
         Command::SetKnobs(_) => "# behavior".to_owned(),
-        #[cfg(feature = "tikv-test")]
         Command::TikvTest(action) => crate::tikv_test::line(action),
     }
 }
@@ -108,7 +107,6 @@ pub fn sentence(command: &Command, lang: Lang) -> String {
         | Command::Table(_)
         | Command::Tiup(_)
         | Command::Upgrade(_) => ran(command, lang),
-        #[cfg(feature = "tikv-test")]
         Command::TikvTest(_) => ran(command, lang),
     }
 }

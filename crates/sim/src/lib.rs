@@ -108,7 +108,6 @@ pub use cluster::{Advice, Advisor, Cluster, DeadReason, Flight};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };
-#[cfg(feature = "tikv-test")]
 pub use proto::command::{ClientRequest, TikvTest};
 pub use proto::event::{Event, EventKind};
 pub use proto::refusal::Refusal;

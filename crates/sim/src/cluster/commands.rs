@@ -57,7 +57,6 @@ impl Cluster {
             Command::Pd(command) => self.pd.check(self.ctx.now, command),
             Command::Tiup(asked) => self.check_command(&self.of_tiup(asked)?),
             Command::Upgrade(_) | Command::SetKnobs(_) => Ok(()),
-            #[cfg(feature = "tikv-test")]
             Command::TikvTest(action) => self.check_tikv_test(action),
         }
     }
@@ -191,7 +190,6 @@ impl Cluster {
                 self.ctx.knobs = *knobs;
                 self.pd.set_knobs(*knobs);
             }
-            #[cfg(feature = "tikv-test")]
             Command::TikvTest(action) => self.do_tikv_test(action, cause),
         }
     }

@@ -14,7 +14,6 @@ mod history;
 pub mod invariants;
 mod store_life;
 mod tables;
-#[cfg(feature = "tikv-test")]
 mod tikv_test;
 
 pub use advice::{Advice, Advisor};
@@ -646,7 +645,6 @@ fn fold_pd(pd: &Pd, digest: &mut Fingerprint) {
         .iter()
         .flat_map(|rule| rule.location_labels.iter().chain([&rule.isolation_level]));
     apart.filter(|label| !label.is_empty()).for_each(|label| digest.bytes(label.as_bytes()));
-    #[cfg(feature = "tikv-test")]
     for (store, plan) in pd.plans_waiting() {
         digest.number(store.0 << 32 ^ plan.step);
     }

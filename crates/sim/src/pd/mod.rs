@@ -15,7 +15,6 @@ mod commands;
 pub mod decision;
 pub mod fit;
 pub mod identity;
-#[cfg(feature = "tikv-test")]
 mod injected;
 pub mod leader;
 #[cfg(test)]
@@ -65,7 +64,6 @@ use crate::proto::setup::{Setup, StoreSetup};
 use balance_leader::BalanceLeader;
 use balance_region::BalanceRegion;
 use fit::RegionFit;
-#[cfg(feature = "tikv-test")]
 use injected::InjectedPlans;
 use leader::{Collecting, Disk, PdState};
 use limits::StoreLimits;
@@ -111,7 +109,6 @@ pub struct Pd {
     schedulers: Schedulers,
     merging: Merging,
     halt: Halt,
-    #[cfg(feature = "tikv-test")]
     injected: InjectedPlans,
 }
 
@@ -161,7 +158,6 @@ impl Pd {
             schedulers: Schedulers::default(),
             merging: Merging::default(),
             halt: Halt::Active,
-            #[cfg(feature = "tikv-test")]
             injected: InjectedPlans::default(),
         }
     }
@@ -245,7 +241,6 @@ impl Pd {
             self.notice_status(now, store, None, events);
         }
         self.replication.acknowledge(store, heartbeat.replication);
-        #[cfg(feature = "tikv-test")]
         self.injected.note(store, heartbeat.report.as_ref());
         // PD cannot call a store. A recovery plan has to wait for the store's next heartbeat, and
         // travels with the response. PD: `HandleStoreHeartbeat`.
@@ -253,7 +248,6 @@ impl Pd {
         let (plan, cause) = self.recovery.on_store_heartbeat(now, store, heartbeat.report, env);
         self.after_recovery(now, events);
         let replication = self.replication.status().cloned();
-        #[cfg(feature = "tikv-test")]
         let (plan, cause) = match plan {
             Some(_) => (plan, cause),
             None => self.injected.fetch(now, store, events),

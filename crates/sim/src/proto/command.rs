@@ -9,7 +9,6 @@ use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::Key;
 use crate::base::release::{Knobs, Release};
 use crate::base::store::{Engine, StoreMeta};
-#[cfg(feature = "tikv-test")]
 use crate::proto::message::{PeerChange, RecoveryPlan};
 use crate::proto::policy::PlacementPolicy;
 pub use crate::proto::replication::{ReplicationMode, ReplicationOption};
@@ -94,7 +93,6 @@ pub enum Command {
     /// upgrade, but nothing restarts. Nobody can type it.
     SetKnobs(Knobs),
     /// `tikv-test …`: what no operator can do, but TiKV's own tests do.
-    #[cfg(feature = "tikv-test")]
     TikvTest(TikvTest),
 }
 
@@ -400,7 +398,6 @@ pub enum Halt {
 
 /// What TiKV's own tests do to a cluster, with a PD of their own that carries out their steps.
 /// TiKV: `components/test_raftstore`.
-#[cfg(feature = "tikv-test")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TikvTest {
     /// `tikv-test plan N …`: PD's answer to the store's next heartbeat carries this plan of unsafe
@@ -443,7 +440,6 @@ pub enum TikvTest {
 }
 
 /// What a client asks of a region. kvproto: `raft_cmdpb.CmdType`.
-#[cfg(feature = "tikv-test")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientRequest {
     /// A write, which is an entry of the region's log.

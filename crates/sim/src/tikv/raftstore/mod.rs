@@ -427,7 +427,6 @@ impl Store {
     }
 
     /// The peer of a region is told to end its force leader.
-    #[cfg(feature = "tikv-test")]
     pub(crate) fn exit_force_leader(&mut self, region: RegionId, ctx: &mut Context) {
         self.with_peer(region, ctx, PeerFsm::exit_force_leader);
     }

@@ -461,7 +461,6 @@ impl PeerFsm {
     }
 
     /// Cuts the log behind what is applied, also where a member still lacks entries.
-    #[cfg(feature = "tikv-test")]
     pub(crate) fn compact_log(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.wake(ctx);
         self.propose_compaction(self.applied_index(), ctx);

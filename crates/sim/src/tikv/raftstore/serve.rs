@@ -100,7 +100,6 @@ impl PeerFsm {
     }
 
     /// One write at the leader, by command.
-    #[cfg(feature = "tikv-test")]
     pub(crate) fn put(&mut self, ctx: &mut Context, out: &mut Outbox) {
         if self.is_leader() && self.force_leader.is_none() && self.merge_state().is_none() {
             let table = self.region().start.table().unwrap_or(TableId(0));
