@@ -1,19 +1,11 @@
 //! A library scenario changes its cluster or commands only by a new revision.
 
 use anyhow::{Context, Result};
+use scenario::revision::script;
 use scenario::{Opened, Saved, Scenario, library, revision};
 use tests::project;
 
 const CHECKSUMS: &str = include_str!("../../crates/scenario/revisions/checksums.txt");
-
-/// The lines of a scenario that decide how a saved run replays and whether it is solved.
-fn script(mut scenario: Scenario) -> String {
-    const PROSE: [&str; 8] = ["title", "opening", "text", "look", "say", "broken", "whole", "hint"];
-    scenario.causes.clear();
-    scenario.expectations.clear();
-    let is_prose = |line: &&str| line.split(' ').next().is_some_and(|word| PROSE.contains(&word));
-    scenario.to_string().lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
-}
 
 fn checksum_line(id: &str, number: u64) -> Option<String> {
     let mut crc = flate2::Crc::new();
@@ -87,5 +79,15 @@ fn an_earlier_revision_is_announced_and_survives_sharing() -> Result<()> {
     assert_eq!(Opened::from_link(&restored.link())?, opened);
     let newer = Opened::from_file("link", "scenario pd-10350 revision 99").expect_err("it is new");
     assert!(newer.to_string().contains("newer RegionScope"), "{newer}");
+    Ok(())
+}
+
+#[test]
+fn only_rewording_keeps_a_scenario_in_the_library() -> Result<()> {
+    let mut scenario = library::load("pd-10350").context("it is in the library")?;
+    scenario.title.en.push_str(", reworded");
+    assert!(revision::is_in_library(&scenario));
+    scenario.exercise.as_mut().context("it has an exercise")?.goals.pop();
+    assert!(!revision::is_in_library(&scenario));
     Ok(())
 }

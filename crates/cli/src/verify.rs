@@ -74,7 +74,7 @@ fn fault(run: &Run) -> Option<String> {
     let Some(exercise) = &scenario.exercise else {
         return Some("this incident has no exercise".to_owned());
     };
-    if revision::of(scenario).is_none() {
+    if !revision::is_in_library(scenario) {
         return Some("the scenario was changed".to_owned());
     }
     let release = scenario.releases[0];

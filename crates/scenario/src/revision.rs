@@ -67,6 +67,22 @@ pub fn of(scenario: &Scenario) -> Option<u64> {
     numbers.find(|number| load(id, *number).as_ref() == Some(scenario))
 }
 
+/// Whether a scenario is a revision of the library apart from its wording. A run file has the texts
+/// of the version that saved it.
+pub fn is_in_library(scenario: &Scenario) -> bool {
+    let (id, own) = (&scenario.id, script(scenario.clone()));
+    (1..=current(id)).filter_map(|number| load(id, number)).any(|known| script(known) == own)
+}
+
+/// The lines of a scenario that decide how a saved run replays and whether it is solved.
+pub fn script(mut scenario: Scenario) -> String {
+    const PROSE: [&str; 8] = ["title", "opening", "text", "look", "say", "broken", "whole", "hint"];
+    scenario.causes.clear();
+    scenario.expectations.clear();
+    let is_prose = |line: &&str| line.split(' ').next().is_some_and(|word| PROSE.contains(&word));
+    scenario.to_string().lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
+}
+
 /// The notice for a run that uses an earlier revision.
 pub(crate) fn notice(id: &str, revision: u64) -> Option<Text> {
     earlier_file(id, revision)?;
