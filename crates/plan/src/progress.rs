@@ -195,7 +195,12 @@ impl Progress {
             Stage::Failed => text!(lang, "progress-failed", error),
         };
         let waits: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
-        let waits = (self.stage.is_running() && !waits.is_empty())
+        // The usual duration would reassure where the wait is for dead stores.
+        let is_stuck = self
+            .departures
+            .iter()
+            .any(|one| matches!(one, Departure::Hangs(_) | Departure::Overlooked(_)));
+        let waits = (self.stage.is_running() && !is_stuck && !waits.is_empty())
             .then(|| text!(lang, "progress-waits", stores = list(lang, &waits)));
         let ahead = (!self.tiflash_ahead.is_empty()).then(|| {
             text!(lang, "progress-tiflash-ahead", regions = list(lang, &self.tiflash_ahead))
