@@ -67,6 +67,10 @@ function reportIfFatal(error) {
 
 addEventListener("error", (event) => reportIfFatal(event.error));
 addEventListener("unhandledrejection", (event) => reportIfFatal(event.reason));
+// The browser asks before it drops work that it could not store. After a crash, the dialog has asked.
+addEventListener("beforeunload", (event) => {
+  if (!runs.isStored && !crashed) event.preventDefault();
+});
 // Escape would leave a dead page without an explanation.
 dialog.addEventListener("close", () => crashed && dialog.showModal());
 element("crash-reload").addEventListener("click", () => location.reload());

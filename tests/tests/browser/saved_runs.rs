@@ -124,6 +124,34 @@ fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()
 }
 
 #[test]
+fn a_denied_storage_warns_in_front_of_the_console_and_before_leaving() -> Result<()> {
+    let browser = Browser::open("denied storage")?;
+    begin_work(&browser)?;
+    let asks = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+    ensure!(browser.execute(asks, &[])? == false, "saved work needs no question");
+    let deny = "for (const method of ['getItem', 'setItem', 'removeItem', 'key'])
+            Storage.prototype[method] = () => { throw new DOMException('', 'SecurityError'); };
+        delete Navigator.prototype.clipboard;";
+    browser.execute(deny, &[])?;
+    enter(&browser, "stop store 1")?;
+    enter(&browser, "pd-ctl store")?;
+    wait_for_text(&browser, "[data-testid=last-answer]", "state_name")?;
+    let is_in_front = "const button = document.querySelector('[data-testid=download-unsaved]');
+        const { x, y, width, height } = button.getBoundingClientRect();
+        return document.elementFromPoint(x + width / 2, y + height / 2) === button;";
+    ensure!(browser.execute(is_in_front, &[])? == true, "the warning is covered");
+    ensure!(browser.execute(asks, &[])? == true, "the page can be left without a question");
+    ensure!(download(&browser, "[data-testid=download-unsaved]")?.contains("stop store 1"));
+    browser.test_id("open-share")?.click()?;
+    browser.test_id("copy-link")?.click()?;
+    let is_selected = "const link = document.getElementById('share-link');
+        return link.selectionEnd - link.selectionStart === link.value.length;";
+    browser.wait_until("the selected link", || Ok(browser.execute(is_selected, &[])? == true))?;
+    ensure!(browser.count("#crash[open]")? == 0, "the page needs a clipboard");
+    Ok(())
+}
+
+#[test]
 fn old_storage_opens_beside_damaged_values() -> Result<()> {
     let browser = Browser::open("old storage")?;
     browser.test_id("play")?;

@@ -45,12 +45,12 @@ pub(crate) fn on_fragment(callback: impl Fn(Address) + 'static) -> Option<EventL
 /// selected.
 pub(crate) fn copy(text: &str, callback: impl Fn(bool) + 'static) {
     // Only over a safe connection is there a clipboard at all.
-    let window = web_sys::window().filter(|window| window.is_secure_context());
-    let Some(window) = window else {
+    let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
+    let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
         select_link();
         return callback(false);
     };
-    when_settled(&window.navigator().clipboard().write_text(text), move |failed| {
+    when_settled(&clipboard.write_text(text), move |failed| {
         let copied = failed.is_undefined();
         if !copied {
             select_link();
