@@ -2,7 +2,7 @@
 const section = /** @type {HTMLElement} */ (document.querySelector(".embedding"));
 const [dialog] = section.getElementsByTagName("dialog");
 const [opener] = section.getElementsByTagName("button");
-const [form] = dialog.getElementsByTagName("form");
+const [, form] = dialog.getElementsByTagName("form");
 const [preview] = dialog.getElementsByTagName("iframe");
 const [markdown, html] = dialog.getElementsByTagName("textarea");
 

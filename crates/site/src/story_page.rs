@@ -365,6 +365,10 @@ fn embed_dialog(story: &Story, place: Place<'_>) -> Html {
             data-address={address.to_owned()} data-id={story.id.clone()}
             data-en={story.title.get(Lang::En).to_owned()}
             data-zh={story.title.get(Lang::Zh).to_owned()}>
+            <form method="dialog">
+                <h2>{ lang.text("site-embed") }</h2>
+                <button>{ lang.text("embed-close") }</button>
+            </form>
             <form>
                 { choice("step", "embed-step", steps.collect()) }
                 { choice("theme", "embed-theme", vec![say("", "embed-system"),
@@ -378,7 +382,6 @@ fn embed_dialog(story: &Story, place: Place<'_>) -> Html {
             <iframe title={lang.text("embed-preview")} allow="fullscreen"></iframe>
             { result("embed-markdown") }
             { result("embed-html") }
-            <form method="dialog"><button>{ lang.text("embed-close") }</button></form>
         </dialog>
     }
 }
