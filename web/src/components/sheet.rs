@@ -12,6 +12,7 @@ use super::term;
 use super::world::name;
 use crate::effects;
 use crate::model::branches::BranchRow;
+use crate::model::runs::SavedRun;
 use crate::model::session::Bookmark;
 use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
@@ -89,7 +90,7 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let rows = model.branch_rows();
     let bookmarks = &model.runs.on_screen().bookmarks;
-    let others = model.runs.other_scenarios();
+    let others = model.runs.other_scenarios().concat();
     html! {
         <>
             <h3>{ lang.text("branches") }</h3>
@@ -107,30 +108,42 @@ fn history(model: &Model, send: &Callback<Msg>) -> Html {
             if !others.is_empty() {
                 <h3>{ lang.text("runs-of-other-scenarios") }</h3>
                 <ul class="branch-list">
-                    { for others.into_iter().map(|(number, title)| html! {
-                        <li class="branch">
-                            <p class="branch-head">
-                                <span class="letter">{ number }</span>
-                                <strong>{ title.get(lang).to_owned() }</strong>
-                                <button type="button" data-testid={format!("switch-{number}")}
-                                    onclick={send.reform(move |_| {
-                                        Msg::Branch(BranchMsg::Switch(number))
-                                    })}>
-                                    { lang.text("branch-show") }
-                                </button>
-                                <button type="button" data-testid={format!("delete-{number}")}
-                                    onclick={sends(send, Msg::Branch(BranchMsg::Delete(number)))}>
-                                    { lang.text("remove") }
-                                </button>
-                            </p>
-                        </li>
-                    }) }
+                    { for others.into_iter().map(|run| other_run(run, lang, send)) }
                 </ul>
             }
             <h3>{ lang.text("share-files") }</h3>
             <button type="button" data-testid="download-runs"
                 onclick={sends(send, Msg::Saving(SavingMsg::Download))}>
                 { lang.text("runs-download") }
+            </button>
+        </>
+    }
+}
+
+/// A run of another scenario. Its length tells it from the others with the same title.
+fn other_run(run: &SavedRun, lang: Lang, send: &Callback<Msg>) -> Html {
+    html! {
+        <li key={run.number} class="branch">
+            <p class="branch-head">
+                <span class="letter">{ run.number }</span>
+                <strong>{ run.scenario.title.get(lang).to_owned() }</strong>
+                <span class="mute">{ Elapsed(run.record.until).to_string() }</span>
+                { run_buttons(run.number, lang, send) }
+            </p>
+        </li>
+    }
+}
+
+fn run_buttons(number: u32, lang: Lang, send: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <button type="button" data-testid={format!("switch-{number}")}
+                onclick={sends(send, Msg::Branch(BranchMsg::Switch(number)))}>
+                { lang.text("branch-show") }
+            </button>
+            <button type="button" data-testid={format!("delete-{number}")}
+                onclick={sends(send, Msg::Branch(BranchMsg::Delete(number)))}>
+                { lang.text("remove") }
             </button>
         </>
     }
@@ -148,14 +161,7 @@ fn branch(row: &BranchRow, model: &Model, send: &Callback<Msg>) -> Html {
                 if row.is_shown {
                     <span class="tag accent">{ lang.text("branch-shown") }</span>
                 } else {
-                    <button type="button" data-testid={format!("switch-{number}")}
-                        onclick={sends(send, Msg::Branch(BranchMsg::Switch(number)))}>
-                        { lang.text("branch-show") }
-                    </button>
-                    <button type="button" data-testid={format!("delete-{number}")}
-                        onclick={sends(send, Msg::Branch(BranchMsg::Delete(number)))}>
-                        { lang.text("remove") }
-                    </button>
+                    { run_buttons(number, lang, send) }
                 }
             </p>
             { outcome(row, model) }

@@ -117,15 +117,17 @@ impl Runs {
         self.saved.iter().filter(|run| Rc::ptr_eq(&run.scenario, &self.shown.scenario))
     }
 
-    /// Of each other scenario the run that was shown last: its number and the scenario's title.
-    pub(crate) fn other_scenarios(&self) -> Vec<(u32, &Text)> {
-        let mut last: Vec<&SavedRun> = Vec::new();
-        for run in &self.saved {
-            last.retain(|other| !Rc::ptr_eq(&other.scenario, &run.scenario));
-            last.push(run);
+    /// The runs of each scenario that is not on the screen. The one that was left last comes last.
+    pub(crate) fn other_scenarios(&self) -> Vec<Vec<&SavedRun>> {
+        let mut groups: Vec<Vec<&SavedRun>> = Vec::new();
+        for run in self.saved.iter().filter(|run| !Rc::ptr_eq(&run.scenario, &self.shown.scenario))
+        {
+            let at = groups.iter().position(|group| Rc::ptr_eq(&group[0].scenario, &run.scenario));
+            let mut group = at.map(|at| groups.remove(at)).unwrap_or_default();
+            group.push(run);
+            groups.push(group);
         }
-        last.retain(|run| !Rc::ptr_eq(&run.scenario, &self.shown.scenario));
-        last.into_iter().map(|run| (run.number, &run.scenario.title)).collect()
+        groups
     }
 
     /// A saved run.

@@ -14,13 +14,14 @@ fn kept_after(model: &mut Model, msg: Msg) -> String {
 }
 
 fn titles(model: &Model) -> Vec<String> {
-    model.runs.other_scenarios().into_iter().map(|(_, title)| title.en.clone()).collect()
+    model.runs.other_scenarios().into_iter().map(|runs| runs[0].scenario.title.en.clone()).collect()
 }
 
 /// Goes back to the run of the other scenario.
 fn go_back(model: &mut Model) {
     let others = model.runs.other_scenarios();
-    let [(number, _)] = others[..] else { panic!("one other scenario: {others:?}") };
+    let [runs] = &others[..] else { panic!("one other scenario: {:?}", titles(model)) };
+    let number = runs[runs.len() - 1].number;
     switch(model, number);
 }
 
