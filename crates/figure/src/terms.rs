@@ -27,7 +27,7 @@ const EXPLAINED: [(&str, Option<&str>); 17] = [
     ("pd", None),
 ];
 
-/// The entries of [`EXPLAINED`], each with its Chinese name.
+/// The entries of `EXPLAINED`, each with its Chinese name.
 pub fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>)> {
     let entry = |id: &str| GLOSSARY.iter().find(|entry| entry.id == id);
     let zh = |key: Option<&'static str>| key.map(|key| Lang::Zh.text(key));
