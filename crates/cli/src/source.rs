@@ -160,7 +160,7 @@ pub(crate) fn is_whole(run: &Run) -> bool {
     has_ended && run.record().inputs.iter().all(is_of_scenario)
 }
 
-/// The run of [`open`], after a notice if a link's run now ends differently.
+/// The run of [`open()`], after a notice if a link's run now ends differently.
 ///
 /// The comparison needs a replay of its own: commands change the clusters, the seed or the end, and
 /// even dropping a cluster changes when a wait ends.
