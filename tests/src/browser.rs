@@ -294,6 +294,9 @@ impl Element<'_> {
 
     /// Clicks its middle, scrolling there first. Errors where something lies above it.
     pub fn click(&self) -> Result<()> {
+        // The driver does not wait for the end of the static pages' smooth scrolling.
+        let script = "document.documentElement.style.scrollBehavior = 'auto'";
+        self.session.post("execute/sync", &json!({ "script": script, "args": [] }))?;
         self.with(|session, id| session.post_to(id, "click", &json!({}))).map(drop)
     }
 
