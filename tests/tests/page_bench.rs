@@ -149,7 +149,8 @@ fn branching(browser: &Browser) -> Result<()> {
 
 /// The module's memory after ten recorded minutes of both worlds.
 fn memory(browser: &Browser) -> Result<()> {
-    let script = "return import('./regionscope.js').then(page => page.default())
+    let script = "return import(document.querySelector('[rel=modulepreload]').href)
+        .then(page => page.default())
         .then(wasm => Object.values(wasm).find(part => part instanceof WebAssembly.Memory))
         .then(memory => memory.buffer.byteLength / 1048576);";
     println!("page-memory\t{:.0} MB", number(&browser.execute(script, &[json!(null)])?)?);
