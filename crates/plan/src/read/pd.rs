@@ -113,11 +113,11 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
     }
     // Without a leader there is none, or one without an id.
     found.leader = value.get("leader").and_then(|peer| number(peer, &["id"])).map(PeerId);
-    // A mark that cannot be read must not make its peer healthy.
+    // A mark that cannot be read must not make its peer healthy. A cut is reported by itself.
     let ids = |name: &str| -> Option<Vec<PeerId>> {
         let peers = value.get(name).into_iter().flat_map(Value::children);
-        let peers = peers.map(|peer| peer.get("peer").unwrap_or(peer));
-        peers.map(|peer| number(peer, &["id"]).map(PeerId)).collect()
+        let id = |mark: Value<'_>| number(mark.get("peer").unwrap_or(mark), &["id"]).map(PeerId);
+        peers.filter(|mark| mark.is_whole() || id(*mark).is_some()).map(id).collect()
     };
     found.down = ids("down_peers")?;
     found.pending = ids("pending_peers")?;

@@ -553,3 +553,14 @@ fn files_of_two_moments_are_named() {
     let both = read(&[("store-4.json", dump.as_bytes()), ("region.json", region.as_bytes())]);
     assert!(!both.problems.iter().any(|problem| matches!(problem, Problem::TwoMoments { .. })));
 }
+
+#[test]
+fn a_region_that_is_cut_within_a_mark_is_read_and_called_cut() {
+    let text = r#"{"id":2,"epoch":{"conf_ver":1,"version":1},"peers":[{"id":3,"store_id":1}],
+        "pending_peers":[{"#;
+    let mut reader = plan::Reader::default();
+    reader.read("paste", &mut text.as_bytes()).expect("it is in memory");
+    let snapshot = reader.finish();
+    assert_eq!(snapshot.regions.len(), 1);
+    assert!(snapshot.problems.iter().any(|problem| matches!(problem, Problem::Cut { .. })));
+}
