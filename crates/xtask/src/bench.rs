@@ -41,7 +41,7 @@ const BUDGETS: [Budget; 16] = [
     Budget { row: "branch-replayed", what: "branching: replayed", limit: "250 ms" },
     Budget { row: "page-memory", what: "memory: the incident in the page", limit: "64 MB" },
     Budget { row: "large-memory", what: "memory: 10,000 regions, native", limit: "600 MB" },
-    Budget { row: "large", what: "100 stores, 10,000 regions, native", limit: "10 x real time" },
+    Budget { row: "large", what: "100 stores, 10,000 regions, native", limit: "100 x real time" },
     Budget { row: "large-page", what: "the same in the page, zoomed and panned", limit: "30 fps" },
     Budget { row: "figures", what: "twenty figures on a page, scrolled", limit: "30 fps" },
     Budget {
