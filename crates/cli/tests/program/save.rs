@@ -52,3 +52,17 @@ fn a_write_that_fails_halfway_keeps_the_earlier_run() -> Result<()> {
     assert_eq!(fs::read_dir(&folder)?.count(), 1);
     Ok(())
 }
+
+#[test]
+fn a_saved_library_scenario_is_kept_once_somebody_has_changed_it() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("out");
+    let save = || outcome(regionscope(CAPS, "console", "save out").current_dir(&folder));
+    assert_eq!(save().0, Some(0));
+    let edited = fs::read_to_string(&path)?.replace("\nend 1h\n", "\nend 2h\n");
+    fs::write(&path, &edited)?;
+    let (status, text) = save();
+    assert!(status == Some(1) && text.contains("already exists"), "{text}");
+    assert_eq!(fs::read_to_string(&path)?, edited);
+    Ok(())
+}
