@@ -235,6 +235,8 @@ impl Plan {
         if matches!(bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
             let unlisted = gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
             may_return = Progress::not_removed(snapshot, unlisted.collect());
+        }
+        if !may_return.is_empty() {
             returnable.extend(&may_return);
             returnable.sort_unstable();
             bring_back = BringBack::of(&patterns, &returnable);
