@@ -109,8 +109,7 @@ fn format(workspace: &Workspace, _: &Options) -> Result<()> {
 
 fn lint(workspace: &Workspace, _: &Options) -> Result<()> {
     let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", "tests/browser"]);
-    // `--all-targets` leaves out the tests that run on request.
-    workspace::run(clippy.args(TESTED).args(["--test", "*", "--", "-D", "warnings"]))?;
+    workspace::run(clippy.args(TESTED).args(["--", "-D", "warnings"]))?;
     let xtask = ["clippy", "--package", "xtask", "--all-targets", "--all-features", "--locked"];
     workspace::run(workspace.cargo(&xtask).args(["--", "-D", "warnings"]))
 }

@@ -10,9 +10,11 @@ use site::Bundle;
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;
 
-use crate::{offline::use_jq, page::elapsed, plan::plan_the_example};
-
-const ENTER: &str = "\u{e007}";
+use crate::{
+    offline::use_jq,
+    page::{ENTER, elapsed},
+    plan::plan_the_example,
+};
 
 /// Checks the preview, and reads both frame codes as an author's page would.
 fn embed_code_shows_the_figure(browser: &Browser, root: &str) -> Result<()> {

@@ -9,7 +9,7 @@ use site::{Bundle, Files};
 use tests::site::{Failure, Site};
 use tests::{browser::Browser, engine::Engine, project};
 
-use crate::page::{elapsed, state};
+use crate::page::{ENTER, elapsed, enter, state};
 use crate::plan::plan_the_example;
 
 const LONG: Duration = Duration::from_secs(60);
@@ -56,8 +56,7 @@ fn expire_http_cache(browser: &Browser) -> Result<()> {
 
 /// Runs a filter, whose module the lab fetches only now.
 pub(crate) fn use_jq(browser: &Browser) -> Result<()> {
-    browser.type_all("console-input", "pd-ctl store --jq='.count * 0 + 12345 * 2'")?;
-    browser.test_id("console-input")?.send_keys("\u{e007}")?;
+    enter(browser, "pd-ctl store --jq='.count * 0 + 12345 * 2'")?;
     browser.wait_until("the filter's result", || {
         Ok(browser.test_id("console-output")?.text()?.contains("24690"))
     })
@@ -147,7 +146,7 @@ fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()
         browser.go(root)?;
         let press_and_read =
             |expected: &str| {
-                browser.find(".offline:not([hidden])")?.send_keys("\u{e007}")?;
+                browser.find(".offline:not([hidden])")?.send_keys(ENTER)?;
                 browser.wait_longer(LONG, expected, || {
                     Ok(browser.find(".offline")?.text()? == expected)
                 })
