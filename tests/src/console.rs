@@ -1,7 +1,8 @@
 //! Types lines into a run and reads the answers, as at the console.
 
 use scenario::{Outcome, Query, Request, Run, Target, parse};
-use view::{Lang, answer};
+use view::Lang;
+use view::tools::answer;
 
 /// What is answered to a line.
 pub fn type_line(run: &mut Run, line: &str) -> String {

@@ -7,8 +7,8 @@ use sim::raftstore::PeerFsm;
 use sim::region::Region;
 use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId};
-use view::answer;
-use view::log::{self, LogFile};
+use view::tools::answer;
+use view::tools::log::{self, LogFile};
 
 /// Answers `print …`.
 ///

@@ -21,7 +21,8 @@ use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::release::Knob;
 use sim::{Command, Knobs, Millis, Release};
-use view::{Lang, answer};
+use view::Lang;
+use view::tools::answer;
 
 use crate::facts::{facts, terse};
 use crate::golden;

@@ -7,7 +7,7 @@ use commands::{Names, Query, Request, complete, parse, syntaxes};
 use scenario::{Outcome, Run, Target, library};
 use sim::{Millis, StoreId};
 use tests::named_stores;
-use view::actions::{Action, Care, actions, actions_in, name_of};
+use view::control::actions::{Action, Care, actions, actions_in, name_of};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// Every thing of a world, and the world itself.

@@ -3,8 +3,9 @@
 use sim::ids::SECOND;
 use sim::{RegionId, Release};
 use tests::world::{ONE_REGION, World};
+use view::Lang;
 use view::inspect::{Focus, Tab, inspect};
-use view::{Lang, phrases};
+use view::words::phrases;
 
 fn started() -> World {
     let mut world = World::new(ONE_REGION, Release::V8_5_8.knobs(), 1);

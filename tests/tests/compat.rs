@@ -9,7 +9,7 @@ use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
 use tests::project::{self, File};
-use view::summary::WorldSummary;
+use view::export::summary::WorldSummary;
 
 const OLD: &str = "55eb78a";
 const RELEASED: &str = "c5760fc";

@@ -4,7 +4,8 @@ use scenario::story::Health;
 use scenario::{Request, Run, Scenario, Step, Target, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Command, StoreId};
-use view::{Lang, phrases};
+use view::Lang;
+use view::words::phrases;
 
 /// The faulty release where the exercise begins.
 fn begin(scenario: &Scenario) -> Run {

@@ -8,7 +8,7 @@ use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
 use view::export::svg::svg;
-use view::narration::Names;
+use view::words::narration::Names;
 use view::{ClusterView, Lang, Projector};
 
 /// The incident at half past three minutes: recovered, and lookups of store 502 fail.

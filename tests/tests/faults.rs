@@ -3,7 +3,7 @@
 use sim::Release;
 use sim::ids::{MINUTE, SECOND};
 use tests::world::{ONE_REGION, World};
-use view::log;
+use view::tools::log;
 
 /// The cluster 5 s after its start, with clients that write.
 fn written() -> World {

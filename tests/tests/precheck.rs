@@ -8,7 +8,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::{Advice, EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
 use tests::named_stores;
-use view::answer::AdviceText;
+use view::tools::answer::AdviceText;
 
 const TABLE: RegionId = RegionId(20);
 

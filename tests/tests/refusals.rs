@@ -6,8 +6,8 @@ use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, PdCommand, Refusal, Release, StoreId};
 use tests::named_stores;
 use view::Lang;
-use view::narration::Names;
 use view::why::{Path, refused};
+use view::words::narration::Names;
 
 const WORLDS: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 

@@ -36,9 +36,9 @@ use scenario::{Query, Request, RunInput, RunLimit, Text, library};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
-use view::cluster_view::{ClusterView, differing_rows};
-use view::knob::Knob;
-use view::timeline::Frame;
+use view::state::cluster_view::{ClusterView, differing_rows};
+use view::state::timeline::Frame;
+use view::words::knob::Knob;
 
 use advice::Search;
 pub(crate) use bookmarks::BookmarkMsg;

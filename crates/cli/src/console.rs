@@ -16,9 +16,9 @@ use scenario::{Input, Request, Run, RunInput, Saved, Target, World, parse, paste
 use sim::ids::SECOND;
 use sim::{Millis, Release};
 use view::Lang;
-use view::answer::Precheck;
-use view::clock::Elapsed;
-use view::summary::WorldSummary;
+use view::export::summary::WorldSummary;
+use view::tools::answer::Precheck;
+use view::words::clock::Elapsed;
 
 use crate::progress::Progress;
 use crate::source::{self, Playback, Source};

@@ -10,10 +10,10 @@ use scenario::{Divergence, Request, Run};
 use serde::Serialize;
 use sim::{EventId, EventKind, Millis, Release};
 use view::Lang;
-use view::clock::Elapsed;
-use view::narration::{Names, describe, describe_fixed};
-use view::summary::WorldSummary;
+use view::export::summary::WorldSummary;
 use view::why::WhyGraph;
+use view::words::clock::Elapsed;
+use view::words::narration::{Names, describe, describe_fixed};
 
 use crate::Ending;
 use crate::report::{self, Expected, Fact};

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use sim::Millis;
 use view::Lang;
-use view::clock::Elapsed;
+use view::words::clock::Elapsed;
 
 /// Milliseconds without a word, and between two.
 const PATIENCE_MS: u128 = 1_000;

@@ -7,7 +7,7 @@ use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
 use view::export::svg::svg;
-use view::narration::Names;
+use view::words::narration::Names;
 use view::{ClusterView, Projector};
 
 use crate::source::{self, Language, Playback, Played, Source};

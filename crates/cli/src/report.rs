@@ -8,9 +8,9 @@ use scenario::Run;
 use serde::Serialize;
 use sim::event::RecoveryStage;
 use view::Lang;
-use view::affected;
-use view::clock::Elapsed;
-use view::summary::{TableSummary, WorldSummary};
+use view::export::summary::{TableSummary, WorldSummary};
+use view::state::affected;
+use view::words::clock::Elapsed;
 
 use crate::Ending;
 use crate::source::is_whole;

@@ -9,8 +9,8 @@ use scenario::Run;
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use view::Lang;
-use view::log::{self, LogFile, LogLine};
-use view::summary::WorldSummary;
+use view::export::summary::WorldSummary;
+use view::tools::log::{self, LogFile, LogLine};
 
 use crate::Ending;
 use crate::report::{self, Expected};
@@ -88,7 +88,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
         report::print(&world, &mut out)?;
         Expected::print(&expected, &run, &mut out)?;
         if options.metrics {
-            let text = view::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
+            let text = view::tools::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }

@@ -6,9 +6,10 @@ use std::sync::mpsc::{self, Receiver};
 use scenario::{Issued, Origin, Outcome, Query, Request, Run, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
-use view::clock::Elapsed;
+use view::Lang;
+use view::tools::answer;
 use view::why::refused::right;
-use view::{Lang, answer};
+use view::words::clock::Elapsed;
 
 use crate::jq_process;
 use crate::terminal::{BAD, BOLD, DIM};

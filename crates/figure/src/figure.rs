@@ -7,8 +7,8 @@ use scenario::story::{Exercise, Health, Look, Subject};
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 use view::ClusterView;
-use view::cluster_view::Standing;
 use view::replicas::{Mark, Replicas, StoreColumn, TableReplicas};
+use view::state::cluster_view::Standing;
 use yew::{Classes, Html, classes, html};
 
 use crate::story::{Half, Moment};

@@ -4,8 +4,8 @@ use scenario::story::{Exercise, Look, Subject};
 use scenario::{Condition, Text};
 use sim::StoreId;
 use text::{Lang, text};
-use view::phrases;
 use view::replicas::{Mark, Replicas};
+use view::words::phrases;
 
 /// Points at what the goals of an exercise are about, and says them.
 pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {

@@ -10,10 +10,10 @@ use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, RegionId, Release, StoreId};
 use text::{Lang, text};
-use view::narration::Names;
-use view::phrases;
 use view::replicas::{Mark, Replicas, StoreColumn};
 use view::why::{Path, Question};
+use view::words::narration::Names;
+use view::words::phrases;
 use view::{ClusterView, Projector};
 
 use crate::goals;

@@ -1,7 +1,7 @@
 //! Terms in a sentence, each with a link to its meaning.
 
 use text::Lang;
-use view::glossary::{Entry, GLOSSARY};
+use view::words::glossary::{Entry, GLOSSARY};
 use yew::{Html, html};
 
 /// The terms that sentences of a story use and newcomers do not know, longer ones first, and those

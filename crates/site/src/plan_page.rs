@@ -2,7 +2,7 @@
 
 use scenario::{Issued, Outcome, Request, Run, Scenario};
 use text::Lang;
-use view::answer;
+use view::tools::answer;
 use yew::{Html, html};
 
 use crate::pages::Place;

@@ -74,9 +74,12 @@ impl Lang {
             ($folder:literal) => {
                 concat!(
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/embed.ftl")),
+                    include_str!(concat!("../", $folder, "/guide.ftl")),
                     include_str!(concat!("../", $folder, "/health.ftl")),
                     include_str!(concat!("../", $folder, "/lab.ftl")),
                     include_str!(concat!("../", $folder, "/links.ftl")),
+                    include_str!(concat!("../", $folder, "/picture.ftl")),
                     include_str!(concat!("../", $folder, "/plan.ftl")),
                     include_str!(concat!("../", $folder, "/site.ftl")),
                 )

@@ -74,8 +74,8 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 /// Where text stands that is no sentence of ours.
 const NOT_OURS: [&str; 25] = [
     // What the real tools print and log.
-    "view/src/answer/",
-    "view/src/log",
+    "view/src/tools/answer/",
+    "view/src/tools/log",
     "commands/src/error.rs",
     "commands/src/pd.rs",
     "commands/src/pd_config.rs",

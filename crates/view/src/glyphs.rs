@@ -1,8 +1,8 @@
 //! The shapes of replicas: the same in the figure, in the lab and in the pictures of both. They
 //! differ in form, not only in colour.
 
-use crate::cluster_view::{Cell, Condition, Lane, RegionRow, Shape};
 use crate::replicas::{Mark, mark};
+use crate::state::cluster_view::{Cell, Condition, Lane, RegionRow, Shape};
 
 /// A shape by its name. Its path begins in its middle, is filled by the even-odd rule, and lies
 /// within 12 to each side; a circle has the radius 10.

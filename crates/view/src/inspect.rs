@@ -1,6 +1,7 @@
 //! What the side of the page shows of one thing, as plain data: blocks of rows, made from a
 //! cluster for the one inspector that is open. [`shared`] lays several worlds side by side.
 
+pub mod beliefs;
 mod clients;
 mod invariants;
 mod pd;
@@ -21,7 +22,7 @@ pub use tab::Tab;
 use text::text;
 
 use crate::Lang;
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
 
 /// At most so many rows of one block are shown; how many more there are is said.

@@ -7,11 +7,11 @@ use commands::Condition as Goal;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
-use crate::cluster_view::{
+use crate::state::cluster_view::{
     AskState, Cell, ClusterView, Condition, Lane, Matrix, Process, RegionRow, Shape, Standing,
     TableRow,
 };
-use crate::graph::marks::State;
+use crate::state::marks::State;
 
 /// The replicas of all tables.
 #[derive(Clone, Debug, PartialEq, Eq)]

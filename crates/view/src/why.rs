@@ -20,7 +20,7 @@ pub use path::{Cause, DecidedBy, Path};
 pub use question::Question;
 pub use scope::broken;
 
-use crate::narration::{Failure, Importance, significance};
+use crate::words::narration::{Failure, Importance, significance};
 
 /// The events that led to one event, with their causes as edges from effect to cause.
 #[derive(Clone, Debug)]

@@ -6,15 +6,19 @@ use scenario::{Outcome, Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
 use sim::{Advisor, Cluster, EventId, Millis, Release};
+use view::control::actions;
+use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz, svg::svg};
 use view::graph::{flight, heat, map::Map, raft::RaftLine};
+use view::inspect::beliefs;
 use view::inspect::{Focus, Tab, inspect};
-use view::log::FoldedLog;
-use view::narration::{Names, describe};
 use view::replicas::Replicas;
-use view::summary::WorldSummary;
+use view::tools::answer;
+use view::tools::log::FoldedLog;
 use view::why::{self, Question};
-use view::{ClusterView, EntityRef, Lang, Projector, actions, answer, beliefs, phrases};
+use view::words::narration::{Names, describe};
+use view::words::phrases;
+use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// The beginning of a session. It prints as the head of a scenario file.
 pub(super) struct Start {
@@ -112,7 +116,7 @@ impl Session {
         let (events, names) = (cluster.events(), Names::of_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
-            view::log::lines(event, &cluster.knobs());
+            view::tools::log::lines(event, &cluster.knobs());
         }
         self.described = events.len();
         self.log.read(events, &cluster.knobs());
@@ -127,7 +131,7 @@ impl Session {
             beliefs::beliefs(matrix, row, lang);
             RaftLine::of(cluster, row.region);
         }
-        for form in view::build::FORMS {
+        for form in view::control::build::FORMS {
             drop(form.request(&form.values(&view), &view));
         }
         self.select(&view);

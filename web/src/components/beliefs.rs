@@ -2,7 +2,7 @@
 
 use sim::RegionId;
 use view::Lang;
-use view::beliefs::Belief;
+use view::inspect::beliefs::Belief;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use super::world::name;

@@ -1,6 +1,6 @@
 //! The forms for building a cluster, each with the command that it makes.
 
-use view::build::{FORMS, Field, Form, Kind};
+use view::control::build::{FORMS, Field, Form, Kind};
 use yew::{Callback, Event, Html, InputEvent, SubmitEvent, html};
 
 use super::sends;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use view::Lang;
-use view::gauges::{Chart, HEIGHT, WIDTH};
+use view::state::gauges::{Chart, HEIGHT, WIDTH};
 use yew::{Component, Context, Html, Properties, html};
 
 use super::world::name;

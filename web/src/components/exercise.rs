@@ -3,8 +3,8 @@
 use scenario::story::{Exercise, Health};
 use scenario::{Attempt, Condition, Line, Step};
 use text::text;
-use view::phrases;
 use view::replicas::Replicas;
+use view::words::phrases;
 use yew::{Callback, Html, classes, html};
 
 use super::sends;

@@ -4,8 +4,8 @@
 use text::text;
 use view::Lang;
 use view::graph::filter::{self, DIFFERS};
-use view::graph::marks::State;
-use view::graph::words;
+use view::state::marks::State;
+use view::words::marks as words;
 use yew::{Callback, Html, classes, html};
 
 use super::sends;

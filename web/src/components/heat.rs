@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use sim::RegionId;
 use text::text;
-use view::cluster_view::RegionRow;
 use view::graph::heat::{HeatCell, HeatLayout, Range, cells};
-use view::graph::marks::State;
+use view::state::cluster_view::RegionRow;
+use view::state::marks::State;
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use view::Lang;
-use view::clock::Elapsed;
-use view::narration::Importance;
+use view::words::clock::Elapsed;
+use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;

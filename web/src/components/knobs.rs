@@ -2,7 +2,7 @@
 
 use sim::Knobs;
 use view::Lang;
-use view::knob::{self, Knob};
+use view::words::knob::{self, Knob};
 use yew::{Callback, Component, Context, Event, Html, Properties, classes, html};
 
 use super::sends;

@@ -5,11 +5,12 @@ use sim::sorted::{SortedMap, SortedSet};
 
 use sim::StoreId;
 use sim::store::Engine;
-use view::cluster_view::{AskState, FailedResolves, Lane, Matrix};
+use view::Lang;
 use view::graph::related::{Lights, Relation};
-use view::graph::words;
 use view::layout::{Layout, px};
-use view::{Lang, phrases};
+use view::state::cluster_view::{AskState, FailedResolves, Lane, Matrix};
+use view::words::marks as words;
+use view::words::phrases;
 use yew::{Html, classes, html};
 
 use super::marks::store_marks;

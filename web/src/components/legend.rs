@@ -2,8 +2,8 @@
 
 use view::Lang;
 use view::glyphs::{self, Glyph};
-use view::graph::marks::StoreMark;
-use view::graph::words;
+use view::state::marks::StoreMark;
+use view::words::marks as words;
 use yew::{Callback, Classes, Component, Context, Html, Properties, classes, html};
 
 use super::marks::{SIGNED, state_class, state_sign, store_mark};

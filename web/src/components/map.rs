@@ -4,13 +4,14 @@
 use std::rc::Rc;
 
 use sim::StoreId;
-use view::cluster_view::{AskState, Lane, Matrix, RegionRow, TableRow};
 use view::graph::flight::Dot;
 use view::graph::map::{Edge, Hosted, Map, Node, Place};
-use view::graph::marks::State;
 use view::graph::raft::RaftLine;
 use view::graph::related::{Lights, Relation};
-use view::{EntityRef, Lang, phrases};
+use view::state::cluster_view::{AskState, Lane, Matrix, RegionRow, TableRow};
+use view::state::marks::State;
+use view::words::phrases;
+use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::flights::Flights;

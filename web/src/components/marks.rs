@@ -1,7 +1,7 @@
 //! Small signs for what is the matter with a region or with a store's machine, each with a shape
 //! of its own.
 
-use view::graph::marks::{State, StoreMark};
+use view::state::marks::{State, StoreMark};
 use yew::{Html, html};
 
 use view::layout::px;

@@ -5,10 +5,10 @@ use sim::sorted::SortedSet;
 use std::rc::Rc;
 
 use sim::{Millis, RegionId};
-use view::cluster_view::{Matrix, RegionRow, ResolverPanel};
 use view::graph::flight::Dot;
 use view::graph::related::Lights;
 use view::layout::{Layout, px};
+use view::state::cluster_view::{Matrix, RegionRow, ResolverPanel};
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 

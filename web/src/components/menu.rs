@@ -1,6 +1,6 @@
 //! The context menu: the actions by group, each with the line that does it.
 
-use view::actions::{Action, Care};
+use view::control::actions::{Action, Care};
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 

@@ -2,7 +2,7 @@
 //! with.
 
 use view::Lang;
-use view::actions::Care;
+use view::control::actions::Care;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::console::help_line;

@@ -2,9 +2,10 @@
 
 use sim::event::RecoveryStage;
 use text::text;
-use view::clock::WallClock;
-use view::cluster_view::{PdPanel, PlanProgress, Recovery};
-use view::{EntityRef, Lang, phrases};
+use view::state::cluster_view::{PdPanel, PlanProgress, Recovery};
+use view::words::clock::WallClock;
+use view::words::phrases;
+use view::{EntityRef, Lang};
 use yew::{Callback, Html, classes, html};
 
 use super::sends;

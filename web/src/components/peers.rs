@@ -5,11 +5,11 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::rc::Rc;
 
 use sim::RegionId;
-use view::cluster_view::{Cell, Lane, RegionRow};
 use view::glyphs::{self, Glyph};
-use view::graph::marks::State;
 use view::graph::related::{Highlight, Lights, Relation};
 use view::layout::{Layout, px};
+use view::state::cluster_view::{Cell, Lane, RegionRow};
+use view::state::marks::State;
 use yew::{Classes, Html, classes, html};
 
 use super::hue_class;

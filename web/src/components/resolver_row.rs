@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use sim::{Millis, StoreId};
 use view::Lang;
-use view::cluster_view::{Lane, Link, ResolverLine, ResolverPanel};
 use view::layout::{Layout, px};
-use view::phrases::{self, ADDRESS_REFRESH_MS};
+use view::state::cluster_view::{Lane, Link, ResolverLine, ResolverPanel};
+use view::words::phrases::{self, ADDRESS_REFRESH_MS};
 use yew::{Component, Context, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]

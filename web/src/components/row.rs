@@ -3,12 +3,13 @@
 
 use std::rc::Rc;
 
-use view::cluster_view::RegionRow;
-use view::graph::marks::State;
+use view::Lang;
 use view::graph::related::{Highlight, Relation};
-use view::graph::words;
 use view::layout::{Layout, px};
-use view::{Lang, phrases};
+use view::state::cluster_view::RegionRow;
+use view::state::marks::State;
+use view::words::marks as words;
+use view::words::phrases;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use super::hue_class;

@@ -1,7 +1,7 @@
 //! The dialog for sharing: a link, a file, exports, and what is opened instead.
 
 use text::text;
-use view::share::link_length;
+use view::export::share::link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::sends;

@@ -1,9 +1,9 @@
 //! What can lie over the page: the keys; branches and bookmarks; the forms.
 
 use view::Lang;
-use view::branches::differences;
-use view::clock::Elapsed;
-use view::phrases;
+use view::state::branches::differences;
+use view::words::clock::Elapsed;
+use view::words::phrases;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::build::forms;

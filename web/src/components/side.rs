@@ -2,9 +2,9 @@
 
 use text::text;
 use view::Lang;
-use view::beliefs::{Belief, beliefs};
-use view::clock::Elapsed;
 use view::inspect::Tab;
+use view::inspect::beliefs::{Belief, beliefs};
+use view::words::clock::Elapsed;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use super::beliefs::Beliefs;

@@ -1,7 +1,7 @@
 //! `information_schema.tiflash_replica`, the worlds side by side.
 
 use text::text;
-use view::cluster_view::TableRow;
+use view::state::cluster_view::TableRow;
 use view::why::Question;
 use view::{ClusterView, EntityRef, Lang};
 use yew::{Callback, Html, classes, html};

@@ -1,7 +1,7 @@
 //! A term with its meaning: shown on hover, focus and tap, and all of them in one sheet.
 
 use view::Lang;
-use view::glossary::GLOSSARY;
+use view::words::glossary::GLOSSARY;
 use yew::{Component, Context, Html, Properties, html};
 
 /// The sheet's id, by which buttons open it.

@@ -2,7 +2,7 @@
 
 use sim::Millis;
 use view::Lang;
-use view::clock::{Elapsed, WallClock};
+use view::words::clock::{Elapsed, WallClock};
 use yew::{Callback, Event, Html, classes, html};
 
 use super::sends;

@@ -2,8 +2,8 @@
 
 use sim::Millis;
 use view::Lang;
-use view::clock::{Elapsed, roughly};
-use view::timeline::{Mark, MarkKind, Timeline};
+use view::state::timeline::{Mark, MarkKind, Timeline};
+use view::words::clock::{Elapsed, roughly};
 use yew::{Callback, Html, html};
 
 use super::when;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use view::Lang;
-use view::clock::Elapsed;
-use view::timeline::MarkKind;
+use view::state::timeline::MarkKind;
+use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;

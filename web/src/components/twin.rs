@@ -5,8 +5,9 @@ use std::rc::Rc;
 use gloo::render::AnimationFrame;
 use sim::RegionId;
 use text::text;
-use view::cluster_view::{Lane, Link, Matrix, RegionRow, ResolverLine, ResolverPanel};
-use view::{Lang, phrases};
+use view::Lang;
+use view::state::cluster_view::{Lane, Link, Matrix, RegionRow, ResolverLine, ResolverPanel};
+use view::words::phrases;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use crate::effects;

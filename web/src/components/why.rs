@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use text::text;
 use view::Lang;
-use view::answer::advice_text;
-use view::clock::Elapsed;
-use view::narration::Importance;
+use view::tools::answer::advice_text;
 use view::why::{Cause, Path};
+use view::words::clock::Elapsed;
+use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::sends;

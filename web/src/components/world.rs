@@ -5,7 +5,8 @@ use sim::Release;
 use view::graph::heat::fits_matrix;
 use view::graph::raft::RaftLine;
 use view::layout::Layout;
-use view::{ClusterView, EntityRef, Lang, phrases};
+use view::words::phrases;
+use view::{ClusterView, EntityRef, Lang};
 use yew::{Callback, Html, classes, html};
 
 use super::deferred::Deferred;

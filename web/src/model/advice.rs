@@ -8,7 +8,7 @@ use scenario::{Issued, Outcome, Query, Request, Run, World};
 use sim::health::Scope;
 use sim::{Advisor, Cluster, Millis};
 use view::Lang;
-use view::answer::{AdviceText, advice_text};
+use view::tools::answer::{AdviceText, advice_text};
 use view::why;
 use view::why::refused::unhealthy;
 

@@ -1,7 +1,7 @@
 //! Named moments of a run.
 
 use sim::Millis;
-use view::clock::Elapsed;
+use view::words::clock::Elapsed;
 
 use super::session::Bookmark;
 use super::{Model, Update};

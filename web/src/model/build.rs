@@ -1,7 +1,7 @@
 //! The forms for building a cluster: what was given, and what is wrong with it.
 
 use scenario::{ParseError, Request};
-use view::build::{FORMS, Form};
+use view::control::build::{FORMS, Form};
 
 use super::{Effect, Model, Update};
 

@@ -6,7 +6,7 @@ use scenario::{Outcome, Query, Request, Run, Target};
 use sim::Refusal;
 use text::text;
 use view::Lang;
-use view::answer;
+use view::tools::answer;
 use view::why::Question;
 use view::why::refused::{question, right};
 

@@ -4,12 +4,12 @@ use sim::sorted::SortedSet;
 use std::rc::Rc;
 
 use sim::RegionId;
-use view::cluster_view::{Matrix, RegionRow};
 use view::graph::filter::{self, Filter, FilterError};
 use view::graph::flight::{self, Dot};
 use view::graph::heat::{self, Range};
 use view::graph::map::{Map, Place};
-use view::graph::marks::State;
+use view::state::cluster_view::{Matrix, RegionRow};
+use view::state::marks::State;
 use view::{ClusterView, EntityRef};
 
 use super::{Effect, Model, Update};

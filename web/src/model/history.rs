@@ -4,8 +4,8 @@
 
 use scenario::{Replay, Run, RunInput};
 use sim::Millis;
-use view::clock::Elapsed;
 use view::inspect::Tab;
+use view::words::clock::Elapsed;
 
 use super::Model;
 use super::advice::Search;

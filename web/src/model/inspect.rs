@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use sim::{EventId, Millis};
-use view::gauges::{self, Chart};
 use view::inspect::{self, Focus, SharedBlock, Tab};
-use view::narration::Names;
+use view::state::gauges::{self, Chart};
 use view::why::{Path, Question};
+use view::words::narration::Names;
 use view::{EntityRef, Lang};
 
 use super::advice::Fix;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use view::EntityRef;
-use view::actions::{Action, name_of};
+use view::control::actions::{Action, name_of};
 
 use super::overlays::Go;
 use super::palette::Palette;

@@ -3,7 +3,7 @@
 use sim::sorted::SortedSet;
 
 use scenario::{Names, Request, RunInput, Target};
-use view::actions::{Action, actions_in, name_of};
+use view::control::actions::{Action, actions_in, name_of};
 use view::{ClusterView, EntityRef};
 
 use super::console::{Entry, EntryKind};

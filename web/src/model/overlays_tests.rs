@@ -2,7 +2,7 @@
 
 use scenario::library;
 use sim::StoreId;
-use view::actions::Care;
+use view::control::actions::Care;
 use view::{EntityRef, Lang};
 
 use super::super::{Preference, Seek, Unit, Way};

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use scenario::{Completion, Names, complete};
-use view::actions::{Action, Care, Group, name_of};
+use view::control::actions::{Action, Care, Group, name_of};
 use view::{EntityRef, Lang};
 
 use super::overlays::Go;

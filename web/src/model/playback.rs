@@ -5,7 +5,7 @@ use std::rc::Rc;
 use scenario::{Request, RunInput};
 use sim::store::Engine;
 use sim::{Command, Millis, StoreId};
-use view::timeline::{Frame, MarkKind};
+use view::state::timeline::{Frame, MarkKind};
 
 use super::clock::{Clock, Playing};
 use super::exercise::turn_start;

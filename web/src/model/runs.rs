@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library};
-use view::timeline::Frame;
+use view::state::timeline::Frame;
 
 use super::clock::Playing;
 use super::exercise::Exercise;

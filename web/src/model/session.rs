@@ -10,10 +10,10 @@ use scenario::{
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
-use view::cluster_view::{RegionRow, differing_rows};
-use view::log::FoldedLog;
-use view::narration::{Failure, Importance, significance};
-use view::timeline::{Frame, Mark, MarkKind, Stretch};
+use view::state::cluster_view::{RegionRow, differing_rows};
+use view::state::timeline::{Frame, Mark, MarkKind, Stretch};
+use view::tools::log::FoldedLog;
+use view::words::narration::{Failure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::clock::Playing;

@@ -9,8 +9,8 @@ use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
 use view::export::svg::svg;
-use view::narration::Names;
-use view::timeline::Frame;
+use view::state::timeline::Frame;
+use view::words::narration::Names;
 
 use super::clock::Playing;
 use super::runs::RunKind;

@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use sim::{Event, EventId, EventKind, Millis};
 use view::Lang;
-use view::log::{self, Level, Repeats};
-use view::narration::{Importance, Names, describe, describe_fixed};
-use view::phrases;
+use view::tools::log::{self, Level, Repeats};
 use view::why::Question;
+use view::words::narration::{Importance, Names, describe, describe_fixed};
+use view::words::phrases;
 
 use super::inspect::Asked;
 use super::{LogFilter, Session};
-use view::timeline::{Frame, Mark, MarkKind};
+use view::state::timeline::{Frame, Mark, MarkKind};
 
 /// How many events are listed.
 const ITEMS: usize = 14;

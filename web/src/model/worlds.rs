@@ -2,7 +2,7 @@
 
 use scenario::{Record, RunInput, Target};
 use sim::Release;
-use view::knob::{Knob, release_of};
+use view::words::knob::{Knob, release_of};
 
 use super::session::OnReady;
 use super::{Model, Notice, Session, Update, WorldKnobs};

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::cluster_view::{Cell, ClusterView, Disk, Process, RegionRow, TableRow};
+use crate::state::cluster_view::{Cell, ClusterView, Disk, Process, RegionRow, TableRow};
 
 use super::plain;
 

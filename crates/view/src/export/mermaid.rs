@@ -7,8 +7,8 @@ use text::text;
 use super::participants::{Leaders, Participant};
 use super::plain;
 use crate::Lang;
-use crate::clock::Elapsed;
-use crate::narration::{Importance, Names, describe, significance};
+use crate::words::clock::Elapsed;
+use crate::words::narration::{Importance, Names, describe, significance};
 
 /// The most lines of a diagram: Mermaid does not draw many more.
 const MOST: usize = 150;

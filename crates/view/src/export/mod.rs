@@ -4,6 +4,8 @@
 //! Names that users choose (zones, tables, addresses) are escaped for each format, and characters
 //! without a shape are left out, so that no name can change the file.
 
+pub mod share;
+pub mod summary;
 pub mod itf;
 pub mod mermaid;
 pub mod participants;

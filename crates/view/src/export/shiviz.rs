@@ -9,7 +9,7 @@ use sim::{Event, Millis};
 
 use super::participants::{Leaders, Participant};
 use super::plain;
-use crate::narration::{Importance, Names, describe, significance};
+use crate::words::narration::{Importance, Names, describe, significance};
 
 /// How ShiViz is to read the log.
 const EXPRESSION: &str = r"(?<date>\d+) ms (?<event>.*)\n(?<host>\S*) (?<clock>\{.*\})";

@@ -8,11 +8,11 @@ use sim::store::Engine;
 
 use super::plain;
 use crate::Lang;
-use crate::clock::Elapsed;
-use crate::cluster_view::{AskState, ClusterView, Lane, Matrix, RegionRow};
 use crate::glyphs::{self, Glyph};
 use crate::layout::{Layout, px};
-use crate::phrases;
+use crate::state::cluster_view::{AskState, ClusterView, Lane, Matrix, RegionRow};
+use crate::words::clock::Elapsed;
+use crate::words::phrases;
 
 /// The width of the picture, in its own pixels.
 const WIDTH: f64 = 860.0;

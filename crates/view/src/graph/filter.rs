@@ -5,11 +5,11 @@
 
 use sim::StoreId;
 
-use super::marks::State;
+use crate::state::marks::State;
 use text::text;
 
 use crate::Lang;
-use crate::cluster_view::{Lane, RegionRow, Shape};
+use crate::state::cluster_view::{Lane, RegionRow, Shape};
 
 /// What is looked for. The default finds every region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -236,8 +236,8 @@ mod tests {
 
     use super::*;
     use crate::Projector;
-    use crate::cluster_view::Matrix;
-    use crate::project::testing::two_tables;
+    use crate::state::cluster_view::Matrix;
+    use crate::state::project::testing::two_tables;
 
     const TABLES: [&str; 2] = ["shop.orders", "shop.items"];
 

@@ -47,7 +47,7 @@ mod tests {
     use sim::{Millis, Release};
 
     use super::*;
-    use crate::project::testing::two_tables;
+    use crate::state::project::testing::two_tables;
 
     #[test]
     fn a_message_is_halfway_when_half_its_time_has_passed() {

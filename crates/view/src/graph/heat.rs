@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use sim::RegionId;
 
-use super::marks::State;
 use crate::Lang;
-use crate::cluster_view::RegionRow;
-use crate::graph::words;
+use crate::state::cluster_view::RegionRow;
+use crate::state::marks::State;
+use crate::words::marks as words;
 
 /// More cells than this are never drawn.
 pub const MOST_CELLS: usize = 1_200;
@@ -190,7 +190,7 @@ mod tests {
 
     use super::*;
     use crate::Projector;
-    use crate::project::testing::two_tables;
+    use crate::state::project::testing::two_tables;
 
     fn many(count: usize) -> Vec<Rc<RegionRow>> {
         let mut cluster =

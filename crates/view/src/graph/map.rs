@@ -12,7 +12,7 @@ use petgraph::graph::{DiGraph, NodeIndex};
 use petgraph::visit::EdgeRef;
 
 use crate::EntityRef;
-use crate::cluster_view::{AskState, Cell, Matrix, RegionRow, Shape, TableRow};
+use crate::state::cluster_view::{AskState, Cell, Matrix, RegionRow, Shape, TableRow};
 
 /// From the middle to each ring, as a share of the way to the border.
 const ZONES: f64 = 1.0;
@@ -337,7 +337,7 @@ mod tests {
     use sim::{Cluster, Millis, RegionId, Release, StoreId, TableId};
 
     use super::*;
-    use crate::project::testing::two_tables;
+    use crate::state::project::testing::two_tables;
     use crate::{ClusterView, Projector};
 
     fn cluster() -> Cluster {

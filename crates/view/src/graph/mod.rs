@@ -7,7 +7,5 @@ pub mod filter;
 pub mod flight;
 pub mod heat;
 pub mod map;
-pub mod marks;
 pub mod raft;
 pub mod related;
-pub mod words;

@@ -77,7 +77,7 @@ mod tests {
     use sim::{Millis, Release};
 
     use super::*;
-    use crate::project::testing::two_tables;
+    use crate::state::project::testing::two_tables;
 
     #[test]
     fn each_peer_says_where_its_log_is_and_the_leader_what_it_knows_of_it() {

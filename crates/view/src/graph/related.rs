@@ -7,7 +7,7 @@ use sim::sorted::SortedSet;
 use sim::{StoreId, TableId};
 
 use crate::EntityRef;
-use crate::cluster_view::{Cell, FailedResolves, Matrix, RegionRow};
+use crate::state::cluster_view::{Cell, FailedResolves, Matrix, RegionRow};
 
 /// How a part of the picture stands to the thing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -155,7 +155,7 @@ impl Lights {
 impl RegionRow {
     /// Whether PD's cache has other members, other roles or another leader than the region.
     pub fn is_misbelieved(&self) -> bool {
-        self.states.has(super::marks::State::Misbelieved)
+        self.states.has(crate::state::marks::State::Misbelieved)
     }
 }
 
@@ -173,8 +173,8 @@ mod tests {
 
     use super::*;
     use crate::Projector;
-    use crate::cluster_view::AskState;
-    use crate::project::testing::two_tables;
+    use crate::state::cluster_view::AskState;
+    use crate::state::project::testing::two_tables;
 
     fn matrix() -> std::rc::Rc<Matrix> {
         let cluster = Cluster::new(&two_tables(), Release::V8_5_2.knobs(), 1);

@@ -5,7 +5,7 @@ use sim::clients::{RequestKind, RequestOutcome};
 
 use super::{Block, Tone, plain, toned};
 use crate::Lang;
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     vec![felt(cluster, lang), resolves(cluster, lang)]

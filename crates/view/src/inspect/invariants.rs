@@ -5,7 +5,7 @@ use sim::invariants::{self, Broken, Invariant, Kind};
 
 use super::{Block, Tone, plain, toned};
 use crate::Lang;
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {

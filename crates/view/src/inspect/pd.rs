@@ -8,10 +8,10 @@ use sim::{Cluster, RegionId};
 use super::store::{heartbeat, status};
 use super::{Block, Tone, list, plain, seconds, toned};
 use crate::Lang;
-use crate::beliefs::letter;
-use crate::entity::EntityRef;
-use crate::phrases;
+use crate::inspect::beliefs::letter;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
+use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     vec![
@@ -40,7 +40,10 @@ fn service(cluster: &Cluster, lang: Lang) -> Block {
     };
     block.fact("checkers", toned(lang.text(word), tone));
     block.fact("max-replicas", plain(pd.max_replicas()));
-    block.fact("max-store-down-time", plain(crate::clock::roughly(pd.config().max_store_down_ms)));
+    block.fact(
+        "max-store-down-time",
+        plain(crate::words::clock::roughly(pd.config().max_store_down_ms)),
+    );
     block
 }
 

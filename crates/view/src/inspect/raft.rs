@@ -8,7 +8,7 @@ use sim::{Cluster, PeerId, RegionId, StoreId};
 
 use super::{Block, Tone, list, plain, some, toned};
 use crate::Lang;
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
 
 /// Every peer that runs, and every member that does not.

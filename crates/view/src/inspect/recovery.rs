@@ -8,11 +8,11 @@ use sim::pd::unsafe_recovery::StoreProgress;
 
 use super::{Block, Tone, list, plain, toned};
 use crate::Lang;
-use crate::answer;
-use crate::clock::{Elapsed, WallClock};
-use crate::entity::EntityRef;
-use crate::phrases;
+use crate::state::entity::EntityRef;
+use crate::tools::answer;
 use crate::why::Question;
+use crate::words::clock::{Elapsed, WallClock};
+use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
     vec![stages(cluster, lang), plans(cluster, lang), shown(cluster)]

@@ -6,9 +6,9 @@ use sim::{Cluster, RegionId};
 
 use super::{Block, Tone, list, plain, raft, seconds, some, toned};
 use crate::Lang;
-use crate::entity::EntityRef;
-use crate::phrases;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
+use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, id: RegionId, lang: Lang) -> Vec<Block> {
     let Some(newest) = cluster.newest_region(id).cloned() else {

@@ -10,9 +10,9 @@ use sim::{Cluster, Millis, RegionId, StoreId};
 
 use super::{Block, Tone, Value, list, plain, seconds, some, toned};
 use crate::Lang;
-use crate::entity::EntityRef;
-use crate::phrases;
+use crate::state::entity::EntityRef;
 use crate::why::Question;
+use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, id: StoreId, lang: Lang) -> Vec<Block> {
     let mut blocks = Vec::new();

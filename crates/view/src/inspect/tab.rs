@@ -1,6 +1,6 @@
 //! The tabs of the side panel.
 
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 
 /// An inspector: a tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,8 +10,8 @@ use text::text;
 
 use super::{Block, Tone, list, plain, toned};
 use crate::Lang;
-use crate::answer::issue_words;
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
+use crate::tools::answer::issue_words;
 use crate::why::Question;
 
 pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> Vec<Block> {

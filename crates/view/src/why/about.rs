@@ -2,7 +2,7 @@
 
 use sim::EventKind as E;
 
-use crate::entity::EntityRef;
+use crate::state::entity::EntityRef;
 
 /// The region, store, peer or table that the event is about; PD if it is about none of them.
 pub fn about(kind: &E) -> Option<EntityRef> {

@@ -6,9 +6,9 @@ use sim::{EventId, Knobs, Millis};
 
 use super::{WhyGraph, about, index};
 use crate::Lang;
-use crate::entity::EntityRef;
-use crate::knob::{self, KnobValue};
-use crate::narration::{Importance, Names, describe, significance};
+use crate::state::entity::EntityRef;
+use crate::words::knob::{self, KnobValue};
+use crate::words::narration::{Importance, Names, describe, significance};
 
 /// How many other causes are listed with one.
 const OTHERS: usize = 4;

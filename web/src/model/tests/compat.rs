@@ -1,6 +1,6 @@
 //! The storage and links of earlier versions open whole.
 
-use view::clock::Elapsed;
+use view::words::clock::Elapsed;
 
 use super::super::storage::Area;
 use super::tab::{MemoryArea, Tab};

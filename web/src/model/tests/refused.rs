@@ -1,6 +1,6 @@
 //! Refusals say what makes them so and what would be right; forms come to lines that can be typed.
 
-use view::build::FORMS;
+use view::control::build::FORMS;
 
 use super::*;
 use crate::model::build::BuildMsg;

@@ -1,0 +1,291 @@
+//! Forms for building a cluster: what each asks for, what it offers to begin with, and the command
+//! that it makes. A form does nothing that cannot be typed.
+
+use commands::words::{Words, table_name};
+use commands::{ParseError, Request};
+use sim::command::SplitPolicy;
+use sim::store::{Engine, StoreMeta};
+use sim::{Command, PdCommand, SplitPoints, TableCommand};
+
+use crate::Lang;
+use crate::control::actions::facts;
+use crate::state::cluster_view::ClusterView;
+
+/// A form.
+#[derive(Debug)]
+pub struct Form {
+    /// Its name in the page.
+    pub id: &'static str,
+    /// The key of what it does.
+    title: &'static str,
+    /// What it asks for.
+    pub fields: &'static [Field],
+    /// Makes the command.
+    make: fn(&Given<'_>) -> Result<Command, ParseError>,
+}
+
+/// Something that a form asks for.
+#[derive(Debug)]
+pub struct Field {
+    /// Its name in the page.
+    pub id: &'static str,
+    /// The key of its name.
+    label: &'static str,
+    /// What can be given.
+    pub kind: Kind,
+}
+
+/// What can be given in a field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// The id of a store that does not exist yet.
+    NewStore,
+    /// One of these words.
+    OneOf(&'static [&'static str]),
+    /// A zone; none need be given.
+    Zone,
+    /// Where a new store listens; one is found where none is given.
+    Address,
+    /// A region.
+    Region,
+    /// A table.
+    Table,
+    /// The name of a table that does not exist yet.
+    NewTable,
+    /// A number, and which it is at first.
+    Number(&'static str),
+}
+
+/// The engines that a form offers.
+const TIKV: &str = "tikv";
+const TIFLASH: &str = "tiflash";
+
+/// All forms, in the order in which they are shown.
+pub const FORMS: &[Form] = &[
+    Form {
+        id: "store",
+        title: "build-store",
+        fields: &[
+            field("id", "field-id", Kind::NewStore),
+            field("engine", "field-engine", Kind::OneOf(&[TIKV, TIFLASH])),
+            field("zone", "field-zone", Kind::Zone),
+            field("address", "field-address", Kind::Address),
+        ],
+        make: |given| {
+            let id = given.read(0, Words::store)?;
+            let engine = if given.text(1) == TIFLASH { Engine::TiFlash } else { Engine::TiKv };
+            let zone = given.optional(2, "expect-zone")?;
+            let labels = zone.map(|zone| ("zone".to_owned(), zone)).into_iter().collect();
+            let address = given.optional(3, "expect-address")?;
+            let address = address.unwrap_or_else(|| facts(given.view).new_address(engine));
+            Ok(Command::AddStores(vec![StoreMeta { id, engine, address, labels }]))
+        },
+    },
+    Form {
+        id: "table",
+        title: "build-table",
+        fields: &[field("name", "field-name", Kind::NewTable)],
+        make: |given| {
+            Ok(TableCommand::Create { table: given.table(0)?, if_not_exists: false }.into())
+        },
+    },
+    Form {
+        id: "split",
+        title: "build-split",
+        fields: &[
+            field("region", "field-region", Kind::Region),
+            field("policy", "field-policy", Kind::OneOf(&["scan", "approximate"])),
+        ],
+        make: |given| {
+            let region = given.read(0, Words::region)?;
+            let policy = match given.text(1) {
+                "approximate" => SplitPolicy::Approximate,
+                _ => SplitPolicy::Scan,
+            };
+            Ok(PdCommand::SplitRegion { region, policy, keys: Vec::new() }.into())
+        },
+    },
+    Form {
+        id: "replicas",
+        title: "build-replicas",
+        fields: &[
+            field("table", "field-table", Kind::Table),
+            field("count", "field-replica-count", Kind::Number("1")),
+        ],
+        make: |given| {
+            Ok(Command::SetTiflashReplica { table: given.table(0)?, count: given.number(1)? })
+        },
+    },
+    Form {
+        id: "spread",
+        title: "build-spread",
+        fields: &[
+            field("table", "field-table", Kind::Table),
+            field("rows", "field-rows", Kind::Number("10000")),
+            field("regions", "field-region-count", Kind::Number("4")),
+        ],
+        make: |given| {
+            let (upper, regions) = (given.number(1)?.cast_signed(), given.number(2)?);
+            let at = SplitPoints::Between { lower: 0, upper, regions };
+            Ok(TableCommand::Split { table: given.table(0)?, at }.into())
+        },
+    },
+    Form {
+        id: "drop",
+        title: "build-drop",
+        fields: &[field("table", "field-table", Kind::Table)],
+        make: |given| Ok(TableCommand::Drop { table: given.table(0)?, if_exists: false }.into()),
+    },
+];
+
+/// What is given in the fields of a form.
+struct Given<'a> {
+    values: &'a [String],
+    view: &'a ClusterView,
+}
+
+impl<'a> Given<'a> {
+    fn text(&self, field: usize) -> &'a str {
+        self.values.get(field).map_or("", |value| value.trim())
+    }
+
+    /// Reads the whole value of a field, as a console reads a part of its line.
+    fn read<T>(
+        &self,
+        field: usize,
+        read: impl FnOnce(&mut Words<'a>) -> Result<T, ParseError>,
+    ) -> Result<T, ParseError> {
+        Words::check(1, self.text(field))?;
+        let mut words = Words::of(1, self.text(field));
+        let value = read(&mut words)?;
+        words.finish()?;
+        Ok(value)
+    }
+
+    fn number(&self, field: usize) -> Result<u64, ParseError> {
+        self.read(field, |words| words.quantity("expect-number"))
+    }
+
+    fn table(&self, field: usize) -> Result<String, ParseError> {
+        self.read(field, |words| table_name(words.word("expect-table")?))
+    }
+
+    /// A word, or nothing where the field is empty.
+    fn optional(&self, field: usize, what: &'static str) -> Result<Option<String>, ParseError> {
+        match self.text(field) {
+            "" => Ok(None),
+            _ => self.read(field, |words| Ok(Some(words.word(what)?.text.to_owned()))),
+        }
+    }
+}
+
+const fn field(id: &'static str, label: &'static str, kind: Kind) -> Field {
+    Field { id, label, kind }
+}
+
+impl Form {
+    /// What it does.
+    pub fn title(&self, lang: Lang) -> &'static str {
+        lang.text(self.title)
+    }
+
+    /// The values that it begins with in a cluster.
+    pub fn values(&self, view: &ClusterView) -> Vec<String> {
+        self.fields.iter().map(|field| field.first(view)).collect()
+    }
+
+    /// The command that `values` make in a cluster.
+    ///
+    /// # Errors
+    /// What is wrong with a value.
+    pub fn request(&self, values: &[String], view: &ClusterView) -> Result<Request, ParseError> {
+        (self.make)(&Given { values, view }).map(Request::Command)
+    }
+}
+
+impl Field {
+    /// What it asks for.
+    pub fn label(&self, lang: Lang) -> &'static str {
+        lang.text(self.label)
+    }
+
+    /// What can be chosen in a cluster, each with what stands beside it; nothing where anything can
+    /// be given.
+    pub fn choices(&self, view: &ClusterView) -> Vec<(String, String)> {
+        match self.kind {
+            Kind::OneOf(words) => words.iter().map(|w| ((*w).to_owned(), String::new())).collect(),
+            Kind::Region => {
+                let rows = view.matrix.rows.iter();
+                let of = |table: Option<&str>| table.unwrap_or_default().to_owned();
+                rows.map(|row| (row.region.to_string(), of(row.table.as_deref()))).collect()
+            }
+            Kind::Table => {
+                view.tables.iter().map(|table| (table.name.to_string(), String::new())).collect()
+            }
+            Kind::NewStore | Kind::Zone | Kind::Address | Kind::NewTable | Kind::Number(_) => {
+                Vec::new()
+            }
+        }
+    }
+
+    fn first(&self, view: &ClusterView) -> String {
+        match self.kind {
+            Kind::NewStore => facts(view).new_store().to_string(),
+            Kind::Zone => view.matrix.lanes.first().map_or(String::new(), |l| l.zone.clone()),
+            Kind::Address => String::new(),
+            Kind::NewTable => facts(view).new_table(),
+            Kind::Number(first) => first.to_owned(),
+            Kind::OneOf(_) | Kind::Region | Kind::Table => {
+                self.choices(view).into_iter().next().map_or(String::new(), |(value, _)| value)
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Projector;
+    use crate::tools::answer::test_clusters;
+
+    #[test]
+    fn every_form_makes_a_command_of_what_it_begins_with() {
+        let view = Projector::default().project(&test_clusters::healthy());
+        let line = |form: &Form| form.request(&form.values(&view), &view).map(|r| r.to_string());
+        let lines: Result<Vec<String>, ParseError> = FORMS.iter().map(line).collect();
+        assert_eq!(
+            lines.expect("each form begins with what it needs"),
+            [
+                "add store 5 tikv zone dc1 address 10.0.9.1:20160",
+                "CREATE TABLE test.t1;",
+                "pd-ctl operator add split-region 20 --policy=scan",
+                "ALTER TABLE test.t SET TIFLASH REPLICA 1;",
+                "SPLIT TABLE test.t BETWEEN (0) AND (10000) REGIONS 4;",
+                "DROP TABLE test.t;",
+            ]
+        );
+    }
+
+    #[test]
+    fn a_tiflash_store_gets_an_address_with_its_port() {
+        let view = Projector::default().project(&test_clusters::healthy());
+        let values = ["9", "tiflash", "", ""].map(str::to_owned);
+        let request = FORMS[0].request(&values, &view).expect("nothing else is needed");
+        assert_eq!(request.to_string(), "add store 9 tiflash address 10.0.9.1:3930");
+    }
+
+    #[test]
+    fn a_value_that_is_wrong_is_refused() {
+        let view = Projector::default().project(&test_clusters::healthy());
+        for (form, values, message) in [
+            (0, ["none", "tikv", "", ""], "expected a store ID, such as `502`"),
+            (0, ["9", "tikv", "dc 1", ""], "expected the end of the line"),
+            (1, ["t1", "", "", ""], "expected a table name with its database"),
+            (3, ["test.t", "", "", ""], "expected a number"),
+        ] {
+            let error = FORMS[form].request(&values.map(str::to_owned), &view);
+            let error = error.expect_err("it is wrong").to_string();
+            assert!(error.starts_with(message), "{error}");
+        }
+    }
+}

@@ -1,0 +1,10 @@
+//! What a cluster looks like at one moment, and the record of those moments.
+
+pub mod affected;
+pub mod branches;
+pub mod cluster_view;
+pub mod entity;
+pub mod gauges;
+pub mod project;
+pub mod timeline;
+pub mod marks;

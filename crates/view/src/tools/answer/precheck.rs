@@ -1,0 +1,219 @@
+//! `precheck`: the health check in words, and what to do about it.
+
+use serde::Serialize;
+use sim::health::{HealthIssue, Scope};
+use sim::region::{Peer, RegionEpoch};
+use sim::{Advisor, Cluster, Refusal};
+use text::text;
+
+use super::advice::{self, AdviceText};
+use crate::Lang;
+use crate::words::narration::stage;
+
+/// How much happens in a copy of the cluster between two words of progress.
+const SLICE_ITEMS: usize = 10_000;
+
+/// What the health check of a table found.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Precheck {
+    /// The table.
+    pub table: String,
+    /// Whether nothing speaks against changing its replicas now.
+    pub healthy: bool,
+    /// What does.
+    pub findings: Vec<Finding>,
+    /// What to do about it: see [`Precheck::advise`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub advice: Option<Vec<AdviceText>>,
+}
+
+/// An issue, in words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Finding {
+    /// Which kind of issue, e.g. `store_not_up`.
+    pub kind: &'static str,
+    /// The region it is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub region: Option<u64>,
+    /// The store it is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub store: Option<u64>,
+    /// What is wrong.
+    pub what: String,
+    /// Deprecated: the table's advice as text. See docs/compatibility.md.
+    pub mend: String,
+}
+
+/// `precheck tpcc.stock`: a line for each issue.
+///
+/// # Errors
+/// TiDB's answer where there is no such table.
+pub fn precheck(cluster: &Cluster, table: &str, lang: Lang) -> Result<String, String> {
+    Precheck::of(cluster, table, lang).map(|found| found.text(lang))
+}
+
+impl Precheck {
+    /// Checks a table.
+    ///
+    /// # Errors
+    /// TiDB's answer where there is no such table.
+    pub fn of(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
+        let issues = cluster.health(table);
+        let issues = issues.ok_or_else(|| Refusal::UnknownTable(table.to_owned()).to_string())?;
+        let finding = |issue: &HealthIssue| Finding {
+            kind: kind(issue),
+            region: issue.region().map(|region| region.0),
+            store: issue.store().map(|store| store.0),
+            what: issue_words(issue, lang),
+            mend: String::new(),
+        };
+        let (healthy, table) = (issues.is_empty(), table.to_owned());
+        let findings = issues.iter().map(finding).collect();
+        Ok(Precheck { table, healthy, findings, advice: None })
+    }
+
+    /// Adds what to do, which is tried in copies of the cluster. That may take seconds: `goes_on`
+    /// is called again and again meanwhile.
+    pub fn advise(&mut self, cluster: &Cluster, mut goes_on: impl FnMut()) {
+        let Some(table) = cluster.tidb().table(&self.table).filter(|_| !self.healthy) else {
+            return;
+        };
+        let mut advisor = Advisor::new(cluster, Scope::Table(table.id));
+        while advisor.work(SLICE_ITEMS) {
+            goes_on();
+        }
+        let advice: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
+        let mend = advice::text(&advice, Lang::En);
+        self.findings.iter_mut().for_each(|finding| finding.mend.clone_from(&mend));
+        self.advice = Some(advice);
+    }
+
+    /// The answer in lines.
+    pub fn text(&self, lang: Lang) -> String {
+        let (table, count) = (&self.table, self.findings.len());
+        let mut answer = match count {
+            0 => text!(lang, "precheck-healthy", table),
+            _ => text!(lang, "precheck-unhealthy", table, count),
+        };
+        for Finding { what, .. } in &self.findings {
+            answer += &format!("\n  {what}");
+        }
+        if let Some(advice) = &self.advice {
+            answer += &format!("\n{}", advice::text(advice, lang));
+        }
+        answer
+    }
+}
+
+fn kind(issue: &HealthIssue) -> &'static str {
+    match issue {
+        HealthIssue::PdSilent => "pd_silent",
+        HealthIssue::NoLeader { .. } => "no_leader",
+        HealthIssue::UnknownToPd(_) => "unknown_to_pd",
+        HealthIssue::RefusedByPd { .. } => "refused_by_pd",
+        HealthIssue::RowsWithoutRegion => "rows_without_region",
+        HealthIssue::OfflineStoreAtRisk(_) => "offline_store_at_risk",
+        HealthIssue::LookedUpInVain { .. } => "looked_up_in_vain",
+        HealthIssue::Disagreement { .. } => "disagreement",
+        HealthIssue::StoreNotUp { .. } => "store_not_up",
+        HealthIssue::PeerDown { .. } => "peer_down",
+        HealthIssue::PeerPending { .. } => "peer_pending",
+        HealthIssue::HeartbeatStale { .. } => "heartbeat_stale",
+        HealthIssue::RecoveryRuns(_) => "recovery_runs",
+        HealthIssue::OperatorUnderWay { .. } => "operator_under_way",
+    }
+}
+
+/// An issue in one sentence.
+pub(crate) fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
+    match issue {
+        HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
+        HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
+            text!(lang, "issue-no-quorum", region)
+        }
+        HealthIssue::NoLeader { region, quorum_lost: false, .. } => {
+            text!(lang, "issue-no-leader", region)
+        }
+        HealthIssue::UnknownToPd(region) => text!(lang, "issue-unknown-to-pd", region),
+        HealthIssue::RefusedByPd { region, by } => text!(lang, "issue-refused-by-pd", region, by),
+        HealthIssue::RowsWithoutRegion => lang.text("issue-rows-without-region").to_owned(),
+        HealthIssue::OfflineStoreAtRisk(store) => text!(lang, "issue-offline-at-risk", store),
+        HealthIssue::LookedUpInVain { by, store } => text!(lang, "issue-lookup", by, store),
+        HealthIssue::Disagreement { region, pd, leader } => {
+            let epoch = |epoch: &RegionEpoch| format!("{}/{}", epoch.version, epoch.conf_ver);
+            text!(lang, "issue-epochs", region, pd = epoch(pd), leader = epoch(leader))
+        }
+        HealthIssue::StoreNotUp { region, peer, status: None } => {
+            text!(lang, "issue-store-unknown", member = member(*region, *peer, lang))
+        }
+        HealthIssue::StoreNotUp { region, peer, status: Some(status) } => {
+            let member = member(*region, *peer, lang);
+            text!(lang, "issue-store-not-up", member, status = status.name())
+        }
+        HealthIssue::PeerDown { region, peer, seconds } => {
+            text!(lang, "issue-peer-down", member = member(*region, *peer, lang), seconds)
+        }
+        HealthIssue::PeerPending { region, peer } => {
+            text!(lang, "issue-peer-pending", member = member(*region, *peer, lang))
+        }
+        HealthIssue::HeartbeatStale { store, silent_ms: Some(ms) } => {
+            text!(lang, "issue-heartbeat-late", store, seconds = ms / 1_000)
+        }
+        HealthIssue::HeartbeatStale { store, silent_ms: None } => {
+            text!(lang, "issue-heartbeat-never", store)
+        }
+        HealthIssue::RecoveryRuns(running) => {
+            text!(lang, "issue-recovery", stage = stage(*running, lang))
+        }
+        HealthIssue::OperatorUnderWay { region, name } => {
+            text!(lang, "issue-operator", region, operator = name.name())
+        }
+    }
+}
+
+fn member(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
+    let Peer { id, store, role } = peer;
+    text!(lang, "issue-member", region, peer = id, store, role = role.name())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tools::answer::test_clusters;
+
+    #[test]
+    fn precheck_says_that_a_table_is_healthy() {
+        let cluster = test_clusters::healthy();
+        let printed = precheck(&cluster, "test.t", Lang::En);
+        assert_eq!(printed, Ok("test.t is healthy: its replicas can be changed".to_owned()));
+        assert_eq!(precheck(&cluster, "test.t", Lang::Zh), Ok("test.t 健康：可以变更副本".into()));
+    }
+
+    #[test]
+    fn a_lost_learner_is_reported_with_its_store_and_what_helps() {
+        let cluster = test_clusters::learner_lost();
+        let mut found = Precheck::of(&cluster, "test.t", Lang::En).expect("there is such a table");
+        found.advise(&cluster, || {});
+        let printed = found.text(Lang::En);
+        let printed: Vec<&str> = printed.lines().collect();
+        assert_eq!(
+            printed[..3],
+            [
+                "test.t is not healthy: 2 findings",
+                "  PD has not heard from store 4 for 722 s",
+                "  Learner 24 of Region 20 on store 4: that store is Disconnected",
+            ]
+        );
+        assert!(
+            printed[3].starts_with("To fix it (tried in a copy of this cluster"),
+            "{printed:?}"
+        );
+        assert_eq!(printed[4..], ["  start store 4"]);
+    }
+
+    #[test]
+    fn an_unknown_table_is_refused() {
+        let printed = precheck(&test_clusters::healthy(), "test.u", Lang::En);
+        assert_eq!(printed, Err(Refusal::UnknownTable("test.u".into()).to_string()));
+    }
+}

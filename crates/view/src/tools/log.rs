@@ -1,0 +1,179 @@
+//! The logs of TiKV, PD and TiDB: the lines that they print of each event.
+//!
+//! Messages, fields and their order are the real ones as far as they are known. Line numbers are
+//! those of one release and differ in others. Where the real program prints nothing, neither does
+//! this one.
+
+mod folded;
+mod connections;
+mod lines;
+
+use std::fmt::{self, Display};
+
+use sim::{Cluster, Event, Knobs, Millis, StoreId};
+
+pub use folded::{FoldedLog, Repeats};
+pub use lines::lines;
+
+use crate::words::clock::WallClock;
+
+/// The program in whose log a line is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LogFile {
+    /// A store's.
+    Store(StoreId),
+    /// PD's.
+    Pd,
+    /// TiDB's.
+    TiDb,
+}
+
+/// `store 6`, `pd`, `tidb`.
+impl fmt::Display for LogFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LogFile::Store(store) => write!(f, "store {store}"),
+            LogFile::Pd => f.write_str("pd"),
+            LogFile::TiDb => f.write_str("tidb"),
+        }
+    }
+}
+
+/// The level of a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// Normal operation.
+    Info,
+    /// Something unusual, or a failure that is handled.
+    Warn,
+    /// Something failed.
+    Error,
+    /// The process ended.
+    Fatal,
+}
+
+impl Level {
+    /// The level as it is printed.
+    pub fn name(self) -> &'static str {
+        match self {
+            Level::Info => "INFO",
+            Level::Warn => "WARN",
+            Level::Error => "ERROR",
+            Level::Fatal => "FATAL",
+        }
+    }
+}
+
+/// One line of a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogLine {
+    /// When it is printed.
+    pub at: Millis,
+    /// The log that it is in.
+    pub file: LogFile,
+    /// Its level.
+    pub level: Level,
+    /// File and line of the code that prints it.
+    pub source: &'static str,
+    /// Its message.
+    pub message: String,
+    /// Its fields in order.
+    pub fields: Vec<(&'static str, String)>,
+    /// How far the clock of the program that prints it is off, in milliseconds.
+    pub clock_off_ms: i64,
+}
+
+impl LogLine {
+    /// The line with the time by the clock of its store.
+    #[must_use]
+    pub fn by_clock_of(mut self, cluster: &Cluster) -> LogLine {
+        if let LogFile::Store(store) = self.file {
+            self.clock_off_ms = cluster.clock_off(store, self.at);
+        }
+        self
+    }
+
+    /// Everything but the time: `[ERROR] [raft_client.rs:836] ["…"] [store_id=502]`.
+    pub fn without_time(&self) -> String {
+        let mut out = format!("[{}] [{}] [", self.level.name(), self.source);
+        push_value(&mut out, &self.message);
+        out.push(']');
+        for (name, value) in &self.fields {
+            out.push_str(" [");
+            push_value(&mut out, name);
+            out.push('=');
+            push_value(&mut out, value);
+            out.push(']');
+        }
+        out
+    }
+}
+
+/// The whole line.
+impl fmt::Display for LogLine {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "[{}] {}",
+            WallClock::off_by(self.at, self.clock_off_ms).in_log(),
+            self.without_time()
+        )
+    }
+}
+
+/// How many lines an event leaves. Cheaper than [`lines()`] for the event that repeats most.
+pub fn count(event: &Event, knobs: &Knobs) -> u64 {
+    match connections::resolve_lines(event, knobs) {
+        Some(count) => count,
+        None => lines(event, knobs).len() as u64,
+    }
+}
+
+/// Writes a value as TiKV's unified log format does: between quotation marks if it holds a space,
+/// a quotation mark, a bracket or an equals sign.
+fn push_value(out: &mut String, value: &str) {
+    let is_plain = !value.is_empty()
+        && value.chars().all(|c| c > ' ' && !matches!(c, '"' | '=' | '[' | ']' | '\\'));
+    if is_plain {
+        out.push_str(value);
+        return;
+    }
+    out.push('"');
+    for character in value.chars() {
+        match character {
+            '"' => out.push_str("\\\""),
+            '\\' => out.push_str("\\\\"),
+            '\n' => out.push_str("\\n"),
+            other => out.push(other),
+        }
+    }
+    out.push('"');
+}
+
+/// The names and values of a line's fields.
+type Fields<'a> = &'a [(&'static str, &'a dyn Display)];
+
+/// Makes the lines of one event.
+#[derive(Clone, Copy)]
+struct Printer {
+    at: Millis,
+    file: LogFile,
+}
+
+impl Printer {
+    fn line(
+        self,
+        level: Level,
+        source: &'static str,
+        message: impl Into<String>,
+        fields: Fields<'_>,
+    ) -> LogLine {
+        let fields = fields.iter().map(|(name, value)| (*name, value.to_string())).collect();
+        let (at, file, message) = (self.at, self.file, message.into());
+        LogLine { at, file, level, source, message, fields, clock_off_ms: 0 }
+    }
+
+    fn info(self, source: &'static str, message: impl Into<String>, fields: Fields<'_>) -> LogLine {
+        self.line(Level::Info, source, message, fields)
+    }
+}

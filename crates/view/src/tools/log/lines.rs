@@ -1,0 +1,377 @@
+//! Each event as the lines that TiKV, PD and TiDB print of it.
+
+use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteFault};
+use sim::message::PeerChange;
+use sim::region::{Peer, PeerRole, Region};
+use sim::release::Reconnect;
+use sim::replication::DrState;
+use sim::store::StoreStatus;
+use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
+
+use super::{Fields, Level, LogFile, LogLine, Printer, connections};
+use crate::tools::answer::stage_json;
+
+/// The lines that an event leaves in the logs: mostly one, two where the real program prints two,
+/// none where it prints none.
+pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
+    let log = |file| Printer { at: event.at, file };
+    let tikv = |store: &StoreId| log(LogFile::Store(*store));
+    let (pd, tidb) = (log(LogFile::Pd), log(LogFile::TiDb));
+    let line = match &event.kind {
+        E::StoreStarted(store) => tikv(store).info("server.rs:1052", "TiKV is ready to serve", &[]),
+        E::StorePanicked { store, message, .. } => {
+            tikv(store).line(Level::Fatal, "lib.rs:553", message, &[])
+        }
+        E::BecameLeader { region, peer, term } => {
+            let fields: Fields<'_> =
+                &[("term", term), ("raft_id", &peer.id), ("region_id", region)];
+            tikv(&peer.store).info("raft.rs:894", format!("became leader at term {term}"), fields)
+        }
+        E::SteppedDown { region, peer, store, term } => {
+            let fields: Fields<'_> = &[("term", term), ("raft_id", peer), ("region_id", region)];
+            tikv(store).info("raft.rs:842", format!("became follower at term {term}"), fields)
+        }
+        E::RegionSplit { region, new, store } => {
+            // The region itself counts, too.
+            let fields: Fields<'_> =
+                &[("split_count", &(new.len() + 1)), ("region_id", &region.id)];
+            tikv(store).info("peer.rs:4138", "notify pd with split", fields)
+        }
+        E::MergePrepared { region, target, store } => {
+            let command =
+                format!("cmd_type: PrepareMerge prepare_merge {{ target {{ id: {target} }} }}");
+            let fields: Fields<'_> = &[("command", &command), ("region_id", &region.id)];
+            tikv(store).info("apply.rs:1687", "execute admin command", fields)
+        }
+        E::RegionsMerged { region, source, store } => {
+            let fields: Fields<'_> = &[("source_region", source), ("region_id", &region.id)];
+            tikv(store).info("peer.rs:4731", "notify pd with merge", fields)
+        }
+        E::MergeRolledBack { region, store } => {
+            let message = "notify pd with rollback merge";
+            tikv(store).info("peer.rs:4793", message, &[("region_id", &region.id)])
+        }
+        E::SplitRefused { region, store } => {
+            let error = "[PD:cluster:ErrSchedulingIsHalted]scheduling is halted";
+            let fields: Fields<'_> = &[("err", &error), ("region_id", region)];
+            tikv(store).line(Level::Warn, "pd.rs:1155", "ask batch split failed", fields)
+        }
+        E::PeerCreated { region, peer, store } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            tikv(store).info("peer.rs:358", "replicate peer", fields)
+        }
+        E::SnapshotCanceled { region, store, .. } => {
+            let fields: Fields<'_> = &[("region_id", region)];
+            tikv(store).info("peer_storage.rs:913", "canceled generating snap", fields)
+        }
+        E::SnapshotApplied { region, store, index } => {
+            let fields: Fields<'_> = &[("index", index), ("region_id", region)];
+            tikv(store).info("peer_storage.rs:684", "apply snapshot with state ok", fields)
+        }
+        E::PeerDestroyed { region, peer, store, .. } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            tikv(store).info("peer.rs:1301", "starts destroy", fields)
+        }
+        E::TombstoneRefused { region, peer, store } => tikv(store).info(
+            "store.rs:1920",
+            "tombstone peer receives a stale message, local_peer_id >= to_peer_id in msg",
+            &[("to_peer_id", peer), ("local_peer_id", peer), ("region_id", region)],
+        ),
+        E::ForceLeaderRefused { region, peer, store, why } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            let message = match why {
+                ForceLeaderRefusal::NotInitialized => {
+                    "cannot force leader since this peer is not initialized"
+                }
+                ForceLeaderRefusal::AlreadyLeader => {
+                    "reject pre force leader due to already being leader"
+                }
+                ForceLeaderRefusal::LeaderLease => {
+                    "reject pre force leader due to leader lease may not expired"
+                }
+                ForceLeaderRefusal::HasQuorum => "reject pre force leader due to has quorum",
+                ForceLeaderRefusal::CannotCampaign => "pre force leader failed to campaign",
+                ForceLeaderRefusal::VoteFailed { alive, why } => {
+                    let message = "Unsafe recovery, pre force leader check failed";
+                    let alive: Vec<String> = alive.iter().map(PeerId::to_string).collect();
+                    let alive = format!("{{{}}}", alive.join(", "));
+                    let reason = vote_fault(*why);
+                    let of_votes: Fields<'_> = &[("reason", &reason), ("alive_voter", &alive)];
+                    let fields = [of_votes, fields].concat();
+                    return vec![tikv(store).line(Level::Warn, "peer.rs:1798", message, &fields)];
+                }
+            };
+            let message = format!("Unsafe recovery, {message}");
+            tikv(store).line(Level::Warn, "peer.rs:1480", message, fields)
+        }
+        E::ForceLeaderEntered { region, peer, store, .. } => {
+            let fields: Fields<'_> = &[("peer_id", peer), ("region_id", region)];
+            tikv(store).info("peer.rs:1640", "Unsafe recovery, enter force leader state", fields)
+        }
+        E::ForceLeaderExited { region, store } => {
+            tikv(store).info("peer.rs:1672", "exit force leader state", &[("region_id", region)])
+        }
+        E::DemotionProposed { region, store, changes } => {
+            let request = format!("admin_request {{ {} }}", change_request(changes));
+            let fields: Fields<'_> = &[("req", &request), ("region_id", region)];
+            tikv(store).info("peer.rs:935", "Unsafe recovery, demoting failed voters", fields)
+        }
+        E::ReplicationUpdated { store, state, available } => {
+            let mode = if state.is_some() { "DrAutoSync" } else { "Majority" };
+            let available: Vec<String> = available.iter().map(StoreId::to_string).collect();
+            let (state, available) = (state.map_or("", DrState::name), available.join(", "));
+            let status = format!("mode: {mode} state: {state} available_stores: [{available}]");
+            tikv(store).info("store.rs:3105", "updating replication mode", &[("status", &status)])
+        }
+
+        E::Resolved { store, target, address, .. } => {
+            let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
+            tikv(store).info("raft_client.rs:806", "resolve store address ok", fields)
+        }
+        E::PdRequestFailed { store, target, error, .. } => {
+            let error = connections::grpc_error(*target, *error);
+            let fields: Fields<'_> = &[("err_code", &"KV:PD:gRPC"), ("err", &error)];
+            tikv(store).line(Level::Error, "util.rs:460", "request failed", fields)
+        }
+        E::ResolveFailed { store, target, error, verdict, .. } => {
+            return connections::failed_resolve(tikv(store), *target, *error, *verdict, knobs);
+        }
+        E::Connected { store, target, address } => {
+            let message = "server: new connection with tikv endpoint";
+            let fields: Fields<'_> = &[("store_id", target), ("addr", address)];
+            let new = tikv(store).info("raft_client.rs:716", message, fields);
+            let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
+            return vec![
+                new,
+                tikv(store).info("raft_client.rs:883", "connection established", fields),
+            ];
+        }
+        E::ConnectTimedOut { store, target, address } => {
+            // Before tikv#13677 the client did not wait for its connects, so one that failed looked
+            // like a stream that broke.
+            let message = match knobs.reconnect {
+                Reconnect::Growing => "connection abort",
+                Reconnect::FiveSeconds => "wait connect timeout",
+            };
+            let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
+            tikv(store).line(connections::level(knobs), "raft_client.rs:865", message, fields)
+        }
+        E::ConnectionAborted { store, target, address } => {
+            let level = connections::level(knobs);
+            let fields: Fields<'_> = &[("addr", address), ("store_id", target)];
+            return vec![
+                tikv(store).line(level, "raft_client.rs:908", "connection aborted", fields),
+                tikv(store).line(level, "raft_client.rs:865", "connection abort", fields),
+            ];
+        }
+        E::UnreachableBroadcast { store, unreachable } => {
+            let fields: Fields<'_> = &[("unreachable_store_id", unreachable), ("store_id", store)];
+            tikv(store).info("store.rs:2947", "broadcasting unreachable", fields)
+        }
+
+        E::MembershipChanged { region, before, .. } => pd.info(
+            "region.go:751",
+            "region ConfVer changed",
+            &[
+                ("region-id", &region.id),
+                ("detail", &members_diff(before, region)),
+                ("old-confver", &before.epoch.conf_ver),
+                ("new-confver", &region.epoch.conf_ver),
+            ],
+        ),
+        // PD prints nothing of the first leader that it hears of.
+        E::LeaderKnown { from: None, .. } => return Vec::new(),
+        E::LeaderKnown { region, from: Some(from), leader } => {
+            let fields: Fields<'_> =
+                &[("region-id", region), ("from", from), ("to", &leader.store)];
+            pd.info("region.go:766", "leader changed", fields)
+        }
+        E::StoreStatusChanged { store, to, .. } => {
+            let (source, message) = match to {
+                StoreStatus::Tombstone => ("cluster.go:1602", "store has been Tombstone"),
+                StoreStatus::Offline => ("cluster.go:1545", "store has been offline"),
+                StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down => {
+                    return Vec::new();
+                }
+            };
+            pd.line(Level::Warn, source, message, &[("store-id", store)])
+        }
+        E::StoreServing(store) => {
+            pd.info("cluster.go:1720", "store has changed to serving", &[("store-id", store)])
+        }
+        E::TombstoneKept(store) => {
+            let fields: Fields<'_> = &[("store", &format!("id:{store}"))];
+            pd.line(Level::Warn, "cluster.go:1896", "skip removing tombstone", fields)
+        }
+        E::StoreErased(store) => {
+            pd.info("cluster.go:1911", "delete store succeeded", &[("store-id", store)])
+        }
+        E::PdLeaderElected => {
+            pd.info("server.go:1776", "PD leader is ready to serve", &[("leader-name", &"pd")])
+        }
+        E::PdLeaderLost => {
+            let message = "no longer a leader because lease has expired, pd leader will step down";
+            pd.info("server.go:1800", message, &[])
+        }
+        E::DrStateSwitched { state, .. } => {
+            let message = format!("switched to {} state", state.name());
+            pd.info("replication_mode.go:243", message, &[("replicate-mode", &"dr-auto-sync")])
+        }
+        E::MaxReplicasSet(count) => {
+            let new = format!("{{\"max-replicas\":{count}}}");
+            pd.info("server.go:1083", "replication config is updated", &[("new", &new)])
+        }
+        E::OperatorCreated { region, name, steps } => {
+            let operator = format!("\"{} (steps:[{}])\"", name.name(), steps.join(", "));
+            let fields: Fields<'_> = &[("region-id", region), ("operator", &operator)];
+            pd.info("operator_controller.go:543", "add operator", fields)
+        }
+        E::OperatorEnded { region, name, status } => {
+            let message = match status {
+                OperatorEnd::Success => "operator finish",
+                OperatorEnd::Canceled => "operator canceled",
+                OperatorEnd::Replaced => "replace old operator",
+                OperatorEnd::Expired => "operator expired",
+                OperatorEnd::Timeout => "operator timeout",
+            };
+            let operator = format!("\"{}\"", name.name());
+            let fields: Fields<'_> = &[("region-id", region), ("operator", &operator)];
+            pd.info("operator_controller.go:712", message, fields)
+        }
+        // A new leader of PD knows nothing of a recovery, and prints nothing.
+        E::RecoveryStage { output: None, .. } => return Vec::new(),
+        E::RecoveryStage { output: Some(output), .. } => {
+            pd.info("unsafe_recovery_controller.go:547", stage_json(output).to_string(), &[])
+        }
+
+        E::Commanded(Command::SetTiflashReplica { table, count }) => {
+            let sql = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
+            tidb.info("session.go:4544", "CRUCIAL OPERATION", &[("sql", &sql)])
+        }
+        E::TableCreated { table, .. } => ddl_finished(tidb, "create table", "public", *table),
+        E::TableDropped { table, .. } => ddl_finished(tidb, "drop table", "none", *table),
+        E::TableSplit { regions, .. } => {
+            let fields: Fields<'_> = &[("split key count", regions)];
+            tidb.info("split_region.go:78", "split batch regions request", fields)
+        }
+        E::TableDestroyed { table, .. } => {
+            tidb.info("gc_worker.go:2036", "try delete TiFlash pd rule", &[("tableID", table)])
+        }
+        E::ReplicaRuleSet { table, count } => {
+            let fields: Fields<'_> = &[("tableID", table), ("count", count)];
+            return vec![
+                tidb.info("table.go:1355", "Set TiFlash replica pd rule", &fields[..1]),
+                tidb.info("info.go:1218", "ConfigureTiFlashPDForTable", fields),
+            ];
+        }
+        E::TableAvailable(table) => {
+            let fields: Fields<'_> = &[("tableID", table), ("progress", &1)];
+            tidb.info("ddl_tiflash_api.go:538", "Tiflash replica is available", fields)
+        }
+        // Of an available table TiDB renews the progress without a word.
+        E::TableNotReady { available: true, .. } => return Vec::new(),
+        E::TableNotReady { table, progress_bp, .. } => {
+            let progress = *progress_bp as f64 / 10_000.0;
+            let fields: Fields<'_> = &[("tableID", table), ("progress", &progress)];
+            tidb.info("ddl_tiflash_api.go:525", "Tiflash replica is not available", fields)
+        }
+
+        // The process is gone or suspended, or the real program prints nothing of it.
+        E::Commanded(_)
+        | E::StoreStopped(_)
+        | E::StorePaused(_)
+        | E::StoreResumed(_)
+        | E::DiskLost(_)
+        | E::EntriesLost { .. }
+        | E::StoreForgotten(_)
+        | E::StoreRegistered(_)
+        | E::StoreReplaced { .. }
+        | E::RegionCacheReset
+        | E::HeartbeatRefused { .. }
+        | E::PeerDown { .. }
+        | E::RepairBlocked { .. }
+        | E::RepairUnblocked(_)
+        | E::PlanSent { .. }
+        | E::StoreReported { .. }
+        | E::LearnerSkipped { .. }
+        | E::OrphanIgnored { .. }
+        | E::EmptyRegionCreated(_)
+        | E::ReplicaChangeHeld { .. }
+        | E::InvariantBroken(_) => return Vec::new(),
+    };
+    vec![line]
+}
+
+/// Why a peer gives up to become force leader. TiKV: `fsm/peer.rs:check_force_leader`.
+fn vote_fault(fault: VoteFault) -> String {
+    match fault {
+        VoteFault::NotCandidate => "unexpected role Follower".to_owned(),
+        VoteFault::Rejected(from) => format!("receive reject response from {from}"),
+        VoteFault::Unexpected { from, granted } => {
+            format!("receive unexpected vote from {from} vote {granted}")
+        }
+    }
+}
+
+/// Changes of members as TiKV prints its own request. TiKV: `util.rs:new_change_peer_v2_request`.
+fn change_request(changes: &[PeerChange]) -> String {
+    let changes: String = changes
+        .iter()
+        .map(|change| {
+            let kind = match change {
+                PeerChange::AddVoter(_) => "",
+                PeerChange::AddLearner(_) => "change_type: AddLearnerNode ",
+                PeerChange::Remove(_) => "change_type: RemoveNode ",
+            };
+            let Peer { id, store, role } = change.peer();
+            let role = match role {
+                PeerRole::Voter => String::new(),
+                PeerRole::Learner | PeerRole::IncomingVoter | PeerRole::DemotingVoter => {
+                    format!(" role: {}", role.name())
+                }
+            };
+            format!("changes {{ {kind}peer {{ id: {id} store_id: {store}{role} }} }} ")
+        })
+        .collect();
+    format!("cmd_type: ChangePeerV2 change_peer_v2 {{ {changes}}}")
+}
+
+/// How PD tells what changed in the members. PD: `region.go:DiffRegionPeersInfo`.
+fn members_diff(before: &Region, after: &Region) -> String {
+    let removed = before.peers.iter().filter(|peer| !after.peers.contains(peer));
+    let added = after.peers.iter().filter(|peer| !before.peers.contains(peer));
+    let removed = removed.map(|peer| format!("Remove peer:{{{peer} }}"));
+    let added = added.map(|peer| format!("Add peer:{{{peer} }}"));
+    removed.chain(added).collect::<Vec<String>>().join(",")
+}
+
+fn ddl_finished(tidb: Printer, job: &str, state: &str, table: TableId) -> LogLine {
+    let job = format!("Type:{job}, State:synced, SchemaState:{state}, TableID:{table}");
+    tidb.info("job_worker.go:580", "finish DDL job", &[("job", &job)])
+}
+
+#[cfg(test)]
+mod tests {
+    use sim::{Millis, RegionId, Release};
+
+    use super::*;
+
+    #[test]
+    fn a_failed_vote_says_who_should_have_voted_and_what_was_wrong() {
+        let alive = vec![PeerId(11), PeerId(12)];
+        let why = VoteFault::Unexpected { from: PeerId(13), granted: true };
+        let kind = E::ForceLeaderRefused {
+            region: RegionId(1),
+            peer: PeerId(11),
+            store: StoreId(1),
+            why: ForceLeaderRefusal::VoteFailed { alive, why },
+        };
+        let event = Event::new(Millis::ZERO, kind, Vec::new());
+        let printed = lines(&event, &Release::V8_5_7.knobs());
+        // TiKV: `fsm/peer.rs:check_force_leader`. It prints the last field first.
+        let expected = "[2025/05/06 10:00:00.000 +08:00] [WARN] [peer.rs:1798] [\"Unsafe recovery, \
+                        pre force leader check failed\"] [reason=\"receive unexpected vote from 13 \
+                        vote true\"] [alive_voter=\"{11, 12}\"] [peer_id=11] [region_id=1]";
+        assert_eq!(printed.iter().map(ToString::to_string).collect::<Vec<_>>(), [expected]);
+    }
+}

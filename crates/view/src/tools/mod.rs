@@ -1,0 +1,5 @@
+//! What the real tools print: answers, logs and metrics, each in its own format.
+
+pub mod answer;
+pub mod log;
+pub mod metrics;

@@ -1,0 +1,357 @@
+//! Events as sentences, and how much each event matters to someone who watches the cluster.
+
+mod significance;
+
+use sim::sorted::SortedMap;
+use std::fmt::Display;
+use std::rc::Rc;
+
+use sim::event::{
+    BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, RecoveryStage, ResolveVerdict,
+};
+use sim::message::{GetStoreError, PeerChange};
+use sim::release::{LearnersOnDemotion, OrphanedPeers};
+use sim::{Cluster, Event, EventKind as E, Knobs, TableId};
+use text::text;
+
+use crate::Lang;
+use crate::state::cluster_view::TableRow;
+use crate::tools::answer::issue_words;
+
+pub use significance::{Failure, Importance, Significance, significance};
+
+/// An event in a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sentence {
+    /// The sentence.
+    pub text: String,
+    /// How much it matters.
+    pub importance: Importance,
+}
+
+/// The names of tables; events have only their ids.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Names {
+    tables: SortedMap<TableId, Rc<str>>,
+}
+
+impl Names {
+    /// The names of these tables.
+    pub fn of(tables: &[TableRow]) -> Names {
+        let mut names = Names::default();
+        names.tables.extend(tables.iter().map(|table| (table.id, table.name.clone())));
+        names
+    }
+
+    /// The names of a cluster's tables.
+    pub fn of_cluster(cluster: &Cluster) -> Names {
+        let tables = cluster.tidb().tables();
+        let tables = tables.map(|table| (table.id, table.name.as_str().into()));
+        Names { tables: SortedMap::from_iter(tables) }
+    }
+
+    /// The name of a table, or its id if it was dropped.
+    pub fn table(&self, id: TableId, lang: Lang) -> String {
+        let unnamed = || text!(lang, "unnamed-table", id);
+        self.tables.get(&id).map_or_else(unnamed, |name| name.to_string())
+    }
+}
+
+/// The event in a sentence.
+pub fn describe(event: &Event, names: &Names, lang: Lang) -> Sentence {
+    let text = sentence(&event.kind, names, lang);
+    Sentence { text, importance: significance(&event.kind).importance }
+}
+
+fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
+    match kind {
+        E::Commanded(command) => commands::sentence(command, lang),
+        E::StoreStarted(store) => text!(lang, "event-store-started", store),
+        E::StoreStopped(store) => text!(lang, "event-store-stopped", store),
+        E::StorePanicked { store, region, .. } => {
+            text!(lang, "event-store-panicked", store, region)
+        }
+        E::StorePaused(store) => text!(lang, "event-store-paused", store),
+        E::StoreResumed(store) => text!(lang, "event-store-resumed", store),
+        E::DiskLost(store) => text!(lang, "event-disk-lost", store),
+        E::BecameLeader { region, peer, term } => {
+            text!(lang, "event-became-leader", region, store = peer.store, term)
+        }
+        E::SteppedDown { region, store, .. } => text!(lang, "event-stepped-down", region, store),
+        E::MembershipChanged { region, changes, .. } if changes.is_empty() => {
+            text!(lang, "event-joint-left", region = region.id)
+        }
+        E::MembershipChanged { region, changes, .. } => {
+            let changes = joined(changes.iter().map(|change| member_change(change, lang)));
+            text!(lang, "event-members-changed", region = region.id, changes)
+        }
+        E::RegionSplit { region, new, .. } => {
+            let (count, new) = (new.len(), joined(new.iter().map(|region| region.id)));
+            text!(lang, "event-region-split", region = region.id, count, new)
+        }
+        E::MergePrepared { region, target, .. } => {
+            text!(lang, "event-merge-prepared", region = region.id, target)
+        }
+        E::RegionsMerged { region, source, .. } => {
+            text!(lang, "event-regions-merged", region = region.id, source)
+        }
+        E::MergeRolledBack { region, .. } => {
+            text!(lang, "event-merge-rolled-back", region = region.id)
+        }
+        E::SplitRefused { region, .. } => text!(lang, "event-split-refused", region),
+        E::PeerCreated { region, peer, store } => {
+            text!(lang, "event-peer-created", region, peer, store)
+        }
+        E::SnapshotCanceled { region, store, to } => {
+            text!(lang, "event-snapshot-canceled", region, store, to)
+        }
+        E::SnapshotApplied { region, store, .. } => {
+            text!(lang, "event-snapshot-applied", region, store)
+        }
+        E::PeerDestroyed { region, peer, store, why } => {
+            let reason = lang.text(match why {
+                DestroyReason::Removed => "destroyed-removed",
+                DestroyReason::NotAMember => "destroyed-not-a-member",
+                DestroyReason::Recovery => "destroyed-by-recovery",
+                DestroyReason::Merged => "destroyed-merged",
+            });
+            text!(lang, "event-peer-destroyed", region, peer, store, reason)
+        }
+        E::TombstoneRefused { region, peer, store } => {
+            text!(lang, "event-tombstone-refused", region, peer, store)
+        }
+        E::EntriesLost { region, from, to } => text!(lang, "event-entries-lost", region, from, to),
+        E::Resolved { store, target, address, .. } => {
+            text!(lang, "event-resolved", store, target, address)
+        }
+        E::PdRequestFailed { store, target, attempt, .. } => {
+            text!(lang, "event-pd-request-failed", store, target, attempt)
+        }
+        E::ResolveFailed { store, target, error, verdict, .. } => {
+            let error = lang.text(match error {
+                GetStoreError::NotFound => "resolve-not-found",
+                GetStoreError::Tombstone => "resolve-tombstone",
+                GetStoreError::Unreachable => "resolve-unreachable",
+            });
+            match verdict {
+                ResolveVerdict::Blacklisted => {
+                    text!(lang, "event-resolve-blocked", store, target, error)
+                }
+                ResolveVerdict::RetryLoud
+                | ResolveVerdict::RetryWarned
+                | ResolveVerdict::RetryQuiet => {
+                    text!(lang, "event-resolve-failed", store, target, error)
+                }
+            }
+        }
+        E::Connected { store, target, address } => {
+            text!(lang, "event-connected", store, target, address)
+        }
+        E::ConnectTimedOut { store, target, address } => {
+            text!(lang, "event-connect-timed-out", store, target, address)
+        }
+        E::ConnectionAborted { store, target, .. } => {
+            text!(lang, "event-connection-aborted", store, target)
+        }
+        E::UnreachableBroadcast { store, unreachable } => {
+            text!(lang, "event-unreachable", store, unreachable)
+        }
+        E::StoreStatusChanged { store, from, to } => {
+            text!(lang, "event-store-status", store, from = from.name(), to = to.name())
+        }
+        E::PdLeaderLost => lang.text("event-pd-leader-lost").to_owned(),
+        E::PdLeaderElected => lang.text("event-pd-leader-elected").to_owned(),
+        E::StoreForgotten(store) => text!(lang, "event-store-forgotten", store),
+        E::StoreRegistered(store) => text!(lang, "event-store-registered", store),
+        E::StoreServing(store) => text!(lang, "event-store-serving", store),
+        E::TombstoneKept(store) => text!(lang, "event-tombstone-kept", store),
+        E::StoreReplaced { store, by } => text!(lang, "event-store-replaced", store, by),
+        E::StoreErased(store) => text!(lang, "event-store-erased", store),
+        E::DrStateSwitched { state, .. } => text!(lang, "event-dr-state", state = state.name()),
+        E::ReplicationUpdated { store, available, .. } if available.is_empty() => {
+            text!(lang, "event-sends-to-all", store)
+        }
+        E::ReplicationUpdated { store, available, .. } => {
+            text!(lang, "event-sends-to-some", store, available = joined(available))
+        }
+        E::MaxReplicasSet(count) => text!(lang, "event-max-replicas", count),
+        E::RegionCacheReset => lang.text("event-region-cache-reset").to_owned(),
+        E::HeartbeatRefused { region, by } => {
+            text!(lang, "event-heartbeat-refused", region, by)
+        }
+        E::LeaderKnown { region, leader, .. } => {
+            text!(lang, "event-leader-known", region, store = leader.store)
+        }
+        E::PeerDown { region, peer } => {
+            text!(lang, "event-peer-down", region, peer = peer.id, store = peer.store)
+        }
+        E::OperatorCreated { region, name, steps } => {
+            let (name, steps) = (name.name(), joined(steps));
+            text!(lang, "event-operator-created", region, name, steps)
+        }
+        E::OperatorEnded { region, name, status } => {
+            let status = lang.text(match status {
+                OperatorEnd::Success => "operator-success",
+                OperatorEnd::Canceled => "operator-canceled",
+                OperatorEnd::Replaced => "operator-replaced",
+                OperatorEnd::Expired => "operator-expired",
+                OperatorEnd::Timeout => "operator-timeout",
+            });
+            text!(lang, "event-operator-ended", region, name = name.name(), status)
+        }
+        E::RepairBlocked { region, peer, why } => {
+            let (peer, store, reason) = (peer.id, peer.store, blocked(*why, lang));
+            text!(lang, "event-repair-blocked", region, peer, store, reason)
+        }
+        E::RepairUnblocked(region) => text!(lang, "event-repair-unblocked", region),
+        E::RecoveryStage { stage: entered, .. } => {
+            text!(lang, "event-recovery-stage", stage = stage(*entered, lang))
+        }
+        E::PlanSent { store, .. } => text!(lang, "event-plan-sent", store),
+        E::StoreReported { store, .. } => text!(lang, "event-store-reported", store),
+        E::ForceLeaderRefused { region, store, why, .. } => {
+            let reason = lang.text(match why {
+                ForceLeaderRefusal::NotInitialized => "force-leader-not-initialized",
+                ForceLeaderRefusal::AlreadyLeader => "force-leader-already-leader",
+                ForceLeaderRefusal::LeaderLease => "force-leader-lease",
+                ForceLeaderRefusal::HasQuorum => "force-leader-quorum",
+                ForceLeaderRefusal::CannotCampaign | ForceLeaderRefusal::VoteFailed { .. } => {
+                    "force-leader-vote"
+                }
+            });
+            text!(lang, "event-force-leader-refused", region, store, reason)
+        }
+        E::ForceLeaderEntered { region, store, failed_store_runs: None, .. } => {
+            text!(lang, "event-force-leader", region, store)
+        }
+        E::ForceLeaderEntered { region, store, failed_store_runs: Some(failed), .. } => {
+            text!(lang, "event-force-leader-conflict", region, store, failed)
+        }
+        E::ForceLeaderExited { region, store } => {
+            text!(lang, "event-force-leader-exited", region, store)
+        }
+        E::DemotionProposed { region, store, changes } => {
+            text!(lang, "event-demotion-proposed", region, store, count = changes.len())
+        }
+        E::LearnerSkipped { region, peer } => {
+            text!(lang, "event-learner-skipped", region, peer = peer.id, store = peer.store)
+        }
+        E::OrphanIgnored { region, peer } => {
+            text!(lang, "event-orphan-ignored", region, peer = peer.id, store = peer.store)
+        }
+        E::EmptyRegionCreated(region) => {
+            text!(lang, "event-empty-region-created", region = region.id)
+        }
+        E::ReplicaChangeHeld { table, count, issues } => {
+            let issues = joined(issues.iter().map(|issue| issue_words(issue, lang)));
+            text!(
+                lang,
+                "event-replica-change-held",
+                table = names.table(*table, lang),
+                count,
+                issues
+            )
+        }
+        E::TableCreated { table, name } => text!(lang, "event-table-created", table, name),
+        E::TableDropped { name, .. } => text!(lang, "event-table-dropped", name),
+        E::TableSplit { table, regions } => {
+            text!(lang, "event-table-split", table = names.table(*table, lang), regions)
+        }
+        E::TableDestroyed { table, .. } => text!(lang, "event-table-destroyed", table),
+        E::ReplicaRuleSet { table, count } => {
+            text!(lang, "event-replica-rule-set", table = names.table(*table, lang), count)
+        }
+        E::TableAvailable(table) => {
+            text!(lang, "event-table-available", table = names.table(*table, lang))
+        }
+        E::TableNotReady { table, progress_bp, missing, .. } => {
+            let (table, percent) = (names.table(*table, lang), progress_bp / 100);
+            text!(lang, "event-table-not-ready", table, percent, missing = missing.len())
+        }
+        E::InvariantBroken(invariant) => text!(lang, "event-invariant-broken", invariant),
+    }
+}
+
+fn member_change(change: &PeerChange, lang: Lang) -> String {
+    let (peer, store) = (change.peer().id, change.peer().store);
+    match change {
+        PeerChange::AddVoter(_) => text!(lang, "member-to-voter", peer, store),
+        PeerChange::AddLearner(_) => text!(lang, "member-to-learner", peer, store),
+        PeerChange::Remove(_) => text!(lang, "member-removed", peer, store),
+    }
+}
+
+fn joined(parts: impl IntoIterator<Item: Display>) -> String {
+    let parts: Vec<String> = parts.into_iter().map(|part| part.to_string()).collect();
+    parts.join(", ")
+}
+
+/// What unsafe recovery does in a stage, to follow its name.
+pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
+    lang.text(match stage {
+        RecoveryStage::Idle => "recovery-idle",
+        RecoveryStage::CollectReport => "recovery-collect-report",
+        RecoveryStage::TombstoneTiFlashLearner => "recovery-tombstone-tiflash",
+        RecoveryStage::ForceLeaderForCommitMerge => "recovery-force-leader-for-merge",
+        RecoveryStage::ForceLeader => "recovery-force-leader",
+        RecoveryStage::DemoteFailedVoter => "recovery-demote",
+        RecoveryStage::CreateEmptyRegion => "recovery-create-empty",
+        RecoveryStage::ExitForceLeader => "recovery-exit-force-leader",
+        RecoveryStage::Finished => "recovery-finished",
+        RecoveryStage::Failed => "recovery-failed",
+    })
+}
+
+/// Why PD cannot repair a region.
+pub fn blocked(why: BlockedReason, lang: Lang) -> &'static str {
+    lang.text(match why {
+        BlockedReason::PeerDownStoreUp => "blocked-store-up",
+        BlockedReason::NoStoreToReplace => "blocked-no-store-to-replace",
+        BlockedReason::NoStoreToAdd => "blocked-no-store-to-add",
+        BlockedReason::OrphanKeptWhileUnhealthy => "blocked-orphan-kept",
+    })
+}
+
+/// What a cluster with these knobs does with a learner that another cluster left behind.
+pub fn describe_fixed(other: &E, knobs: &Knobs, lang: Lang) -> Option<String> {
+    if let E::OrphanIgnored { region, peer } = other
+        && knobs.orphaned_peers == OrphanedPeers::List
+    {
+        return Some(text!(lang, "event-orphan-listed", region, peer = peer.id));
+    }
+    if let E::LearnerSkipped { region, peer } = other
+        && knobs.learners_on_demotion == LearnersOnDemotion::Remove
+    {
+        let (peer, store) = (peer.id, peer.store);
+        return Some(text!(lang, "event-learner-removed", region, peer, store));
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use sim::region::{Peer, PeerRole};
+    use sim::{Millis, PeerId, RegionId, Release, StoreId};
+
+    use super::*;
+
+    #[test]
+    fn where_one_cluster_ignores_an_orphan_the_other_lists_it() {
+        let peer = Peer { id: PeerId(52902), store: StoreId(503), role: PeerRole::Learner };
+        let ignored = E::OrphanIgnored { region: RegionId(52894), peer };
+        let fixed = describe_fixed(&ignored, &Release::V8_5_8.knobs(), Lang::En);
+        assert!(fixed.is_some_and(|text| text.contains("includes learner 52902")));
+        assert_eq!(describe_fixed(&ignored, &Release::V8_5_2.knobs(), Lang::En), None);
+    }
+
+    #[test]
+    fn a_store_that_panics_is_a_failure_with_a_sentence() {
+        let message = "to_commit 9 is out of range [last_index 7]".to_owned();
+        let kind = E::StorePanicked { store: StoreId(5), region: RegionId(7), message };
+        assert_eq!(significance(&kind).failure, Some(Failure::Single));
+        let event = Event::new(Millis::ZERO, kind, Vec::new());
+        let sentence = describe(&event, &Names::default(), Lang::En);
+        assert!(sentence.text.starts_with("Store 5 panicked"), "{}", sentence.text);
+        assert_eq!(sentence.importance, Importance::Major);
+    }
+}

@@ -1,0 +1,184 @@
+//! What an event means to someone who watches: how much it matters, whether it is a failure, and
+//! which behaviour decided it.
+
+use sim::event::{BlockedReason, DestroyReason, RecoveryStage};
+use sim::message::GetStoreError;
+use sim::{EventKind as E, RegionId, StoreId};
+
+use crate::words::knob::Knob;
+
+/// How much an event matters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Importance {
+    /// The ordinary work of a cluster.
+    Routine,
+    /// A change of state that an operator would want to know of.
+    Notable,
+    /// A command, a failure, or the end of one.
+    Major,
+}
+
+/// A failure. Of equal ones the time line marks only the first, but each [`Failure::Single`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Failure {
+    /// One that does not repeat.
+    Single,
+    /// This store's address cannot be resolved.
+    Unresolved(StoreId),
+    /// PD cannot repair a region for this reason.
+    RepairBlocked(BlockedReason),
+    /// A demotion skipped a learner.
+    LearnerSkipped,
+    /// PD left an orphaned learner out of the demotion list.
+    OrphanIgnored,
+    /// A peer of this region did not become force leader.
+    ForceLeaderRefused(RegionId),
+}
+
+/// What an event means to someone who watches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Significance {
+    /// How much it matters.
+    pub importance: Importance,
+    /// The failure that it is, if it is one.
+    pub failure: Option<Failure>,
+    /// The behaviour that decided it, if releases differ in it.
+    pub knob: Option<Knob>,
+}
+
+impl Significance {
+    fn failed(self, failure: Failure) -> Significance {
+        Significance { failure: Some(failure), ..self }
+    }
+
+    fn by(self, knob: Knob) -> Significance {
+        Significance { knob: Some(knob), ..self }
+    }
+}
+
+/// What the event means to someone who watches.
+pub fn significance(kind: &E) -> Significance {
+    let of = |importance| Significance { importance, failure: None, knob: None };
+    let (routine, notable, major) =
+        (of(Importance::Routine), of(Importance::Notable), of(Importance::Major));
+    match kind {
+        E::Commanded(_)
+        | E::StoreStopped(_)
+        | E::StorePaused(_)
+        | E::StoreResumed(_)
+        | E::PdLeaderLost
+        | E::PdLeaderElected
+        | E::StoreForgotten(_)
+        | E::StoreReplaced { .. }
+        | E::StoreErased(_)
+        | E::RegionCacheReset
+        | E::ForceLeaderEntered { failed_store_runs: Some(_), .. }
+        | E::ReplicaRuleSet { .. } => major,
+        E::StorePanicked { .. }
+        | E::DiskLost(_)
+        | E::EntriesLost { .. }
+        | E::EmptyRegionCreated(_)
+        | E::InvariantBroken(_) => major.failed(Failure::Single),
+        E::ReplicaChangeHeld { .. } => major.by(Knob::ReplicaChange),
+        E::TableAvailable(_) => major.by(Knob::AvailableWhen),
+
+        E::StoreStarted(_)
+        | E::RegionSplit { .. }
+        | E::MergePrepared { .. }
+        | E::RegionsMerged { .. }
+        | E::MergeRolledBack { .. }
+        | E::SplitRefused { .. }
+        | E::TombstoneRefused { .. }
+        | E::StoreStatusChanged { .. }
+        | E::StoreRegistered(_)
+        | E::TombstoneKept(_)
+        | E::DrStateSwitched { .. }
+        | E::MaxReplicasSet(_)
+        | E::PeerDown { .. }
+        | E::TableDropped { .. }
+        | E::TableDestroyed { .. } => notable,
+        E::TableNotReady { .. } => notable.by(Knob::AvailableWhen),
+        E::RepairBlocked { why, .. } => {
+            let blocked = notable.failed(Failure::RepairBlocked(*why));
+            match why {
+                BlockedReason::OrphanKeptWhileUnhealthy => blocked.by(Knob::OrphanRules),
+                BlockedReason::PeerDownStoreUp
+                | BlockedReason::NoStoreToReplace
+                | BlockedReason::NoStoreToAdd => blocked,
+            }
+        }
+        E::ForceLeaderRefused { region, .. } => {
+            notable.failed(Failure::ForceLeaderRefused(*region))
+        }
+        E::LearnerSkipped { .. } => {
+            notable.failed(Failure::LearnerSkipped).by(Knob::LearnersOnDemotion)
+        }
+        E::OrphanIgnored { .. } => notable.failed(Failure::OrphanIgnored).by(Knob::OrphanedPeers),
+
+        E::ResolveFailed { target, error, attempt, .. } => {
+            let first = if *attempt == 1 { notable } else { routine };
+            let failed = first.failed(Failure::Unresolved(*target));
+            match error {
+                GetStoreError::NotFound => failed.by(Knob::NotFound),
+                GetStoreError::Tombstone => failed.by(Knob::TombstoneAnswer),
+                GetStoreError::Unreachable => failed,
+            }
+        }
+        E::RecoveryStage { stage, .. } => match stage {
+            RecoveryStage::Failed => major.failed(Failure::Single),
+            RecoveryStage::Finished => major,
+            RecoveryStage::Idle
+            | RecoveryStage::CollectReport
+            | RecoveryStage::TombstoneTiFlashLearner
+            | RecoveryStage::ForceLeaderForCommitMerge
+            | RecoveryStage::ForceLeader
+            | RecoveryStage::DemoteFailedVoter
+            | RecoveryStage::CreateEmptyRegion
+            | RecoveryStage::ExitForceLeader => notable,
+        },
+        E::PeerDestroyed { why, .. } => match why {
+            DestroyReason::Recovery => notable,
+            DestroyReason::Removed | DestroyReason::NotAMember | DestroyReason::Merged => routine,
+        },
+
+        E::PdRequestFailed { .. } => routine.by(Knob::UnknownStoreReply),
+        E::DemotionProposed { .. } => routine.by(Knob::LearnersOnDemotion),
+        E::HeartbeatRefused { .. } => notable.by(Knob::StoredRegions),
+        E::SnapshotCanceled { .. } => notable.by(Knob::SnapshotCancel),
+        E::BecameLeader { .. }
+        | E::SteppedDown { .. }
+        | E::MembershipChanged { .. }
+        | E::PeerCreated { .. }
+        | E::SnapshotApplied { .. }
+        | E::Resolved { .. }
+        | E::Connected { .. }
+        | E::ConnectTimedOut { .. }
+        | E::ConnectionAborted { .. }
+        | E::UnreachableBroadcast { .. }
+        | E::StoreServing(_)
+        | E::ReplicationUpdated { .. }
+        | E::LeaderKnown { .. }
+        | E::OperatorCreated { .. }
+        | E::OperatorEnded { .. }
+        | E::RepairUnblocked(_)
+        | E::PlanSent { .. }
+        | E::StoreReported { .. }
+        | E::ForceLeaderEntered { failed_store_runs: None, .. }
+        | E::ForceLeaderExited { .. }
+        | E::TableCreated { .. }
+        | E::TableSplit { .. } => routine,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_recovery_that_failed_is_a_failure() {
+        let entered =
+            |stage| significance(&E::RecoveryStage { stage, step: 1, output: None }).failure;
+        assert_eq!(entered(RecoveryStage::Failed), Some(Failure::Single));
+        assert_eq!(entered(RecoveryStage::Finished), None);
+    }
+}
