@@ -67,7 +67,7 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
     for (at, step) in scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional) {
         let place = format!("{id}, step {}", at + 1);
         let about: Vec<_> = step.looks.iter().map(|look| look.release).collect();
-        let both = scenario.releases.map(Some);
+        let both = scenario.releases.compared().map(Some);
         if about != [None] && about != both {
             faults.push(format!("{place}: one `look` for both releases, or one for each"));
         }

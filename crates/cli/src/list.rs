@@ -35,14 +35,14 @@ struct Listed {
     title: String,
     opening: String,
     /// With the fault, and without it.
-    releases: [&'static str; 2],
+    releases: Vec<&'static str>,
 }
 
 impl Listed {
     fn of(scenario: Scenario) -> Listed {
         let Scenario { title, opening, releases, id, .. } = scenario;
         let [title, opening] = [title, opening].map(|text| text.get(Lang::En).to_owned());
-        Listed { id, title, opening, releases: releases.map(Release::name) }
+        Listed { id, title, opening, releases: releases.names() }
     }
 }
 
@@ -70,10 +70,10 @@ fn print(out: &mut impl Write, report: &Report) -> Result<()> {
     let width = terminal::width().min(100);
     let wrap = || Wrap::new(width).initial_indent("    ").subsequent_indent("    ");
     writeln!(out, "{HEADING}Incidents{HEADING:#}")?;
-    for Listed { id, title, opening, releases: [faulty, fixed] } in &report.incidents {
+    for Listed { id, title, opening, releases } in &report.incidents {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
         writeln!(out, "{}", textwrap::fill(opening, wrap()))?;
-        writeln!(out, "    {faulty} against {fixed}")?;
+        writeln!(out, "    {}", releases.join(" against "))?;
     }
     writeln!(out, "\n{HEADING}Clusters in which nothing has happened{HEADING:#}")?;
     for Listed { id, title, .. } in &report.clusters {

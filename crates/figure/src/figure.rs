@@ -42,6 +42,7 @@ pub fn cluster(view: &ClusterView, exercise: Option<&Exercise>, lang: Lang) -> H
             release: None,
             subject: Subject::Tables(Vec::new()),
             stores: replicas.stores.iter().map(|column| column.store).collect(),
+            open: None,
             outcome: None,
             sentence: Text::default(),
         },

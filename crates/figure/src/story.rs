@@ -31,7 +31,7 @@ pub struct Story {
     /// What came of it, in one sentence.
     pub opening: Text,
     /// The release with the fault, and the one without it.
-    pub releases: [Release; 2],
+    pub releases: scenario::Releases,
     /// What there is to see after each step.
     pub moments: Vec<Moment>,
     /// For each moment, the query or fragment that opens it in the lab.

@@ -28,7 +28,7 @@ pub mod story {
     //! What a scenario's figure says: see `docs/scenario-format.md`.
     pub use crate::file::{Cause, Exercise, Health, Look, Subject};
 }
-pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Scenario, Step, Text};
+pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,

@@ -50,7 +50,7 @@ fn a_small_scenario_is_read() {
     let lines: Vec<String> =
         scenario.steps[0].lines.iter().map(|line| line.request.to_string()).collect();
     assert_eq!(lines, ["stop store 1", "wait 10s"]);
-    assert_eq!(scenario.releases.map(Release::name), ["7.5.0", "master"]);
+    assert_eq!(scenario.releases.names(), ["7.5.0", "master"]);
     let checks: Vec<String> =
         scenario.expectations[0].checks.iter().map(|check| check.to_string()).collect();
     assert_eq!(checks, ["not all regions led", "store 1 is Up"]);
@@ -59,6 +59,24 @@ fn a_small_scenario_is_read() {
     assert_eq!(peers, ["id:21 store_id:1", "id:30 store_id:2", "id:31 store_id:7 role:Learner"]);
     let hex = scenario.setup.regions[1].region.start.to_string();
     assert_eq!(hex, "7480000000000000FF2D5F720000000000FA");
+}
+
+#[test]
+fn a_scenario_has_one_release_or_two() {
+    let (older, newer) = (Release::V8_5_2, Release::V8_5_8);
+    for (line, releases, compared) in [
+        ("releases 8.5.8", &[newer][..], [newer, older]),
+        ("releases 8.5.2 8.5.2", &[older], [older, newer]),
+        ("releases 8.5.8 8.5.2", &[newer, older], [newer, older]),
+        ("", &[older, newer], [older, newer]),
+    ] {
+        let text = format!("scenario own\n{line}\nstore 1,2,3 tikv\ntable t.a\n");
+        let saved = Saved::opening(Scenario::parse("own.scn", &text).expect(line));
+        let Saved { scenario, record, .. } = Saved::from_link(&saved.link()).expect(line);
+        assert_eq!(&*scenario.releases, releases, "{line}");
+        assert_eq!(scenario.releases.compared(), compared, "{line}");
+        assert_eq!(record.worlds.len(), releases.len(), "{line}");
+    }
 }
 
 #[test]

@@ -91,7 +91,7 @@ fn steps(story: &Story, place: Place<'_>) -> Html {
     let count = story.moments.len();
     html! {
         <article class="story" data-story={story.id.clone()}
-            data-releases={story.releases.map(|release| release.name()).join(" ")}>
+            data-releases={story.releases.names().join(" ")}>
             <h1>{ story.opening.get(lang) }</h1>
             <div class="moments">
                 { for story.moments.iter().enumerate().map(|(at, moment)| html! {
@@ -266,7 +266,7 @@ fn cure(cure: &Cure, place: Place<'_>) -> Html {
 fn card(story: &Story, place: Place<'_>) -> Html {
     let lang = place.lang;
     let page = place.to(lang, &format!("incidents/{}.html", story.id));
-    let [faulty, fixed] = story.releases.map(|release| figure::release(release, lang));
+    let [faulty, fixed] = story.releases.compared().map(|release| figure::release(release, lang));
     html! {
         <li>
             <h3><a href={page}>{ story.title.get(lang) }</a></h3>

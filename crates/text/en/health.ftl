@@ -160,7 +160,6 @@ expect-look-first = `look` before its `say`, `broken` or `whole`
 expect-opening = `opening` before the first step
 expect-language = the language of the text: `en` or `zh`
 expect-text = the text
-expect-other-release = a release other than the first
 expect-scenario-id = an ID of lowercase letters, digits and `-`, such as `tikv-18440`
 expect-release = a release, such as `8.5.2`
 expect-listed-release = a release from 5.0 on, such as `8.5.2`; `regionscope list` shows them all

@@ -154,7 +154,6 @@ expect-look-first = 先有 `look`，再有其 `say`、`broken` 或 `whole`
 expect-opening = 第一个步骤之前的 `opening`
 expect-language = `en` 或 `zh`，即文本的语言
 expect-text = 文本
-expect-other-release = 与第一个不同的版本
 expect-scenario-id = 由小写字母、数字和 `-` 组成的 ID，如 `tikv-18440`
 expect-release = 版本，如 `8.5.2`
 expect-listed-release = 5.0 及以后的版本，如 `8.5.2`；`regionscope list` 可列出所有版本

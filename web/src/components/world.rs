@@ -176,7 +176,7 @@ pub(crate) fn headline(view: &ClusterView, lang: Lang) -> String {
 /// that expects nothing of them only names them.
 fn part_played(model: &Model, release: Option<Release>) -> &'static str {
     let scenario = model.runs.on_screen().run().scenario();
-    let [reported, fixed] = scenario.releases;
+    let Some([reported, fixed]) = scenario.releases.pair() else { return "" };
     match release.filter(|_| !scenario.expectations.is_empty()) {
         Some(release) if release == reported => model.lang.text("cluster-as-reported"),
         Some(release) if release == fixed => model.lang.text("cluster-fixed"),

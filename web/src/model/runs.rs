@@ -362,7 +362,7 @@ impl Model {
         let Some(scenario) = library::load(id) else {
             return Update::nothing();
         };
-        let worlds = contrasted(&scenario).to_vec();
+        let worlds = contrasted(&scenario);
         self.begin(self.runs.shared(Rc::new(scenario)), worlds)
     }
 

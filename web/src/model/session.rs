@@ -105,8 +105,8 @@ pub(crate) struct OnReady {
 }
 
 /// The worlds that a scenario contrasts.
-pub(crate) fn contrasted(scenario: &Scenario) -> [WorldKnobs; 2] {
-    scenario.releases.map(|release| (Some(release), release.knobs()))
+pub(crate) fn contrasted(scenario: &Scenario) -> Vec<WorldKnobs> {
+    scenario.releases.into_iter().map(|release| (Some(release), release.knobs())).collect()
 }
 
 impl Session {

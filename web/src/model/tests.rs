@@ -207,7 +207,7 @@ fn another_incident_is_opened_with_its_own_releases_and_restored_as_itself() {
     let scenario = library::load(id).expect("it is one of the list");
     assert_eq!(model.run().scenario().id, id);
     let releases: Vec<_> = model.runs.shown.knobs().iter().map(|(release, _)| *release).collect();
-    assert_eq!(releases, scenario.releases.map(Some));
+    assert_eq!(releases, scenario.releases.compared().map(Some));
     let restored = page().restored(&model.runs.journal(&[]), Ended::Left);
     assert_eq!(restored.run().scenario().id, id);
     assert_eq!(restored.notice, None, "nothing was begun");

@@ -243,7 +243,7 @@ pub fn as_scenario(plan: &Plan, finding: Finding) -> Scenario {
             ),
         ],
         end: Millis(length.sum::<u64>().max(CONVERGENCE_MS)),
-        releases: [plan.release, other],
+        releases: scenario::Releases::two(plan.release, other),
         causes: Vec::new(),
         exercise: None,
         expectations: Vec::new(),

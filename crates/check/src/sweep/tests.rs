@@ -221,7 +221,7 @@ fn as_text(plan: &Plan) -> String {
         setup: plan.setup.clone(),
         steps: Vec::new(),
         end: Millis(SECOND),
-        releases: [Release::V8_5_2, Release::V8_5_8],
+        releases: scenario::Releases::default(),
         causes: Vec::new(),
         exercise: None,
         expectations: Vec::new(),

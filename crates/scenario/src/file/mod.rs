@@ -10,7 +10,7 @@
 //! opening zh …
 //! seed 18440
 //! end 2h                         # where a run ends that is told no other end
-//! releases 8.5.2 8.5.8           # the pair that is contrasted: with the fault, and without it
+//! releases 8.5.2 8.5.8           # with the bug and with the fix, or a single release
 //!
 //! max-replicas 6
 //! store 1 tikv zone dc1 address 10.0.1.1:20160 heartbeat 1200ms
@@ -48,6 +48,7 @@
 mod cluster;
 mod layout;
 pub(crate) mod reader;
+mod releases;
 mod story;
 mod writer;
 
@@ -61,6 +62,7 @@ use commands::{Condition, Request};
 
 use crate::migration;
 pub use reader::MAX_FILE_BYTES;
+pub use releases::Releases;
 pub use story::{Cause, Exercise, Health, Look, Subject};
 
 /// A cluster, and what is done to it.
@@ -84,9 +86,8 @@ pub struct Scenario {
     pub exercise: Option<Exercise>,
     /// Where a run ends that is told no other end.
     pub end: Millis,
-    /// The pair that is contrasted where nothing else is asked for: the release with the fault, and
-    /// the one without it.
-    pub releases: [Release; 2],
+    /// The releases that it runs in unless the user chooses others.
+    pub releases: Releases,
     /// What is to be seen in the end, by release.
     pub expectations: Vec<Expectation>,
 }

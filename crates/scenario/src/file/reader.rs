@@ -4,6 +4,7 @@ use sim::ids::HOUR;
 use sim::{Millis, Release};
 
 use super::cluster::Cluster;
+use super::releases::{RELEASE, Releases};
 use super::story::{self, Cause, Exercise, Look};
 use super::{Check, Expectation, Line, Scenario, Step, Text};
 use commands::condition;
@@ -69,16 +70,13 @@ struct Reader {
     seed: Option<u64>,
     end: Option<Millis>,
     cluster: Cluster,
-    releases: Option<[Release; 2]>,
+    releases: Option<Releases>,
     /// Each with the line it begins on.
     steps: Vec<(usize, Step)>,
     causes: Vec<Cause>,
     exercise: Option<Exercise>,
     expectations: Vec<(usize, Expectation)>,
 }
-
-/// What is contrasted where a file names no releases.
-const RELEASES: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 
 /// Where a run ends whose file does not say.
 const END: Millis = Millis(HOUR);
@@ -209,7 +207,7 @@ impl Reader {
             "scenario" => self.id.replace(id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
-            "releases" => self.releases.replace(pair(&mut words)?).is_none(),
+            "releases" => self.releases.replace(Releases::read(&mut words)?).is_none(),
             "max-replicas" => return self.cluster.max_replicas(first, words),
             "cores" => return self.cluster.cores(first, words),
             "raft-log-gc-count-limit" => {
@@ -260,7 +258,7 @@ impl Reader {
             steps: self.steps.into_iter().map(|(_, step)| named(step)).collect(),
             causes: self.causes,
             exercise: self.exercise,
-            releases: self.releases.unwrap_or(RELEASES),
+            releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),
         })
     }
@@ -295,21 +293,6 @@ pub(super) fn append(text: &mut Text, line: &str, mut words: Words<'_>) -> Resul
     }
     kept.extend(line.trim_end().chars().skip(begin.column - 1));
     Ok(())
-}
-
-const RELEASE: &str = "expect-listed-release";
-
-/// Two different releases.
-fn pair(words: &mut Words<'_>) -> Result<[Release; 2], ParseError> {
-    let mut pair = RELEASES;
-    for place in 0..2 {
-        let word = words.word(RELEASE)?;
-        pair[place] = Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))?;
-        if place == 1 && pair[0] == pair[1] {
-            return Err(word.expected("expect-other-release"));
-        }
-    }
-    Ok(pair)
 }
 
 /// A step without a title is called by its first command.

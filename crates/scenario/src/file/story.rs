@@ -25,7 +25,7 @@
 
 use std::fmt;
 
-use sim::{Release, StoreId};
+use sim::{RegionId, Release, StoreId};
 
 use super::reader::append;
 use super::{Check, Step, Text};
@@ -41,6 +41,8 @@ pub struct Look {
     pub subject: Subject,
     /// The stores on which that is meant.
     pub stores: Vec<StoreId>,
+    /// The Region that the picture opens, to show its Raft logs.
+    pub open: Option<RegionId>,
     /// How the release stands, in a few words, and whether that is well.
     pub outcome: Option<(Health, Text)>,
     /// What there is to see, in one sentence.
@@ -104,7 +106,7 @@ impl Exercise {
 }
 
 impl Look {
-    /// `look [RELEASE] TABLES on STORES`, or `states` or `lookups` in place of tables.
+    /// `look [RELEASE] TABLES on STORES [open REGION]`; `states` or `lookups` may replace tables.
     pub(super) fn read(mut words: Words<'_>) -> Result<Look, ParseError> {
         let what = "expect-look";
         let release = words.peek().and_then(|word| Release::from_name(word.text));
@@ -123,8 +125,9 @@ impl Look {
         };
         words.demand("on", what)?;
         let stores = words.stores()?;
+        let open = words.skip("open").then(|| words.region()).transpose()?;
         words.finish()?;
-        Ok(Look { release, subject, stores, outcome: None, sentence: Text::default() })
+        Ok(Look { release, subject, stores, open, outcome: None, sentence: Text::default() })
     }
 }
 
@@ -160,6 +163,7 @@ impl fmt::Display for Look {
             Subject::States => f.write_str("states")?,
             Subject::Lookups => f.write_str("lookups")?,
         }
-        write!(f, " on {}", List(&self.stores))
+        write!(f, " on {}", List(&self.stores))?;
+        self.open.map_or(Ok(()), |region| write!(f, " open {region}"))
     }
 }

@@ -18,8 +18,7 @@ impl fmt::Display for Scenario {
         write_text(f, "opening", &self.opening)?;
         writeln!(f, "seed {}", self.seed)?;
         writeln!(f, "end {}", Span(self.end.0))?;
-        let [old, new] = self.releases;
-        writeln!(f, "releases {} {}", old.name(), new.name())?;
+        writeln!(f, "releases {}", self.releases.names().join(" "))?;
         writeln!(f)?;
         write_setup(f, &self.setup)?;
         for step in &self.steps {

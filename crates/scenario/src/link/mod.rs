@@ -55,7 +55,7 @@ impl Saved {
         let record = Record {
             scenario: scenario.id.clone(),
             seed: scenario.seed,
-            worlds: scenario.releases.map(|release| (Some(release), release.knobs())).to_vec(),
+            worlds: scenario.releases.iter().map(|one| (Some(*one), one.knobs())).collect(),
             inputs: Vec::new(),
             until: scenario.opens_at(),
         };

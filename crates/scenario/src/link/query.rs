@@ -292,7 +292,7 @@ mod tests {
         assert_eq!(Saved::from_query("?"), Ok(None));
         let saved = Saved::from_query("?incident=pd-9624").expect("it is right");
         let query = saved.and_then(|saved| saved.query()).expect("nothing was done");
-        let [a, b] = library::load("pd-9624").expect("it is in the library").releases;
+        let [a, b] = library::load("pd-9624").expect("it is in the library").releases.compared();
         assert_eq!(query, format!("?incident=pd-9624&a={a}&b={b}"));
         let four = "?incident=pd-9624&a=8.5.2&b=8.5.4&c=8.5.5&d=master&seed=9&at=1";
         let saved = Saved::from_query(four).expect("it is right").expect("it says something");

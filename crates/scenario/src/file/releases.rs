@@ -1,0 +1,79 @@
+//! The `releases` line of a scenario: one release, or two to compare.
+
+use std::ops::Deref;
+use std::{array, iter};
+
+use commands::ParseError;
+use commands::words::Words;
+use sim::Release;
+
+/// The text key of what is expected in place of an unknown release.
+pub(super) const RELEASE: &str = "expect-listed-release";
+
+/// One release, or the release with a bug and the release with its fix. Reads as a slice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Releases([Release; 2]);
+
+impl Releases {
+    /// A single release.
+    pub fn one(release: Release) -> Releases {
+        Releases([release; 2])
+    }
+
+    /// Two releases to compare. The same release twice is a single release.
+    pub fn two(faulty: Release, fixed: Release) -> Releases {
+        Releases([faulty, fixed])
+    }
+
+    /// The release with the bug and the release with the fix, if there are two.
+    pub fn pair(self) -> Option<[Release; 2]> {
+        (self.0[0] != self.0[1]).then_some(self.0)
+    }
+
+    /// Two releases for a user who asks for a comparison. A single release comes first, and is
+    /// compared with the newest default release other than itself.
+    pub fn compared(self) -> [Release; 2] {
+        let (own, [older, newer]) = (self.0[0], Releases::default().0);
+        self.pair().unwrap_or([own, if own == newer { older } else { newer }])
+    }
+
+    /// The name of each release.
+    pub fn names(self) -> Vec<&'static str> {
+        self.into_iter().map(Release::name).collect()
+    }
+
+    /// Reads `RELEASE [RELEASE]`.
+    pub(super) fn read(words: &mut Words<'_>) -> Result<Releases, ParseError> {
+        let release = |words: &mut Words<'_>| {
+            let word = words.word(RELEASE)?;
+            Release::from_name(word.text).ok_or_else(|| word.expected(RELEASE))
+        };
+        let first = release(words)?;
+        let second = if words.peek().is_some() { release(words)? } else { first };
+        Ok(Releases::two(first, second))
+    }
+}
+
+/// The releases of a file that names none.
+impl Default for Releases {
+    fn default() -> Releases {
+        Releases::two(Release::V8_5_2, Release::V8_5_8)
+    }
+}
+
+impl Deref for Releases {
+    type Target = [Release];
+
+    fn deref(&self) -> &[Release] {
+        if self.pair().is_some() { &self.0 } else { &self.0[..1] }
+    }
+}
+
+impl IntoIterator for Releases {
+    type Item = Release;
+    type IntoIter = iter::Take<array::IntoIter<Release, 2>>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.0.into_iter().take(self.len())
+    }
+}
