@@ -104,7 +104,7 @@ pub use tikv::{raft_client, raftstore};
 
 pub use base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Knobs, Release};
-pub use cluster::{Advice, Advisor, Cluster, DeadReason, Flight};
+pub use cluster::{Advice, Advisor, Cluster, DeadReason};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };
@@ -115,3 +115,4 @@ pub use proto::setting::{ScheduleConfig, Setting};
 pub use proto::setup::{Setup, SetupError};
 pub use tidb::clients::Clients;
 pub use world::client_stats::ClientStats;
+pub use world::traffic;

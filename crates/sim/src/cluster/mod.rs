@@ -7,7 +7,6 @@ mod count_rows;
 mod exchange;
 mod faults;
 mod fix;
-mod flights;
 mod growth;
 mod health;
 mod history;
@@ -17,7 +16,6 @@ mod tables;
 mod tikv_test;
 
 pub use advice::{Advice, Advisor};
-pub use flights::Flight;
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -222,6 +220,11 @@ impl Cluster {
     /// Raft messages under way.
     pub fn in_flight(&self) -> usize {
         self.ctx.queue.in_flight()
+    }
+
+    /// The most recent messages.
+    pub fn traffic(&self) -> &crate::traffic::TrafficLog {
+        &self.ctx.traffic
     }
 
     /// Raft messages that have arrived so far.

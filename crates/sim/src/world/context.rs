@@ -16,6 +16,7 @@ use crate::world::client_stats::ClientStats;
 use crate::world::event_queue::{EventQueue, Scheduled};
 use crate::world::machines::Machines;
 use crate::world::network::Network;
+use crate::world::traffic::TrafficLog;
 
 /// The default of `raft-log-gc-count-limit`, for regions of 256 MiB.
 const LOG_GC_LIMIT: u64 = 196_608;
@@ -32,6 +33,7 @@ pub(crate) struct Context {
     pub(crate) prng: Prng,
     pub(crate) queue: EventQueue,
     pub(crate) network: Network,
+    pub(crate) traffic: TrafficLog,
     /// The labels of every store there is or was. A TiKV learns them with the address; here at
     /// once.
     pub(crate) labels: SortedMap<StoreId, SortedMap<String, String>>,
@@ -60,6 +62,7 @@ impl Context {
             prng: Prng::new(seed),
             queue: EventQueue::default(),
             network: Network::default(),
+            traffic: TrafficLog::default(),
             labels: SortedMap::new(),
             machines: Machines::default(),
             events: EventLog::default(),
@@ -83,7 +86,9 @@ impl Context {
 
     /// Schedules `item` in `ms` milliseconds.
     pub(crate) fn schedule(&mut self, ms: u64, item: Scheduled) {
-        self.queue.push(self.now.after(ms), item);
+        let at = self.now.after(ms);
+        self.traffic.note_pd(self.now, at, &item);
+        self.queue.push(at, item);
     }
 
     /// Whether a connect from `from` to this address succeeds.

@@ -7,3 +7,4 @@ pub(crate) mod network;
 pub(crate) mod machines;
 pub(crate) mod checker;
 pub(crate) mod client_stats;
+pub mod traffic;

@@ -27,17 +27,14 @@ pub fn dots(cluster: &Cluster, beyond: f64) -> Vec<Dot> {
         return Vec::new();
     }
     let now = cluster.now().0 as f64 + beyond;
-    let flights = cluster.flights().into_iter().map(|flight| {
-        let left = flight.arrives_at.0 as f64 - now;
-        Dot {
-            region: flight.region,
-            from: flight.from,
-            to: flight.to,
-            share: (1.0 - left / flight.takes_ms.max(1) as f64).clamp(0.0, 1.0),
-            is_lost: flight.is_lost,
-        }
+    let flying = cluster.traffic().since(0).filter(|sent| cluster.now() < sent.arrives_at);
+    let dots = flying.filter_map(|sent| {
+        use sim::fault::Node::Store;
+        let (Store(from), Store(to)) = (sent.from, sent.to) else { return None };
+        let share = (now - sent.sent_at.0 as f64) / sent.arrives_at.since(sent.sent_at) as f64;
+        Some(Dot { region: sent.region?, from, to, share, is_lost: false })
     });
-    flights.collect()
+    dots.collect()
 }
 
 #[cfg(test)]

@@ -527,6 +527,7 @@ fn transmit(
         | Body::Gc => ctx.network.arrival(store, target, ctx.now),
     };
     let at = at.after(delivery.falls_behind);
+    ctx.traffic.note_raft(ctx.now, at, &envelope);
     if delivery.is_doubled {
         ctx.queue.push(at, Scheduled::Raft(envelope.clone()));
     }

@@ -59,6 +59,12 @@ impl Store {
         running.chain(stopped).collect()
     }
 
+    /// The peer of one Region on its disk, whether the store runs or not.
+    pub fn peer_on_disk(&self, region: RegionId) -> Option<PeerOnDisk> {
+        let stopped = || Some(self.disk.get(&region)?.storage.peer_on_disk());
+        self.peers.get(&region).map(|peer| peer.on_disk()).or_else(stopped)
+    }
+
     /// raft-rs refuses a configuration without voters, which `remove-fail-stores` can leave behind.
     /// The process then ends while it starts. TiKV: `fsm/store.rs:init`.
     pub(crate) fn check_voters(&self) -> Result<(), StartFault> {

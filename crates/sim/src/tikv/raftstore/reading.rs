@@ -111,6 +111,11 @@ impl PeerFsm {
         self.node.raft.term
     }
 
+    /// Ticks since it last heard of a leader, and the number at which it starts an election.
+    pub fn election_timer(&self) -> (usize, usize) {
+        (self.node.raft.election_elapsed, self.node.raft.randomized_election_timeout())
+    }
+
     /// Index of the last log entry.
     pub fn last_index(&self) -> u64 {
         self.node.raft.raft_log.last_index()

@@ -21,7 +21,8 @@ use commands::Query;
 use sim::release::AnswerWords;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
 
-use crate::{Lang, metrics as store_metrics};
+use crate::Lang;
+use crate::tools::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
 pub use faults::faults;
