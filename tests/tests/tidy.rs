@@ -181,7 +181,8 @@ fn each_class_is_defined_in_a_style_sheet() -> Result<()> {
         ("crates/site", "crates/planner"),
         ("crates/site", "crates/site"),
     ] {
-        let sheets = project::files(styles, ".css")?;
+        let mut sheets = project::files(styles, ".css")?;
+        sheets.extend(project::files("crates/figure/assets", ".css")?);
         let defined: BTreeSet<String> =
             sheets.iter().flat_map(|sheet| classes_of(&sheet.text)).collect();
         for File { path, text } in project::files(components, ".rs")? {

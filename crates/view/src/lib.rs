@@ -16,6 +16,7 @@ pub mod graph;
 pub mod guide;
 pub mod inspect;
 pub mod layout;
+pub mod picture;
 pub mod replicas;
 pub mod why;
 

@@ -130,19 +130,16 @@ fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf>
     Ok(bound)
 }
 
-/// Joins the lab's style sheets, in the order of their names: one file is one request. Last comes
-/// that of the figure's table, for where the lab shows it.
+/// Joins the lab's style sheets, in the order of their names: one file is one request. Those that
+/// all pages share come first.
 fn join_styles(root: &Path, joined: &Path) -> Result<()> {
-    let mut sheets = folder::files(&root.join("web/style"))?;
-    sheets.push(root.join("crates/site/assets/table.css"));
-    let mut texts: Vec<String> = sheets
+    let mut sheets = folder::files(&root.join("crates/figure/assets"))?;
+    sheets.extend(folder::files(&root.join("web/style"))?);
+    let texts: Vec<String> = sheets
         .iter()
         .map(|sheet| {
             fs::read_to_string(sheet).with_context(|| format!("cannot read {}", sheet.display()))
         })
         .collect::<Result<_>>()?;
-    if let Some(table) = texts.last_mut() {
-        *table = format!(".replicas {{\n{table}}}\n");
-    }
     fs::write(joined, texts.concat()).with_context(|| format!("cannot write {}", joined.display()))
 }

@@ -17,7 +17,7 @@ const LONGEST_NAME: usize = 120;
 
 /// A name on one line, without invisible characters and those that change the direction of text,
 /// cut if it is too long.
-pub(crate) fn plain(name: &str) -> String {
+pub fn plain(name: &str) -> String {
     let is_shaped = |c: &char| {
         let turns = matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}');
         let hides = matches!(c, '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff9}'..='\u{fffb}');

@@ -18,6 +18,7 @@ use sim::{Millis, PeerId, RegionId, StoreId, TableId};
 use crate::state::affected::AffectedTable;
 use crate::state::gauges::Gauges;
 
+use crate::state::links::FaultyLink;
 use crate::state::marks::{States, StoreMark};
 
 /// One world at one moment.
@@ -79,6 +80,10 @@ pub struct Matrix {
     pub rows: Rc<[Rc<RegionRow>]>,
     /// Who fails to look up an address, and how often.
     pub arcs: Rc<[FailedResolves]>,
+    /// The links that are cut, slow or lossy.
+    pub links: Rc<[FaultyLink]>,
+    /// Whether some rows of a table belong to none of the Regions.
+    pub has_gap: bool,
 }
 
 /// One store.
@@ -109,6 +114,11 @@ impl ClusterView {
 }
 
 impl Lane {
+    /// Whether PD has given the store up, or has no record of it.
+    pub fn is_gone(&self) -> bool {
+        matches!(self.standing, Standing::Unknown | Standing::Known(StoreStatus::Tombstone))
+    }
+
     /// Whether its process is stopped.
     pub fn is_stopped(&self) -> bool {
         self.process == Process::Stopped
@@ -179,6 +189,8 @@ pub struct RegionRow {
     pub pd_leader: Option<StoreId>,
     /// One cell a lane.
     pub cells: Rc<[Cell]>,
+    /// The places of the cells that are not empty: a few, however many stores there are.
+    pub occupied: Rc<[usize]>,
     /// Whether TiDB misses a TiFlash replica of it.
     pub short: bool,
     /// How many members will never answer.
@@ -218,6 +230,18 @@ pub struct Cell {
     pub shape: Shape,
     /// In which condition.
     pub condition: Condition,
+}
+
+impl Cell {
+    /// Whether the member is still listed although its store has destroyed it.
+    pub fn is_destroyed(&self) -> bool {
+        self.member.is_some_and(|peer| self.disk == Disk::Tombstone(peer.id))
+    }
+
+    /// Whether the member's process runs and has the peer, whatever PD knows of its store.
+    pub fn runs_on(&self, lane: &Lane) -> bool {
+        !lane.is_stopped() && self.condition != Condition::Missing && !self.is_destroyed()
+    }
 }
 
 /// What PD's region cache says of a member.
@@ -337,6 +361,10 @@ pub enum AskState {
 /// What PD is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdPanel {
+    /// Whether PD has a leader and answers.
+    pub is_serving: bool,
+    /// Whether none of its processes runs.
+    pub is_stopped: bool,
     /// Unsafe recovery.
     pub recovery: Recovery,
     /// Operators under way.
@@ -469,6 +497,17 @@ impl TableRow {
 }
 
 impl Matrix {
+    /// The lane of a store.
+    pub fn lane(&self, store: StoreId) -> Option<&Lane> {
+        self.lanes.iter().find(|lane| lane.store == store)
+    }
+
+    /// The cells of a Region's members, each with its lane.
+    pub fn members<'a>(&'a self, row: &'a RegionRow) -> impl Iterator<Item = (&'a Cell, &'a Lane)> {
+        let places = row.occupied.iter().map(|at| (&row.cells[*at], &self.lanes[*at]));
+        places.filter(|(cell, _)| cell.member.is_some())
+    }
+
     /// The row of a region.
     pub fn row(&self, region: RegionId) -> Option<&Rc<RegionRow>> {
         self.rows.iter().find(|row| row.region == region)

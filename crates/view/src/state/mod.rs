@@ -8,3 +8,4 @@ pub mod gauges;
 pub mod project;
 pub mod timeline;
 pub mod marks;
+pub mod links;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use sim::Cluster;
+use sim::pd::leader::PdState;
 
 use super::{EventCounts, kept, kept_one};
 use crate::state::cluster_view::{BlockedRepair, OperatorView, PdPanel, Recovery, StoreProgress};
@@ -30,6 +31,8 @@ pub(super) fn panel(
         })
         .collect();
     let new = PdPanel {
+        is_serving: pd.is_serving(),
+        is_stopped: pd.presence() == PdState::Stopped,
         recovery: recovery(cluster, tally, last),
         operators: kept(last.map(|panel| &panel.operators), &operators),
         blocked: kept(last.map(|panel| &panel.blocked), &blocked),

@@ -15,6 +15,7 @@ use crate::state::cluster_view::{
     AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
     Shape, Standing, TableRow,
 };
+use crate::state::links::FaultyLink;
 use crate::state::marks::{State, States, StoreMark};
 
 pub(super) fn matrix(
@@ -27,7 +28,8 @@ pub(super) fn matrix(
     let lanes = kept(last.map(|matrix| &matrix.lanes), &lanes(cluster));
     let rows = cache.rows(cluster, tables, &lanes);
     let arcs = kept(last.map(|matrix| &matrix.arcs), &arcs(cluster, tally));
-    kept_one(last, Matrix { lanes, rows, arcs })
+    let links = kept(last.map(|matrix| &matrix.links), &FaultyLink::all(&cluster.faults()));
+    kept_one(last, Matrix { lanes, rows, arcs, links, has_gap: cache.has_gap })
 }
 
 /// Zone by zone, in the order of each zone's first store; TiKV before TiFlash.
@@ -102,6 +104,7 @@ pub(super) struct Cache {
     shared: Option<Shared>,
     rows: SortedMap<RegionId, Kept>,
     sorted: Option<Rc<[Rc<RegionRow>]>>,
+    has_gap: bool,
 }
 
 /// What every row depends on.
@@ -149,6 +152,9 @@ impl Cache {
         for (region, known) in &survey {
             has_changed |= self.refresh(*region, known, &frame);
         }
+        if has_changed {
+            self.has_gap = has_gap(&survey, tables);
+        }
         let sorted = match &self.sorted {
             Some(sorted) if !has_changed => sorted.clone(),
             Some(_) | None => self.sort(),
@@ -193,6 +199,30 @@ impl Cache {
             Some(_) | None => rows.into(),
         }
     }
+}
+
+/// Whether some rows of a table belong to no Region.
+fn has_gap(survey: &SortedMap<RegionId, Known<'_>>, tables: &[TableRow]) -> bool {
+    let regions = survey.values().map(|known| known.newest).filter(|it| !it.peers.is_empty());
+    let mut regions: Vec<&Region> = regions.collect();
+    regions.sort_by(|a, b| a.start.cmp(&b.start));
+    let has_rows = |from: &Key, to: Option<&Key>| {
+        tables.iter().any(|table| {
+            let end = Key::table_prefix(TableId(table.id.0 + 1));
+            *from < end && to.is_none_or(|to| Key::record_prefix(table.id) < *to)
+        })
+    };
+    let mut covered = &Key::default();
+    for region in regions {
+        if *covered < region.start && has_rows(covered, Some(&region.start)) {
+            return true;
+        }
+        if region.end.is_empty() {
+            return false;
+        }
+        covered = covered.max(&region.end);
+    }
+    has_rows(covered, None)
 }
 
 fn is_same(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {
@@ -337,6 +367,7 @@ impl Frame<'_> {
             leader,
             pd_leader,
             dead: cells.iter().filter(|cell| cell.condition.is_dead()).count(),
+            occupied: (0..cells.len()).filter(|at| cells[*at] != Cell::default()).collect(),
             cells: cells.into(),
             short: self.short.contains(&region),
             merging_into: known.merging_into,

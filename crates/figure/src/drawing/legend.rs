@@ -1,0 +1,42 @@
+//! The legend: what a row is, and the marks that the pictures use.
+
+use sim::sorted::SortedSet;
+use view::Lang;
+use view::picture::{Mark, Picture};
+use yew::{Html, html};
+
+use super::marks::{self, framed, icon};
+use super::pen::{circle, group, horizontal, ring};
+use super::words;
+
+/// The marks in these pictures.
+pub(super) fn marks_in(pictures: &[&Picture]) -> SortedSet<Mark> {
+    let rows = pictures.iter().flat_map(|picture| picture.rows());
+    rows.flat_map(|row| &row.members).map(|member| member.mark).collect()
+}
+
+/// Explains the pictures. Where space is short, a page can hide the `small` elements.
+pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
+    let item = |icon: Html, [name, meaning]: [&'static str; 2]| {
+        let (name, meaning) = (lang.text(name), lang.text(meaning));
+        html! { <li title={meaning}>{ icon }<b>{ name }</b>{ " " }<small>{ meaning }</small></li> }
+    };
+    let end = |x| circle("p-mark p-dim", x, 0.0, 4.0);
+    let row = group("", [horizontal("p-edge", -9.0, 9.0, 0.0), end(-9.0), end(9.0)]);
+    let mut items = vec![item(framed(row), ["picture-region", "legend-region-means"])];
+    items.extend(marks_in(pictures).into_iter().map(|mark| item(icon(mark), words::mark(mark))));
+    let mut members = pictures.iter().flat_map(|one| one.rows()).flat_map(|row| &row.members);
+    if members.any(|member| 0 < member.leads && member.mark != Mark::Leader) {
+        let voter = circle(
+            yew::classes!("p-mark", marks::tone_class(Mark::Follower, false)),
+            0.0,
+            0.0,
+            8.0,
+        );
+        let shape = group("", [voter, ring("p-ring p-ink", 0.0, 0.0, 11.0, 0.4)]);
+        items.push(item(framed(shape), ["legend-leads-some", "legend-leads-some-means"]));
+    }
+    let dot = framed(circle("p-mark p-message", 0.0, 0.0, 5.5));
+    items.push(html! { <li>{ dot }<b>{ lang.text("picture-message") }</b></li> });
+    html! { <ul class="picture-legend">{ for items }</ul> }
+}

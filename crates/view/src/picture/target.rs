@@ -1,0 +1,57 @@
+//! The parts of a picture that can be clicked, as text for attributes and addresses.
+
+use std::fmt;
+
+use sim::{RegionId, StoreId, TableId};
+
+use crate::EntityRef;
+
+/// What a click means.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// The switch of a store.
+    Switch(StoreId),
+    /// A store, Region, peer or table, or PD.
+    Entity(EntityRef),
+    /// A zone, or a card that stands for several stores.
+    Stores(Vec<StoreId>),
+    /// The first store's cache entry for the second.
+    Cache(StoreId, StoreId),
+}
+
+impl Target {
+    /// Reads what `Display` wrote.
+    pub fn parse(text: &str) -> Option<Target> {
+        let store = |id: &str| id.parse().ok().map(StoreId);
+        let region = |id: &str| id.parse().ok().map(RegionId);
+        Some(match text.split(':').collect::<Vec<_>>()[..] {
+            ["switch", id] => Target::Switch(store(id)?),
+            ["stores", ids] => Target::Stores(ids.split(',').map(store).collect::<Option<_>>()?),
+            ["cache", id, other] => Target::Cache(store(id)?, store(other)?),
+            ["pd"] => Target::Entity(EntityRef::Pd),
+            ["store", id] => Target::Entity(EntityRef::Store(store(id)?)),
+            ["table", id] => Target::Entity(EntityRef::Table(TableId(id.parse().ok()?))),
+            ["region", id] => Target::Entity(EntityRef::Region(region(id)?)),
+            ["peer", id, on] => Target::Entity(EntityRef::Peer(region(id)?, store(on)?)),
+            _ => return None,
+        })
+    }
+}
+
+impl fmt::Display for Target {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Target::Switch(store) => write!(f, "switch:{store}"),
+            Target::Stores(stores) => {
+                let ids: Vec<String> = stores.iter().map(ToString::to_string).collect();
+                write!(f, "stores:{}", ids.join(","))
+            }
+            Target::Cache(store, other) => write!(f, "cache:{store}:{other}"),
+            Target::Entity(EntityRef::Pd) => f.write_str("pd"),
+            Target::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),
+            Target::Entity(EntityRef::Table(table)) => write!(f, "table:{table}"),
+            Target::Entity(EntityRef::Region(region)) => write!(f, "region:{region}"),
+            Target::Entity(EntityRef::Peer(region, store)) => write!(f, "peer:{region}:{store}"),
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! Faults of the network, and whether a Region can commit a write despite them.
+
+use sim::fault::{Fault, Node};
+use sim::region::PeerRole;
+
+use crate::state::cluster_view::{Lane, Matrix, RegionRow, Shape};
+use crate::state::marks::StoreMark;
+
+/// A link with a fault in at least one direction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct FaultyLink {
+    /// Its two ends, the smaller first.
+    pub ends: (Node, Node),
+    /// Its worst fault.
+    pub fault: LinkFault,
+}
+
+/// What is wrong with a link, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LinkFault {
+    /// No message passes.
+    Cut,
+    /// Messages are dropped, duplicated or reordered.
+    Unreliable,
+    /// Messages take this many milliseconds longer.
+    Slow(u64),
+}
+
+impl FaultyLink {
+    /// The links that these faults affect, sorted by their ends.
+    pub(crate) fn all(faults: &[Fault]) -> Vec<FaultyLink> {
+        let mut all = Vec::new();
+        for fault in faults {
+            let (links, fault) = match fault {
+                Fault::Cut(links) => (links, LinkFault::Cut),
+                Fault::Delay(links, ms) => (links, LinkFault::Slow(*ms)),
+                Fault::MessageFaults(links, ..) => (links, LinkFault::Unreliable),
+                Fault::Stall(_)
+                | Fault::HeldApplier(_)
+                | Fault::SlowDisk(..)
+                | Fault::Clock(..) => {
+                    continue;
+                }
+            };
+            for from in &links.from {
+                all.extend(links.to.iter().map(|to| FaultyLink { ends: ends(*from, *to), fault }));
+            }
+        }
+        all.sort();
+        all.dedup_by_key(|link| link.ends);
+        all
+    }
+}
+
+fn ends(a: Node, b: Node) -> (Node, Node) {
+    (a.min(b), a.max(b))
+}
+
+impl Matrix {
+    /// The worst fault between two nodes.
+    pub fn link(&self, a: impl Into<Node>, b: impl Into<Node>) -> Option<LinkFault> {
+        let at = self.links.binary_search_by_key(&ends(a.into(), b.into()), |link| link.ends);
+        at.ok().map(|at| self.links[at].fault)
+    }
+
+    /// Whether the Region has a regular leader that reaches a majority of its voters. A leader
+    /// that has lost its majority keeps the role until its next quorum check.
+    pub fn accepts_writes(&self, row: &RegionRow) -> bool {
+        let is_stuck =
+            |mark: &StoreMark| matches!(mark, StoreMark::Paused | StoreMark::HeldApplier);
+        self.members(row).any(|(cell, lane)| {
+            cell.shape == Shape::Leader
+                && !lane.marks.iter().any(is_stuck)
+                && self.reaches_majority(row, lane)
+        })
+    }
+
+    /// Whether some running voter of the Region reaches a majority, and so could lead it.
+    pub fn can_elect(&self, row: &RegionRow) -> bool {
+        self.members(row).any(|(cell, lane)| {
+            cell.shape != Shape::Learner && cell.runs_on(lane) && self.reaches_majority(row, lane)
+        })
+    }
+
+    fn reaches_majority(&self, row: &RegionRow, from: &Lane) -> bool {
+        [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter().all(|joint| {
+            let (mut voters, mut reached) = (0, 0);
+            for (cell, lane) in self.members(row) {
+                if cell.member.is_some_and(|peer| [PeerRole::Voter, joint].contains(&peer.role)) {
+                    let answers = cell.runs_on(lane)
+                        && !lane.marks.contains(&StoreMark::Paused)
+                        && self.link(from.store, lane.store) != Some(LinkFault::Cut);
+                    voters += 1;
+                    reached += usize::from(answers);
+                }
+            }
+            voters < 2 * reached
+        })
+    }
+
+    /// The faulty links that matter: those of which neither end is a stopped store.
+    pub fn live_links(&self) -> impl Iterator<Item = &FaultyLink> {
+        let runs = |node| match node {
+            Node::Store(store) => self.lane(store).is_some_and(|lane| !lane.is_stopped()),
+            Node::Pd => true,
+        };
+        self.links.iter().filter(move |link| runs(link.ends.0) && runs(link.ends.1))
+    }
+}
