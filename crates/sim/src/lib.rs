@@ -94,17 +94,18 @@ mod tikv;
 pub mod tidb;
 mod cluster;
 
-pub use base::{calendar, ids, limits, prng, region, release, sorted, store};
+pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::invariants;
 pub use proto::{
-    command, event, fault, health, message, placement, policy, refusal, replication, setup,
+    command, config_fault, event, fault, file, health, message, placement, policy, refusal,
+    replication, setting, setup, tiup,
 };
 pub use tidb::clients;
 pub use tikv::{raft_client, raftstore};
 
 pub use base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Knobs, Release};
-pub use cluster::{Advice, Advisor, Cluster, DeadReason};
+pub use cluster::{Advice, Advisor, Cluster, DeadReason, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };

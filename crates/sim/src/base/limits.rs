@@ -18,6 +18,8 @@ pub const MAX_PEERS: u64 = 300_000;
 /// The sum over all Regions of the square of their replicas. raft-rs keeps a `Progress` for every
 /// member in every peer, so this decides the memory of wide Regions.
 pub const MAX_PEER_PAIRS: u64 = 5_000_000;
+/// Placement rules other than `pd/default` and those that TiDB writes.
+pub const MAX_CUSTOM_RULES: usize = 128;
 /// Simulated time of a run, in milliseconds.
 pub const MAX_RUN_MS: u64 = 31 * DAY;
 /// The estimated size of a cluster's events, Raft logs and undelivered messages.

@@ -6,6 +6,7 @@ pub mod calendar;
 pub mod limits;
 pub mod region;
 pub mod store;
+pub mod disk;
 pub mod release;
 pub(crate) mod order;
 pub mod sorted;

@@ -120,6 +120,15 @@ impl Key {
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
+
+    /// Whether it begins with a complete memcomparable encoding. PD: `codec.DecodeBytes`.
+    pub(crate) fn is_encoded(&self) -> bool {
+        let last = self.bytes().chunks_exact(9).find(|group| group[8] != 0xFF);
+        last.is_some_and(|group| {
+            let length = 8_usize.checked_sub(usize::from(0xFF - group[8]));
+            length.is_some_and(|length| group[length..8].iter().all(|padding| *padding == 0))
+        })
+    }
 }
 
 /// Upper-case hexadecimal, as pd-ctl prints keys.

@@ -319,7 +319,7 @@ knobs! {
         /// Also unhealthy ones while there are two. From 6.1.4, 6.5.1 and 6.6.
         UnhealthyToo,
         /// Also superfluous healthy ones while there are two, and in exchange for a lost peer. From
-        /// 6.5.4, 7.1.2 and 7.3 (pd#6831); as here since 6.5.7, 7.1.4 and 7.5.1.
+        /// 6.5.4, 7.1.2 and 7.3 (pd#6831).
         SurplusToo,
     }
     /// Which stores `store delete` counts.
@@ -420,6 +420,108 @@ knobs! {
         EvictSlowStore,
         /// `evict-stopping-store` too. From 8.5.5.
         EvictStoppingStore,
+    }
+    /// When PD updates the counts that `pd-ctl store` shows.
+    store_counting:
+    /// When PD updates the counts that `pd-ctl store` shows.
+    StoreCounting {
+        /// When a Region of the store is reported. After a restart of PD, a store that has only
+        /// Regions without a leader shows 0. Up to 6.4 (pd#4953).
+        OnRegionHeartbeat,
+        /// All the time. From 6.5.0 (pd#5652).
+        Continuous,
+    }
+    /// When PD sends the removal of a peer whose store it has no record of.
+    lost_peer_removal:
+    /// When PD sends the removal of a peer whose store it has no record of.
+    LostPeerRemoval {
+        /// Only in answer to a Region heartbeat. 5.3 to 5.4, and 6.1.4 to 6.1.7.
+        WithHeartbeat,
+        /// The same, but the operator times out after 10 s, and heartbeats are a minute apart.
+        /// 6.0 to
+        /// 6.1.3, and 6.2 (pd#5279).
+        TimesOut,
+        /// Like any other operator. Up to 5.2, and from 6.3 (pd#5315).
+        AtOnce,
+    }
+    /// What a restart of a store does to labels that were set with pd-ctl.
+    restart_labels:
+    /// What a restart of a store does to labels that were set with pd-ctl.
+    RestartLabels {
+        /// They stay, unless its configuration has the same key. All others (pd#6468).
+        Merged,
+        /// They are lost. 6.3 to 6.5.2, 6.6 and 7.0 (pd#6467).
+        Replaced,
+    }
+    /// How a peer on a Disconnected store counts when PD removes orphans.
+    disconnected_peers:
+    /// How a peer on a Disconnected store counts when PD removes orphans.
+    DisconnectedPeers {
+        /// As healthy until its leader reports it, so PD may remove a live peer and keep a dead
+        /// one. Up to 6.5.5, 7.1.2 and 7.4 (pd#7249).
+        Healthy,
+        /// As unhealthy. From 6.5.6, 7.1.3 and 7.5.0.
+        Unhealthy,
+    }
+    /// Whether PD removes a second healthy orphan of a Region that has no peer to spare.
+    second_orphan:
+    /// Whether PD removes a second healthy orphan of a Region that has no peer to spare.
+    SecondOrphan {
+        /// It does not. All others (pd#7581).
+        Kept,
+        /// It does. 6.5.3 to 6.5.6, 7.1.1 to 7.1.3, and 7.2 to 7.5.0 (pd#7584).
+        Removed,
+    }
+    /// Whether PD replaces the only peer of a rule that has an isolation level.
+    single_replica:
+    /// Whether PD replaces the only peer of a rule that has an isolation level.
+    SingleReplica {
+        /// It finds no store. Up to 6.5.9, 7.1.5, 7.5.1 and 8.1.0 (pd#7808).
+        Stuck,
+        /// It does. From 6.5.10, 7.1.6, 7.5.2 and 8.1.1 (pd#7996).
+        Replaced,
+    }
+    /// What PD does if the only store for one rule has a peer that counts for another.
+    rule_swap:
+    /// What PD does if the only store for one rule has a peer that counts for another.
+    RuleSwap {
+        /// Nothing: the rule is never met. Up to 6.5.12, 7.1.2 and 7.4 (pd#7185).
+        Stuck,
+        /// It moves that peer. From 7.1.3 and 7.5.0 (pd#7219).
+        Swaps,
+    }
+    /// What PD does with the record of a Tombstone that has been silent for 30 days.
+    old_tombstones:
+    /// What PD does with the record of a Tombstone that has been silent for 30 days.
+    OldTombstones {
+        /// Keeps it. Up to 6.4.
+        Kept,
+        /// Erases it. From 6.5.0 (pd#5726).
+        Erased,
+    }
+    /// The latest addition to the commands of pd-ctl and the routes of PD.
+    pd_commands:
+    /// The latest addition to the commands of pd-ctl and the routes of PD.
+    PdCommands {
+        /// None of the following. Up to 6.0.
+        Basic,
+        /// `store cancel-delete`. From 6.1 (pd#4100).
+        CancelDelete,
+        /// `store label --delete`. From 6.3 (pd#5510).
+        DeleteLabel,
+        /// `DELETE admin/storage/region/ID`. From 7.3.
+        DeleteStoredRegion,
+        /// The `batch` of evict-leader. From 8.3.
+        EvictBatch,
+    }
+    /// What TiDB's poll of replicas does when a TiFlash store that is Down does not answer.
+    down_tiflash:
+    /// What TiDB's poll of replicas does when a TiFlash store that is Down does not answer.
+    DownTiflash {
+        /// Gives up, so that no table becomes available (tidb#38484).
+        Blocks,
+        /// Skips the store. From 6.5.4 and 6.6 (tidb#40872), and assumed before 6.0.
+        Skipped,
     }
 }
 
@@ -531,18 +633,32 @@ releases! {
         replica_change: ReplicaChange::AtOnce,
         answer_words: AnswerWords::Bare,
         default_schedulers: DefaultSchedulers::Balance,
+        store_counting: StoreCounting::OnRegionHeartbeat,
+        lost_peer_removal: LostPeerRemoval::AtOnce,
+        restart_labels: RestartLabels::Merged,
+        disconnected_peers: DisconnectedPeers::Healthy,
+        second_orphan: SecondOrphan::Kept,
+        single_replica: SingleReplica::Stuck,
+        rule_swap: RuleSwap::Stuck,
+        old_tombstones: OldTombstones::Kept,
+        pd_commands: PdCommands::Basic,
+        down_tiflash: DownTiflash::Skipped,
     }
     /// Tombstones are blacklisted (tikv#9593).
     V5_4_3: "5.4.3", like V5_0_0Rc {
+        lost_peer_removal: LostPeerRemoval::WithHeartbeat,
         online_recovery: OnlineRecovery::Experiment,
         tombstone: TombstoneAnswer::RemovedText,
         raft_queue: RaftQueue::Holds8192,
     }
     /// Builds with the first staged recovery, such as 6.2.0-alpha: TiFlash is overlooked.
     Before6_1_0: "before-6.1.0", like V5_4_3 {
+        down_tiflash: DownTiflash::Blocks,
         online_recovery: OnlineRecovery::Staged,
         store_delete_check: StoreDeleteCheck::AllStores,
         default_schedulers: DefaultSchedulers::SplitBucket,
+        lost_peer_removal: LostPeerRemoval::TimesOut,
+        pd_commands: PdCommands::CancelDelete,
     }
     /// Staged recovery (pd#5045, tikv#12657).
     V6_1_0: "6.1.0" to "6.1.3", like Before6_1_0 {
@@ -551,6 +667,7 @@ releases! {
     }
     /// Recovery does not end at its timeout (pd#6107).
     V6_1_4: "6.1.4" to "6.1.5", like V6_1_0 {
+        lost_peer_removal: LostPeerRemoval::WithHeartbeat,
         recovery_timeout: RecoveryTimeout::Ignored,
         orphan_rules: OrphanRules::UnhealthyToo,
     }
@@ -569,48 +686,96 @@ releases! {
         orphan_rules: OrphanRules::WhenHealthy,
         failed_stores_from: FailedStoresFrom::Voters,
         show_words: ShowWords::Details,
+        store_counting: StoreCounting::Continuous,
+        lost_peer_removal: LostPeerRemoval::AtOnce,
+        restart_labels: RestartLabels::Replaced,
+        old_tombstones: OldTombstones::Erased,
+        pd_commands: PdCommands::DeleteLabel,
     }
     /// Of two orphans an unhealthy one goes.
     V6_5_1: "6.5.1", like V6_5_0 {
         orphan_rules: OrphanRules::UnhealthyToo,
     }
     /// Recovery ends at its timeout (pd#6108).
-    V6_5_2: "6.5.2" to "6.5.3", like V6_5_1 {
+    V6_5_2: "6.5.2", like V6_5_1 {
         recovery_timeout: RecoveryTimeout::Kept,
     }
+    /// Labels survive a restart (pd#6468), and a second healthy orphan goes (pd#6574).
+    V6_5_3: "6.5.3", like V6_5_2 {
+        restart_labels: RestartLabels::Merged,
+        second_orphan: SecondOrphan::Removed,
+    }
     /// Failed learners count (pd#6691), a healthy orphan replaces a lost peer (pd#6831).
-    V6_5_4: "6.5.4", like V6_5_2 {
+    V6_5_4: "6.5.4", like V6_5_3 {
+        down_tiflash: DownTiflash::Skipped,
         failed_stores_from: FailedStoresFrom::AllPeers,
         orphan_rules: OrphanRules::SurplusToo,
     }
     /// A force leader rolls a merge back (tikv#15578).
-    V6_5_5: "6.5.5" to "6.5.12", like V6_5_4 {
+    V6_5_5: "6.5.5", like V6_5_4 {
         forced_proposals: ForcedProposals::RollbackMergeToo,
     }
-    /// As 6.5.2 but for TiDB, which waits for all replicas of a table.
+    /// Peers on Disconnected stores count as unhealthy (pd#7249).
+    V6_5_6: "6.5.6", like V6_5_5 {
+        disconnected_peers: DisconnectedPeers::Unhealthy,
+    }
+    /// A healthy orphan goes only if the Region can spare it (pd#7581).
+    V6_5_7: "6.5.7" to "6.5.9", like V6_5_6 {
+        second_orphan: SecondOrphan::Kept,
+    }
+    /// The only peer of a rule with an isolation level is replaced (pd#7996).
+    V6_5_10: "6.5.10" to "6.5.12", like V6_5_7 {
+        single_replica: SingleReplica::Replaced,
+    }
+    /// As 6.5.2, but labels survive a restart, and TiDB waits for all replicas of a table.
     V7_1_0: "7.1.0", like V6_5_2 {
+        down_tiflash: DownTiflash::Skipped,
         available_when: AvailableWhen::AllReplicas,
         default_schedulers: DefaultSchedulers::Witness,
+        restart_labels: RestartLabels::Merged,
     }
     /// Failed learners count (pd#6691).
     V7_1_1: "7.1.1", like V7_1_0 {
+        second_orphan: SecondOrphan::Removed,
         failed_stores_from: FailedStoresFrom::AllPeers,
     }
     /// A force leader rolls a merge back (tikv#15578), a healthy orphan replaces a lost peer
     /// (pd#6831).
-    V7_1_2: "7.1.2" to "7.1.6", like V7_1_1 {
+    V7_1_2: "7.1.2", like V7_1_1 {
         forced_proposals: ForcedProposals::RollbackMergeToo,
         orphan_rules: OrphanRules::SurplusToo,
     }
+    /// Peers on Disconnected stores count as unhealthy (pd#7249), and rules swap peers (pd#7219).
+    V7_1_3: "7.1.3", like V7_1_2 {
+        disconnected_peers: DisconnectedPeers::Unhealthy,
+        rule_swap: RuleSwap::Swaps,
+    }
+    /// A healthy orphan goes only if the Region can spare it (pd#7581).
+    V7_1_4: "7.1.4" to "7.1.5", like V7_1_3 {
+        second_orphan: SecondOrphan::Kept,
+    }
+    /// The only peer of a rule with an isolation level is replaced (pd#7996).
+    V7_1_6: "7.1.6", like V7_1_4 {
+        single_replica: SingleReplica::Replaced,
+    }
     /// Typed errors of the resolver (tikv#15677).
-    V7_5_0: "7.5.0" to "7.5.4", like V7_1_2 {
+    V7_5_0: "7.5.0", like V7_1_3 {
+        pd_commands: PdCommands::DeleteStoredRegion,
         tombstone: TombstoneAnswer::Typed,
         not_found_line: NotFoundLine::Info,
         show_words: ShowWords::Capitals,
         answer_words: AnswerWords::StrayQuote,
     }
+    /// A healthy orphan goes only if the Region can spare it (pd#7581).
+    V7_5_1: "7.5.1", like V7_5_0 {
+        second_orphan: SecondOrphan::Kept,
+    }
+    /// The only peer of a rule with an isolation level is replaced (pd#7996).
+    V7_5_2: "7.5.2" to "7.5.4", like V7_5_1 {
+        single_replica: SingleReplica::Replaced,
+    }
     /// More messages wait (tikv#17821).
-    V7_5_5: "7.5.5" to "7.5.6", like V7_5_0 {
+    V7_5_5: "7.5.5" to "7.5.6", like V7_5_2 {
         raft_queue: RaftQueue::Holds16384,
     }
     /// Learners do not hold back a forced commit (tikv#18793).
@@ -618,12 +783,17 @@ releases! {
         forced_commit: ForcedCommit::VotersOnly,
     }
     /// Recovery compares applied indices (pd#7920).
-    V8_1_0: "8.1.0" to "8.1.2", like V7_5_0 {
+    V8_1_0: "8.1.0", like V7_5_1 {
         leader_choice: LeaderChoice::AppliedToo,
         default_schedulers: DefaultSchedulers::EvictSlowStore,
     }
+    /// The only peer of a rule with an isolation level is replaced (pd#7996).
+    V8_1_1: "8.1.1" to "8.1.2", like V8_1_0 {
+        single_replica: SingleReplica::Replaced,
+    }
     /// The first of the 8.5 line.
-    V8_5_0: "8.5.0" to "8.5.1", like V8_1_0 {
+    V8_5_0: "8.5.0" to "8.5.1", like V8_1_1 {
+        pd_commands: PdCommands::EvictBatch,
         answer_words: AnswerWords::Full,
         raft_queue: RaftQueue::Holds16384,
     }
@@ -656,7 +826,7 @@ releases! {
         not_found_line: NotFoundLine::Absent,
     }
     /// Blacklists an unknown store, and keeps learners in the demotion.
-    V9_0_0Beta2: "9.0.0-beta.2", like V8_5_2 {
+    V9_0_0Beta1: "9.0.0-beta.1", like V8_5_2 {
         not_found: NotFound::Blacklist,
     }
     /// PD's new line of May 2026: recovery as in 8.5.5, and another check of `store delete`
@@ -694,12 +864,19 @@ pub enum Likeness {
     NotRecorded,
 }
 
-/// Releases for which a later one stands: the recovery of PD is the same there, line by line.
-const LATER: [(&str, Release, Likeness); 4] = [
-    ("6.4.0", Release::V6_5_0, Likeness::Same),
+/// Releases for which another stands than the first of the line before: PD's recovery or its rule
+/// checker is closer to that one.
+const STAND_INS: [(&str, Release, Likeness); 9] = [
+    ("6.4.0", Release::V6_5_0, Likeness::NotRecorded),
     ("6.6.0", Release::V6_5_1, Likeness::NotRecorded),
     ("7.0.0", Release::V7_1_0, Likeness::NotRecorded),
-    ("9.0.0-beta.1", Release::V9_0_0Beta2, Likeness::Same),
+    ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
+    ("8.0.0", Release::V7_5_1, Likeness::NotRecorded),
+    ("8.2.0", Release::V8_1_1, Likeness::NotRecorded),
+    ("8.3.0", Release::V8_1_1, Likeness::NotRecorded),
+    ("8.4.0", Release::V8_1_1, Likeness::NotRecorded),
+    // It has no tag, but saved runs name it.
+    ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
 ];
 
 impl Release {
@@ -719,7 +896,9 @@ impl Release {
         if let Some(exact) = Release::ALL.into_iter().find(|release| release.name() == name) {
             return Some((exact, Likeness::Same));
         }
-        if let Some((_, release, likeness)) = LATER.into_iter().find(|(other, ..)| *other == name) {
+        if let Some((_, release, likeness)) =
+            STAND_INS.into_iter().find(|(other, ..)| *other == name)
+        {
             return Some((release, likeness));
         }
         let (number, build) = split_build(name)?;
@@ -813,24 +992,24 @@ mod tests {
         let expected = [
             ("5.1.4", Release::V5_4_3, Likeness::NotRecorded),
             ("6.1.5", Release::V6_1_4, Likeness::Same),
-            ("6.5.12", Release::V6_5_5, Likeness::Same),
-            ("7.1.6", Release::V7_1_2, Likeness::Same),
-            ("7.5.4", Release::V7_5_0, Likeness::Same),
+            ("6.5.12", Release::V6_5_10, Likeness::Same),
+            ("7.1.5", Release::V7_1_4, Likeness::Same),
+            ("7.5.4", Release::V7_5_2, Likeness::Same),
             ("7.5.8", Release::V7_5_7, Likeness::Newer),
             ("8.5.1", Release::V8_5_0, Likeness::Same),
             ("v8.5.3", Release::V8_5_2, Likeness::Same),
             ("8.5.6", Release::V8_5_5, Likeness::Same),
             ("8.5.9", Release::V8_5_8, Likeness::Newer),
             ("26.4.0", Release::V26_3_0, Likeness::Newer),
-            ("7.6.0", Release::V7_5_0, Likeness::NotRecorded),
-            ("8.4.0", Release::V8_1_0, Likeness::NotRecorded),
+            ("7.2.0", Release::V7_1_0, Likeness::NotRecorded),
+            ("8.4.0", Release::V8_1_1, Likeness::NotRecorded),
             // PD: `unsafe_recovery_controller.go:checkTimeout` never ends a recovery at v6.4.0, as
             // at v6.5.0 (pd#6107), and does at v7.0.0.
-            ("6.4.0", Release::V6_5_0, Likeness::Same),
+            ("6.4.0", Release::V6_5_0, Likeness::NotRecorded),
             ("7.0.0", Release::V7_1_0, Likeness::NotRecorded),
-            ("9.0.0-beta.1", Release::V9_0_0Beta2, Likeness::Same),
-            ("v9.0.0-beta.3", Release::V9_0_0Beta2, Likeness::Newer),
-            ("9.0.0", Release::V9_0_0Beta2, Likeness::Newer),
+            ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
+            ("v9.0.0-beta.3", Release::V9_0_0Beta1, Likeness::Newer),
+            ("9.0.0", Release::V9_0_0Beta1, Likeness::Newer),
             ("27.0.0-rc.1", Release::V26_3_0, Likeness::Newer),
             ("8.5.0-alpha", Release::V8_5_0, Likeness::NotRecorded),
             ("7.5.6-20250401-1a2b3c4", Release::V7_5_5, Likeness::NotRecorded),
@@ -890,6 +1069,21 @@ mod tests {
             (Knob::StoreDeleteCheck, "8.5.8", "26.3.0"), // pd#10349
             (Knob::OnlineRecovery, "5.4.3", "6.1.0"),    // pd#5045
             (Knob::LearnersOnDemotion, "8.5.4", "8.5.5"), // tikv#18760
+            (Knob::StoreCounting, "6.1.7", "6.5.0"),     // pd#5652
+            (Knob::OldTombstones, "6.1.7", "6.5.0"),     // pd#5726
+            (Knob::RestartLabels, "6.5.2", "6.5.3"),     // pd#6468
+            (Knob::DisconnectedPeers, "6.5.5", "6.5.6"), // pd#7249
+            (Knob::DisconnectedPeers, "7.1.2", "7.1.3"), // pd#7249
+            (Knob::SecondOrphan, "6.5.2", "6.5.3"),      // pd#6574
+            (Knob::SecondOrphan, "7.1.0", "7.1.1"),      // pd#6574
+            (Knob::SecondOrphan, "6.5.6", "6.5.7"),      // pd#7581
+            (Knob::SecondOrphan, "7.1.3", "7.1.4"),      // pd#7581
+            (Knob::SecondOrphan, "7.5.0", "7.5.1"),      // pd#7581
+            (Knob::SingleReplica, "6.5.9", "6.5.10"),    // pd#7996
+            (Knob::SingleReplica, "7.1.5", "7.1.6"),     // pd#7996
+            (Knob::SingleReplica, "7.5.1", "7.5.2"),     // pd#7996
+            (Knob::SingleReplica, "8.1.0", "8.1.1"),     // pd#7996
+            (Knob::RuleSwap, "7.1.2", "7.1.3"),          // pd#7219
         ];
         for (knob, before, from) in changes {
             let value = |name| knob.get(&Release::from_name(name).expect("a release").knobs());

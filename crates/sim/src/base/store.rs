@@ -93,7 +93,7 @@ impl StoreMeta {
 }
 
 /// TiFlash's `flash.service_addr` and `flash.proxy.addr` listen here unless told otherwise.
-const TIFLASH_PORT: u16 = 3930;
+pub(crate) const TIFLASH_PORT: u16 = 3930;
 const TIFLASH_PEER_PORT: u16 = 20170;
 
 /// The state PD records. kvproto: `metapb.StoreState`; beside it the finer `NodeState`

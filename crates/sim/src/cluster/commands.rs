@@ -6,8 +6,9 @@ use crate::base::limits::MAX_PER_MINUTE;
 use crate::base::order;
 use crate::base::release::ReplicaChange;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::command::{Command, Nodes, PdCommand, TiupAction, TiupCommand};
+use crate::proto::command::Command;
 use crate::proto::event::{EventKind, Subject};
+use crate::proto::file::FileCommand;
 use crate::proto::health::{HealthIssue, Scope};
 use crate::proto::refusal::{PdFault, Refusal};
 use crate::proto::request::RequestKind;
@@ -23,7 +24,7 @@ impl Cluster {
             Command::AddStores(stores) => {
                 stores.iter().try_for_each(|meta| self.check_add_store(meta))
             }
-            Command::LoseDisk(store) => match self.known(*store)?.is_running() {
+            Command::LoseDisk(store) => match self.known(*store)?.has_process() {
                 true => Err(Refusal::DiskInUse(*store)),
                 false => Ok(()),
             },
@@ -55,40 +56,10 @@ impl Cluster {
             }
             Command::Table(command) => self.check_table_command(command),
             Command::Pd(command) => self.pd.check(self.ctx.now, command),
-            Command::Tiup(asked) => self.check_command(&self.of_tiup(asked)?),
-            Command::Upgrade(_) | Command::SetKnobs(_) => Ok(()),
+            Command::Tiup(command) => self.plan_tiup(command).map(drop),
+            Command::File(_) | Command::SetKnobs(_) => Ok(()),
             Command::TikvTest(action) => self.check_tikv_test(action),
         }
-    }
-
-    /// The command that one of tiup's stands for.
-    pub(super) fn of_tiup(&self, asked: &TiupCommand) -> Result<Command, Refusal> {
-        // An address can have belonged to stores that are gone.
-        let at = |address: &String| {
-            let stores = self.stores.values().rev();
-            let here = stores.filter(|store| store.meta().listens_at(address));
-            let found =
-                here.max_by_key(|store| (store.is_running(), store.replaced_by().is_none()));
-            found.map(|store| store.id()).ok_or_else(|| Refusal::UnknownAddress(address.clone()))
-        };
-        let stops = asked.action != TiupAction::Start;
-        let stores: Vec<StoreId> = match &asked.nodes {
-            Nodes::At(addresses) => addresses.iter().map(at).collect::<Result<_, _>>()?,
-            // Those of which it is so already are left as they are.
-            Nodes::Role(engine) => {
-                let is_meant =
-                    |store: &&Store| store.meta().engine == *engine && store.is_running() == stops;
-                self.stores.values().filter(is_meant).map(Store::id).collect()
-            }
-        };
-        Ok(match (asked.action, stores.as_slice()) {
-            (TiupAction::Stop, _) => Command::StopStores(stores),
-            (TiupAction::Start, _) => Command::StartStores(stores),
-            // The process has to run on while PD moves its peers away. tiup:
-            // `pkg/cluster/operation/scale_in.go:ScaleInCluster`.
-            (TiupAction::ScaleIn, [store, ..]) => PdCommand::DeleteStore(*store).into(),
-            (TiupAction::ScaleIn, []) => return Err(Refusal::NoStoreSpecified),
-        })
     }
 
     pub(super) fn known(&self, store: StoreId) -> Result<&Store, Refusal> {
@@ -117,7 +88,7 @@ impl Cluster {
 
     fn check_stop(&self, stores: &[StoreId]) -> Result<(), Refusal> {
         for store in stores {
-            if !self.known(*store)?.is_running() {
+            if !self.known(*store)?.has_process() {
                 return Err(Refusal::StoreNotRunning(*store));
             }
         }
@@ -170,22 +141,11 @@ impl Cluster {
             Command::Pd(command) => {
                 self.pd.carry_out(self.ctx.now, command, cause, &mut self.ctx.events);
             }
-            Command::Tiup(_) => panic!("it was replaced by the command that it stands for"),
-            // PD is replaced before TiKV. tiup: `pkg/cluster/spec/spec.go:ComponentsByUpdateOrder`.
-            Command::Upgrade(release) => {
-                self.carry_out(&Command::SetKnobs(release.knobs()), cause);
-                if self.pd.is_serving() {
-                    self.carry_out(&PdCommand::StopPd.into(), cause);
-                    self.carry_out(&PdCommand::StartPd.into(), cause);
-                }
-                // A store that PD would refuse, such as a Tombstone, is left as it is.
-                let returns = |store: &&Store| {
-                    store.is_running() && self.pd.check_put_store(store.meta()).is_ok()
-                };
-                let stores: Vec<StoreId> =
-                    self.stores.values().filter(returns).map(Store::id).collect();
-                self.restart_stores(&stores, cause);
+            Command::Tiup(command) => self.begin_tiup(command, cause),
+            Command::File(FileCommand::Write(name, document)) => {
+                self.files.insert(name.clone(), *document.clone());
             }
+            Command::File(FileCommand::Read(..)) => panic!("the command was resolved"),
             Command::SetKnobs(knobs) => {
                 self.ctx.knobs = *knobs;
                 self.pd.set_knobs(*knobs);

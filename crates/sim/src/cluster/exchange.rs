@@ -104,9 +104,12 @@ impl Cluster {
             return;
         }
         self.pd_due = None;
-        let was_serving = self.pd.is_serving();
+        let (was_serving, had_leader) = (self.pd.is_serving(), self.pd.has_leader());
         let orders = self.pd.advance(self.ctx.now, &mut self.ctx.events);
         self.dispatch_schedule(orders);
+        if !had_leader {
+            self.start_waiting_stores();
+        }
         if !was_serving && self.pd.is_serving() {
             self.ctx.schedule(PD_RETRY_MS, Scheduled::PdReconnected);
         }

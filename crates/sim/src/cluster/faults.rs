@@ -15,6 +15,7 @@ impl Cluster {
     pub fn faults(&self) -> Vec<Fault> {
         let mut faults = self.ctx.network.faults();
         faults.extend(self.ctx.machines.faults());
+        faults.extend(self.ctx.disks.faults());
         faults
     }
 
@@ -62,11 +63,19 @@ impl Cluster {
             MachineCommand::Resume(stores) => self.check_pause(stores, false),
             MachineCommand::PauseApply(store) => self.check_applier(*store, true),
             MachineCommand::ResumeApply(store) => self.check_applier(*store, false),
+            MachineCommand::FillDisk { store, percent } => self.check_fill_disk(*store, *percent),
+            MachineCommand::ResizeDisk { store, mib } => self.check_resize_disk(*store, *mib),
             MachineCommand::SlowDisk { store, .. } | MachineCommand::SkewClock { store, .. } => {
                 self.known(*store).map(drop)
             }
             MachineCommand::RemoveFailStores(asked) => {
                 self.known(asked.store)?.check_remove_fail_stores(asked)
+            }
+            MachineCommand::RecreateRegion { store, region } => {
+                self.recreated_region(*store, *region).map(drop)
+            }
+            MachineCommand::Tombstone { store, regions, force } => {
+                self.check_tombstone(*store, regions, *force)
             }
         }
     }
@@ -107,15 +116,20 @@ impl Cluster {
             }
             MachineCommand::PauseApply(store) => self.ctx.machines.hold_applier(*store, true),
             MachineCommand::ResumeApply(store) => self.resume_apply(*store),
+            MachineCommand::FillDisk { store, percent } => self.fill_disk(*store, *percent, cause),
+            MachineCommand::ResizeDisk { store, mib } => self.resize_disk(*store, *mib, cause),
             MachineCommand::SlowDisk { store, by_ms } => {
                 self.ctx.machines.slow_disk(*store, *by_ms);
             }
             MachineCommand::SkewClock { store, by_ms } => {
                 self.ctx.machines.set_clock(*store, *by_ms, self.ctx.now);
             }
-            MachineCommand::RemoveFailStores(asked) => {
-                let store = self.stores.get_mut(&asked.store).expect("the command was checked");
-                store.remove_fail_stores(asked);
+            MachineCommand::RemoveFailStores(asked) => self.remove_fail_stores(asked, cause),
+            MachineCommand::RecreateRegion { store, region } => {
+                self.recreate_region(*store, *region, cause);
+            }
+            MachineCommand::Tombstone { store, regions, force } => {
+                self.tombstone(*store, regions, *force, cause);
             }
         }
     }
@@ -126,6 +140,9 @@ impl Cluster {
         self.ctx.machines.restore(self.ctx.now);
         for store in self.ctx.machines.stalled() {
             self.resume_store(store, cause);
+        }
+        for store in self.ctx.disks.filled() {
+            self.fill_disk(store, 0, cause);
         }
         for store in self.ctx.machines.held_appliers() {
             self.resume_apply(store);

@@ -7,6 +7,7 @@
 use super::Cluster;
 use crate::base::ids::{RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
+use crate::base::release::PdCommands;
 use crate::base::release::{FailedStoresFrom, OnlineRecovery};
 use crate::base::sorted::SortedSet;
 use crate::base::store::{StoreState, StoreStatus};
@@ -79,13 +80,21 @@ impl Cluster {
     /// The next commands that may fix these issues, to be carried out together; none where only
     /// time may help, or nothing.
     pub(super) fn fix(&self, issues: &[HealthIssue], means: &Means) -> Vec<Command> {
+        // TiUP stops and starts stores by itself, and a command would race with it.
+        if self.tiup().is_busy() {
+            return Vec::new();
+        }
         let mut steps = self.steps(issues, means.stores_return);
         steps.retain(|step| step.left_to_pd().is_none_or(|left| means.by_hand.contains(&left)));
-        let commands = reconnect(&steps);
+        let commands = reconnect(&steps, self.ctx.knobs.pd_commands);
         if !commands.is_empty() {
             return commands;
         }
-        let commands = forget(&steps);
+        let commands = self.enlarge_full_disks(issues);
+        if !commands.is_empty() {
+            return commands;
+        }
+        let commands = forget(&steps, self.ctx.knobs.pd_commands);
         if !commands.is_empty() {
             return commands;
         }
@@ -145,6 +154,7 @@ impl Cluster {
                 steps.insert(FixStep::Forget(*by));
             }
             HealthIssue::UnknownToPd(_)
+            | HealthIssue::DiskFull(_)
             | HealthIssue::RowsWithoutRegion
             | HealthIssue::Disagreement { .. }
             | HealthIssue::RecoveryRuns(_)
@@ -337,7 +347,7 @@ impl Cluster {
         let mut steps = SortedSet::new();
         steps.extend(unheard.filter_map(|store| self.bring_back(store, stores_return)));
         if !steps.is_empty() {
-            return reconnect(&steps);
+            return reconnect(&steps, self.ctx.knobs.pd_commands);
         }
         let failed = self.pd.stores().values().filter(|record| !runs(record));
         let failed: Vec<StoreId> = failed.map(|record| record.meta.id).collect();
@@ -354,8 +364,9 @@ impl Cluster {
         vec![Command::Pd(recover)]
     }
 
+    /// A store that waits for PD is alive: it needs its links back, not a start or a recovery.
     fn is_running(&self, store: StoreId) -> bool {
-        self.stores.get(&store).is_some_and(|store| store.is_running())
+        self.stores.get(&store).is_some_and(|store| store.has_process())
     }
 
     /// A recovery has replaced this store's peers: it must not come back with them.
@@ -365,8 +376,11 @@ impl Cluster {
 
     /// Whether a stopped store can be started and brings its peers back.
     fn can_return(&self, id: StoreId) -> bool {
-        let has_disk = self.stores.get(&id).is_some_and(|store| !store.has_lost_disk());
-        has_disk && !self.is_given_up(id) && self.check_start(&[id]).is_ok()
+        // A store that cannot reach PD starts, and is refused only later.
+        let is_fit = self.stores.get(&id).is_some_and(|store| {
+            !store.has_lost_disk() && self.pd.check_put_store(store.meta()).is_ok()
+        });
+        is_fit && !self.is_given_up(id) && self.check_start(&[id]).is_ok()
     }
 
     /// The stopped stores that could be started again: whether they are lost, only the operator
@@ -377,7 +391,7 @@ impl Cluster {
 }
 
 /// The commands that bring processes and links back.
-fn reconnect(steps: &SortedSet<FixStep>) -> Vec<Command> {
+fn reconnect(steps: &SortedSet<FixStep>, offered: PdCommands) -> Vec<Command> {
     let (mut stop, mut start, mut commands) = (Vec::new(), Vec::new(), Vec::new());
     let mut broken = SortedSet::new();
     for step in steps {
@@ -393,7 +407,10 @@ fn reconnect(steps: &SortedSet<FixStep>) -> Vec<Command> {
                 broken.extend([(Node::Store(*store), *node), (*node, Node::Store(*store))]);
             }
             FixStep::CancelDelete(store) | FixStep::Keep(store) => {
-                commands.push(Command::Pd(PdCommand::CancelDeleteStore(*store)));
+                commands.push(Command::Pd(match offered < PdCommands::CancelDelete {
+                    true => PdCommand::UpStore(*store),
+                    false => PdCommand::CancelDeleteStore(*store),
+                }));
             }
             FixStep::Forget(_)
             | FixStep::Recover
@@ -409,11 +426,14 @@ fn reconnect(steps: &SortedSet<FixStep>) -> Vec<Command> {
 
 /// The commands that delete regions from PD: from its storage, or they are back when it starts
 /// again, and from its cache. See `docs/findings/recovered-region-refused.md`.
-fn forget(steps: &SortedSet<FixStep>) -> Vec<Command> {
+/// Before 7.3 only the cache can be cleared.
+fn forget(steps: &SortedSet<FixStep>, offered: PdCommands) -> Vec<Command> {
     let mut commands = Vec::new();
     for step in steps {
         if let FixStep::Forget(region) = step {
-            commands.push(Command::Pd(PdCommand::DeleteRegionStorage(*region)));
+            if PdCommands::DeleteStoredRegion <= offered {
+                commands.push(Command::Pd(PdCommand::DeleteRegionStorage(*region)));
+            }
             commands.push(Command::Pd(PdCommand::DeleteRegionCache(*region)));
         }
     }

@@ -4,6 +4,7 @@
 //! and commands are therefore judged by the size at which all splits are done and all rules met.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use super::Cluster;
 use crate::base::ids::TableId;
@@ -13,6 +14,7 @@ use crate::base::store::Engine;
 use crate::pd::fit::MOST_FITTED;
 use crate::proto::command::{AddOperator, Command, PdCommand, TableCommand};
 use crate::proto::event::EventKind;
+use crate::proto::placement::Rule;
 use crate::proto::policy::PlacementPolicy;
 use crate::proto::setup::Setup;
 
@@ -65,6 +67,8 @@ struct Demand {
     /// Replicas by placement policy, in place of `max_replicas`.
     policies: BTreeMap<TableId, u64>,
     tiflash: BTreeMap<TableId, u64>,
+    /// Custom rules, counted as if they overrode no other.
+    custom: Vec<Arc<Rule>>,
     /// Regions that a command creates or widens.
     planned: RegionSizes,
 }
@@ -81,11 +85,15 @@ impl Demand {
         self.tikv_stores + self.tiflash_stores
     }
 
-    /// The replicas that PD gives a Region of this table.
-    fn replicas(&self, table: Option<TableId>) -> u64 {
+    /// The replicas that PD gives a Region of this table that begins at `start`.
+    fn replicas(&self, table: Option<TableId>, start: &Key) -> u64 {
         let count = |counts: &BTreeMap<TableId, u64>| counts.get(&table?).copied();
         let tikv = count(&self.policies).unwrap_or(self.max_replicas).min(self.tikv_stores);
         let wanted = tikv + count(&self.tiflash).unwrap_or(0).min(self.tiflash_stores);
+        let covers =
+            |rule: &&Arc<Rule>| rule.start <= *start && (rule.end.is_empty() || *start < rule.end);
+        let custom: u64 = self.custom.iter().filter(covers).map(|rule| rule.count).sum();
+        let wanted = (wanted + custom).min(self.stores());
         // Such rules never count as met, so peers are added while there are stores.
         if (MOST_FITTED as u64) < wanted { self.stores() } else { wanted }
     }
@@ -96,7 +104,8 @@ impl Demand {
         let policies = self.policies.keys().flat_map(|id| [Key::table_prefix(*id), end(id)]);
         let tiflash = self.tiflash.iter().filter(|(_, count)| 0 < **count);
         let tiflash = tiflash.flat_map(|(id, _)| [Key::record_prefix(*id), end(id)]);
-        let edges: BTreeSet<Key> = policies.chain(tiflash).collect();
+        let custom = self.custom.iter().flat_map(|rule| [rule.start.clone(), rule.end.clone()]);
+        let edges: BTreeSet<Key> = policies.chain(tiflash).chain(custom).collect();
         let new = edges.iter().filter(|edge| !sizes.0.contains_key(edge));
         let new = new.map(|edge| (edge, sizes.peers_at(edge)));
 
@@ -105,7 +114,7 @@ impl Demand {
         let planned = self.planned.0.iter().map(|(start, peers)| (start, *peers));
         RegionTotals::of(unchanged.chain(planned).map(|(start, peers)| {
             let table = if edges.is_empty() { None } else { start.table() };
-            peers.max(self.replicas(table))
+            peers.max(self.replicas(table, start))
         }))
     }
 }
@@ -141,9 +150,18 @@ impl Cluster {
     }
 
     fn demand(&self) -> Demand {
-        let mut demand = Demand { max_replicas: self.pd.max_replicas(), ..Demand::default() };
+        self.demand_of(self.pd.rules())
+    }
+
+    fn demand_of(&self, rules: &[Arc<Rule>]) -> Demand {
+        let mut demand = Demand::default();
         self.stores.values().for_each(|store| demand.add_store(store.meta().engine));
-        for rule in self.pd.rules() {
+        for rule in rules {
+            if rule.is_default() {
+                demand.max_replicas = rule.count;
+            } else if rule.is_custom() {
+                demand.custom.push(rule.clone());
+            }
             let Some(table) = rule.table else { continue };
             let counts = match rule.engine() {
                 Engine::TiKv => &mut demand.policies,
@@ -177,6 +195,9 @@ impl Cluster {
             }
             Command::Table(command) => self.plan_statement(command, &mut demand)?,
             Command::Pd(PdCommand::SetMaxReplicas(count)) => demand.max_replicas = *count,
+            Command::Pd(PdCommand::Rules(change)) => {
+                demand = self.demand_of(&self.pd.rules_after(change))
+            }
             Command::Pd(PdCommand::SplitRegion { region, keys, .. }) => {
                 let halved = self.pd.region(*region).filter(|_| keys.is_empty());
                 let middle = halved.and_then(|at| Key::middle(&at.region.start, &at.region.end));
@@ -220,6 +241,7 @@ impl Cluster {
             }
             TableCommand::Create { .. }
             | TableCommand::Drop { .. }
+            | TableCommand::Use(_)
             | TableCommand::CreateDatabase { .. }
             | TableCommand::CreatePolicy { .. }
             | TableCommand::DropPolicy { .. } => {}

@@ -14,6 +14,7 @@ use crate::base::store::{DISCONNECTED_AFTER, StoreState, StoreStatus};
 use crate::pd::region_tree::RegionInfo;
 use crate::pd::stores::StoreRecord;
 use crate::proto::health::{HealthIssue, Scope};
+use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::{PeerFsm, Store};
 
 impl Cluster {
@@ -52,6 +53,8 @@ impl Cluster {
             }
         }
         self.add_stores_at_risk(&mut issues);
+        let has_members = |store: &StoreId| regions.iter().any(|at| at.peer_on(*store).is_some());
+        issues.extend(self.full_stores().filter(has_members).map(HealthIssue::DiskFull));
         let operators = regions.iter().filter_map(|region| self.pd.operator(region.id));
         issues.extend(operators.map(|operator| HealthIssue::OperatorUnderWay {
             region: operator.region,
@@ -234,9 +237,29 @@ impl Cluster {
         }
     }
 
+    /// The Regions that nobody leads, also those that PD has forgotten.
+    pub fn leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
+        self.known_leaderless().chain(std::iter::once_with(|| self.forgotten_regions()).flatten())
+    }
+
+    /// Regions with keys that neither PD nor a running store knows: as the newest disk has them,
+    /// or as they were at the start if all their disks are lost.
+    fn forgotten_regions(&self) -> Vec<Arc<Region>> {
+        let known = self.pd.regions().map(|info| &info.region).chain(self.held_regions());
+        let mut gaps = holes(known.map(|region| (region.start.clone(), region.end.clone())));
+        if gaps.is_empty() {
+            return Vec::new();
+        }
+        let mut regions = newest_regions(&self.stores);
+        regions.sort_by_key(|region| std::cmp::Reverse(region.epoch.version));
+        regions.extend(self.origin.setup.regions.iter().map(|at| Arc::new(at.region.clone())));
+        regions.retain(|region| fill_gaps(&mut gaps, region));
+        regions
+    }
+
     /// The Regions that nobody leads, by ascending ID. Where every store of a Region has stopped,
     /// only PD still knows it, until another Region is led in its place.
-    pub fn leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
+    fn known_leaderless(&self) -> impl Iterator<Item = Arc<Region>> {
         let cached = self.pd.regions().map(RegionInfo::id);
         let ids = SortedSet::from_iter(self.region_ids().chain(cached));
         let leaderless = ids.into_iter().filter(|id| self.leader_of(*id).is_none());
@@ -247,7 +270,7 @@ impl Cluster {
     /// none has.
     pub(super) fn missing_voters(&self) -> SortedSet<StoreId> {
         let mut missing = SortedSet::new();
-        for region in self.leaderless() {
+        for region in self.known_leaderless() {
             if let HealthIssue::NoLeader { stopped, quorum_lost: true, .. } =
                 self.no_leader(&region)
             {
@@ -256,6 +279,21 @@ impl Cluster {
         }
         missing
     }
+}
+
+/// Takes a Region's keys out of sorted gaps. Returns whether it had any of them.
+fn fill_gaps(gaps: &mut Vec<(Key, Key)>, region: &Region) -> bool {
+    let is_before = |key: &Key, end: &Key| end.is_empty() || key < end;
+    let first = gaps.partition_point(|(_, end)| !is_before(&region.start, end));
+    let past = gaps.partition_point(|(start, _)| is_before(start, &region.end));
+    if past <= first {
+        return false;
+    }
+    let (start, end) = (gaps[first].0.clone(), gaps[past - 1].1.clone());
+    let left = (start < region.start).then(|| (start, region.start.clone()));
+    let has_right = !region.end.is_empty() && is_before(&region.end, &end);
+    gaps.splice(first..past, left.into_iter().chain(has_right.then(|| (region.end.clone(), end))));
+    true
 }
 
 /// The keys of a table's rows.

@@ -4,6 +4,7 @@
 mod advice;
 mod commands;
 mod count_rows;
+mod disks;
 mod exchange;
 mod faults;
 mod fix;
@@ -11,11 +12,16 @@ mod growth;
 mod health;
 mod history;
 pub mod invariants;
+mod names;
+mod split_brain;
 mod store_life;
 mod tables;
+mod tikv_ctl;
 mod tikv_test;
+mod tiup;
 
 pub use advice::{Advice, Advisor};
+pub use tiup::{Tiup, TiupJob};
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -32,6 +38,7 @@ use crate::base::store::StoreState;
 use crate::pd::Pd;
 use crate::proto::command::{Command, Halt};
 use crate::proto::event::{Event, EventKind, Subject};
+use crate::proto::file::Document;
 use crate::proto::invariant::Broken;
 use crate::proto::refusal::Refusal;
 use crate::proto::request::QueryError;
@@ -57,10 +64,14 @@ pub struct Cluster {
     pub(crate) pd: Pd,
     pub(crate) tidb: Tidb,
     pub(crate) clients: Clients,
+    tiup: Tiup,
+    files: SortedMap<String, Document>,
     pd_due: Option<Millis>,
     delivered: u64,
     /// How many events the invariants have been checked against.
     checked: usize,
+    /// Events that only log a refused command. The fingerprint leaves them out.
+    refused_starts: usize,
     sizes: RegionSizes,
     history: HistoryMeter,
 }
@@ -92,9 +103,12 @@ impl Cluster {
             pd: Pd::new(setup, knobs, first_free_id(setup)),
             tidb: Tidb::new(&setup.tables),
             clients: Clients::default(),
+            tiup: Tiup::default(),
+            files: SortedMap::new(),
             pd_due: None,
             delivered: 0,
             checked: 0,
+            refused_starts: 0,
             sizes: RegionSizes::of(setup),
             history: HistoryMeter::default(),
         };
@@ -157,6 +171,11 @@ impl Cluster {
             };
             store.with_peer(region.region.id, &mut self.ctx, PeerFsm::campaign);
         }
+    }
+
+    /// The cluster as it was at the start.
+    pub fn setup(&self) -> &Setup {
+        &self.origin.setup
     }
 
     /// The simulated time.
@@ -321,7 +340,7 @@ impl Cluster {
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
         digest.number(self.ctx.now.0);
-        digest.number(self.ctx.events.all().len() as u64);
+        digest.number((self.events().len() - self.refused_starts) as u64);
         for store in self.stores.values() {
             store.digest(&mut |number| digest.number(number));
         }
@@ -346,24 +365,29 @@ impl Cluster {
         digest.value()
     }
 
-    /// Carries out `command` now, or refuses it and changes nothing.
+    /// Carries out `command` now, or refuses it and changes nothing but the log of a store that
+    /// PD turns away.
     ///
     /// # Errors
     /// The reason why it cannot be carried out, in the words of the real tool where it has some.
     pub fn apply(&mut self, command: &Command) -> Result<&[Event], Refusal> {
-        if let Command::Tiup(asked) = command {
-            let command = self.of_tiup(asked)?;
-            return self.apply(&command);
-        }
-        self.check_command(command)?;
-        let planned = self.check_growth(command).map_err(Refusal::Limit)?;
-        self.sizes.extend(planned);
+        let command = &*self.resolve(command)?;
+        self.admit(command)?;
         let first = self.ctx.events.all().len();
         let cause = self.ctx.emit(EventKind::Commanded(command.clone()), None);
         self.carry_out(command, cause);
+        self.start_waiting_stores();
         self.arm_pd();
         self.check_invariants();
         Ok(&self.ctx.events.all()[first..])
+    }
+
+    /// Checks a command, and reserves the room that it needs.
+    fn admit(&mut self, command: &Command) -> Result<(), Refusal> {
+        self.check_command(command).inspect_err(|_| self.log_refused_start(command))?;
+        let planned = self.check_growth(command).map_err(Refusal::Limit)?;
+        self.sizes.extend(planned);
+        Ok(())
     }
 
     /// Dispatches everything that is due by `until`, and returns the new events.
@@ -528,6 +552,7 @@ impl Cluster {
             Scheduled::SplitAgain { keys, cause, until } => {
                 self.ask_splits_again(keys, cause, until);
             }
+            Scheduled::TiupDue(cause) => self.resume_tiup(cause),
             Scheduled::TidbGc => self.collect_garbage(),
             Scheduled::Request(ask, region) => {
                 self.clients.on_due(ask, region, &self.pd, &mut self.stores, &mut self.ctx);
@@ -540,6 +565,9 @@ impl Cluster {
         }
         for region in std::mem::take(&mut self.ctx.merged_away) {
             self.clients.remove_region(region);
+        }
+        while let Some(region) = self.ctx.checker.next_split_brain_suspect() {
+            self.check_split_brain(region);
         }
         for store in std::mem::take(&mut self.ctx.panicked) {
             self.stop_store(store, None);
@@ -621,6 +649,9 @@ impl Cluster {
     }
 
     pub(crate) fn stop_store(&mut self, id: StoreId, cause: Option<EventId>) {
+        if self.end_wait_for_pd(id).is_some() {
+            self.ctx.emit(EventKind::StoreStopped(id), cause);
+        }
         let Some(store) = self.stores.get_mut(&id).filter(|store| store.is_running()) else {
             return;
         };

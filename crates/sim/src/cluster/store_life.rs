@@ -4,7 +4,8 @@
 use super::Cluster;
 use crate::base::ids::{EventId, StoreId};
 use crate::base::store::StoreMeta;
-use crate::proto::event::EventKind;
+use crate::proto::command::Command;
+use crate::proto::event::{EventKind, Subject};
 use crate::proto::refusal::{Refusal, StartFault};
 use crate::tikv::raftstore::Store;
 
@@ -12,7 +13,7 @@ impl Cluster {
     pub(super) fn check_start(&self, stores: &[StoreId]) -> Result<(), Refusal> {
         for (nth, id) in stores.iter().enumerate() {
             let store = self.known(*id)?;
-            if store.is_running() {
+            if store.has_process() {
                 return Err(Refusal::StoreRunning(*id));
             }
             if let Some(by) = store.replaced_by() {
@@ -22,7 +23,10 @@ impl Cluster {
             if store.has_lost_disk() {
                 meta.id = self.pd.next_store_id();
             }
-            self.check_register(&meta)?;
+            if self.reaches_pd(*id) {
+                self.check_register(&meta)?;
+            }
+            self.check_listen(&meta)?;
             store.check_voters()?;
             // Of two that are started together, the first listens when the second wants to.
             for by in stores[..nth].iter().filter(|other| *other != id) {
@@ -34,26 +38,31 @@ impl Cluster {
         Ok(())
     }
 
-    /// A restart is refused as a whole if the store would not come back.
+    /// A restart is refused as a whole if PD would refuse the store now.
     pub(super) fn check_restart(&self, id: StoreId) -> Result<(), Refusal> {
         let store = self.known(id)?;
-        if !store.is_running() {
+        if !store.has_process() {
             return Err(Refusal::StoreNotRunning(id));
         }
-        self.pd.check_identity(id, false)?;
-        self.pd.check_put_store(store.meta())
+        if self.reaches_pd(id) { self.check_register(store.meta()) } else { Ok(()) }
     }
 
     pub(super) fn check_add_store(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         if self.stores.contains_key(&meta.id) || self.pd.stores().contains_key(&meta.id) {
             return Err(StartFault::Exists(meta.id).into());
         }
-        self.check_register(meta)
+        if self.reaches_pd(meta.id) {
+            self.check_register(meta)?;
+        }
+        self.check_listen(meta)
     }
 
     fn check_register(&self, meta: &StoreMeta) -> Result<(), Refusal> {
-        self.pd.check_identity(meta.id, !self.stores.contains_key(&meta.id))?;
-        self.pd.check_put_store(meta)?;
+        self.pd.check_identity(meta.id, self.stores.get(&meta.id).is_none_or(Store::is_new))?;
+        self.pd.check_put_store(meta)
+    }
+
+    fn check_listen(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         let listens = |other: &&Store| other.is_running() && other.meta().address == meta.address;
         match self.stores.values().find(listens) {
             Some(by) => {
@@ -63,15 +72,72 @@ impl Cluster {
         }
     }
 
+    /// Whether a leader of PD would answer this store, even if with a refusal.
+    fn reaches_pd(&self, id: StoreId) -> bool {
+        let network = &self.ctx.network;
+        self.pd.has_leader()
+            && network.latency_to_pd(id).is_some()
+            && network.latency_from_pd(id).is_some()
+    }
+
+    /// Records the error of each store that PD turns away in a refused command, for its log.
+    pub(super) fn log_refused_start(&mut self, command: &Command) {
+        let mut results = Vec::new();
+        if let Command::StartStores(stores) = command {
+            results.extend(stores.iter().map(|id| (*id, self.check_start(&[*id]))));
+        } else if let Command::AddStores(stores) = command {
+            results.extend(stores.iter().map(|meta| (meta.id, self.check_add_store(meta))));
+        }
+        for (store, result) in results {
+            let Err(error) = result else { continue };
+            if let Some(subject) = subject_at_pd(&error) {
+                let cause = self.ctx.events.latest(subject);
+                self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
+                self.refused_starts += 1;
+            }
+        }
+    }
+
+    /// Goes on with the start of each store that has waited for PD and reaches it now. TiKV tries
+    /// without limit: `pd_client/src/client.rs:new_async`.
+    pub(super) fn start_waiting_stores(&mut self) {
+        let waiting = self.stores.values().filter(|store| store.waits_for_pd()).map(Store::id);
+        let ready: Vec<StoreId> = waiting.filter(|id| self.reaches_pd(*id)).collect();
+        for store in ready {
+            let Some(cause) = self.end_wait_for_pd(store) else { continue };
+            let growth = self.check_growth(&Command::StartStores(vec![store]));
+            match self.check_start(&[store]).and(growth.map_err(Refusal::Limit)) {
+                Ok(_) => self.start_store(store, cause),
+                Err(error) => self.fail_start(store, error, cause),
+            }
+        }
+    }
+
+    /// Returns the event with which the wait began, if the store was waiting.
+    pub(super) fn end_wait_for_pd(&mut self, id: StoreId) -> Option<EventId> {
+        self.stores.get_mut(&id)?.waiting_for_pd.take()
+    }
+
+    fn fail_start(&mut self, store: StoreId, error: Refusal, cause: EventId) {
+        let failed = EventKind::StoreStartFailed { store, error: Box::new(error) };
+        let failed = self.ctx.emit(failed, [cause]);
+        self.ctx.emit(EventKind::StoreStopped(store), [failed]);
+    }
+
     pub(super) fn restart_stores(&mut self, stores: &[StoreId], cause: EventId) {
         stores.iter().for_each(|store| self.stop_store(*store, Some(cause)));
         stores.iter().for_each(|store| self.start_store(*store, cause));
     }
 
     pub(super) fn start_store(&mut self, id: StoreId, cause: EventId) {
+        let reaches_pd = self.reaches_pd(id);
         let store = self.stores.get_mut(&id).expect("the command was checked");
         // A store named twice starts once.
-        if store.is_running() || store.replaced_by().is_some() {
+        if store.has_process() || store.replaced_by().is_some() {
+            return;
+        }
+        if !reaches_pd {
+            store.waiting_for_pd = Some(self.ctx.emit(EventKind::StoreWaitsForPd(id), [cause]));
             return;
         }
         if store.has_lost_disk() {
@@ -89,8 +155,9 @@ impl Cluster {
         let by = self.pd.next_store_id();
         let store = self.stores.get_mut(&old).expect("the command was checked");
         store.replace_by(by);
+        self.ctx.disks.replace(old, by);
         let meta = StoreMeta { id: by, ..store.meta().clone() };
-        let disk_lost = self.ctx.events.latest(crate::proto::event::Subject::Process(old));
+        let disk_lost = self.ctx.events.latest(Subject::Process(old));
         let replaced = EventKind::StoreReplaced { store: old, by };
         let cause = self.ctx.emit(replaced, [cause].into_iter().chain(disk_lost));
         self.add_store(&meta, cause);
@@ -98,7 +165,8 @@ impl Cluster {
 
     pub(super) fn add_store(&mut self, meta: &StoreMeta, cause: EventId) {
         self.place_store(meta);
-        self.register_and_start(meta.id, cause);
+        self.pd.reserve_id(meta.id.0);
+        self.start_store(meta.id, cause);
     }
 
     /// A machine with an empty disk is there, and where it stands.
@@ -112,8 +180,9 @@ impl Cluster {
     fn register_and_start(&mut self, id: StoreId, cause: EventId) {
         let store = self.stores.get_mut(&id).expect("the caller knows it");
         // In a restart of several stores, an earlier one may have registered the same address.
-        if self.pd.check_put_store(store.meta()).is_err() || store.check_voters().is_err() {
-            return;
+        let voters = store.check_voters().map_err(Refusal::from);
+        if let Err(error) = self.pd.check_put_store(store.meta()).and(voters) {
+            return self.fail_start(id, error, cause);
         }
         let cause = self.ctx.emit(EventKind::StoreStarted(id), [cause]);
         let meta = store.meta().clone();
@@ -123,5 +192,17 @@ impl Cluster {
         store.start(0, Some(cause), &mut self.ctx);
         // PD's answer to the registration carries the status of DR Auto-Sync.
         store.on_replication(self.pd.replication().status().cloned(), &mut self.ctx);
+    }
+}
+
+/// The part of PD that keeps a store from starting. `None` if the refusal is not PD's.
+#[expect(clippy::wildcard_enum_match_arm, reason = "PD refuses a start for few reasons")]
+fn subject_at_pd(refusal: &Refusal) -> Option<Subject> {
+    match refusal {
+        Refusal::StoreBuried(by) | Refusal::Start(StartFault::DuplicatedAddress { by, .. }) => {
+            Some(Subject::Record(*by))
+        }
+        Refusal::Start(StartFault::ClusterIdMismatch { .. }) => Some(Subject::PdLeader),
+        _ => None,
     }
 }

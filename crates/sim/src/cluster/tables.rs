@@ -11,8 +11,8 @@ use crate::base::store::{Engine, StoreState};
 use crate::proto::command::TableCommand;
 use crate::proto::event::{EventKind, Subject};
 use crate::proto::refusal::{Refusal, TableFault};
-use crate::tidb::DroppedTable;
 use crate::tidb::ddl::{GC_INTERVAL_MS, GC_LIFE_TIME_MS};
+use crate::tidb::{DroppedTable, SYSTEM_SCHEMAS};
 use crate::tikv::raftstore::{Store, has_quorum_without};
 use crate::world::event_queue::Scheduled;
 
@@ -27,6 +27,13 @@ impl Cluster {
     /// CreatePlacementPolicyWithInfo, AlterPlacementPolicy, DropPlacementPolicy}`.
     pub(super) fn check_table_command(&self, command: &TableCommand) -> Result<(), Refusal> {
         match command {
+            TableCommand::Use(name) => {
+                let is_known =
+                    self.tidb.has_schema(name) || SYSTEM_SCHEMAS.contains(&name.as_str());
+                return is_known
+                    .then_some(())
+                    .ok_or(TableFault::UnknownSchema(name.clone()).into());
+            }
             TableCommand::Create { table, if_not_exists } => {
                 let schema = table.split('.').next().unwrap_or_default();
                 if !self.tidb.has_schema(schema) {
@@ -108,6 +115,7 @@ impl Cluster {
                 let regions = self.ask_splits(at.keys(table), cause, self.split_until());
                 self.ctx.emit(EventKind::TableSplit { table, regions }, [cause]);
             }
+            TableCommand::Use(name) => self.tidb.select_schema(name),
             TableCommand::CreateDatabase { name, .. } => self.tidb.create_schema(name),
             TableCommand::CreatePolicy { policy, .. } => {
                 if self.tidb.policy(&policy.name).is_none() {

@@ -14,13 +14,12 @@ use crate::base::region::{Peer, PeerRole};
 use crate::base::store::{Engine, StoreState};
 use crate::proto::event::{EventLog, OperatorName, Subject};
 use crate::proto::message::Schedule;
+use crate::proto::setting::SchedulerKind;
 
 /// How soon it looks again after it moved a leader. PD: `MinScheduleInterval`.
 const INTERVAL_MIN: u64 = 10;
 /// How rarely it looks while there is nothing to do. PD: `MaxScheduleInterval`.
 pub(super) const INTERVAL_MAX: u64 = 5 * SECOND;
-/// Leaders that move at a time. PD: `leader-schedule-limit`.
-pub(super) const LEADER_SCHEDULE_LIMIT: usize = 4;
 /// Leaders that one store may have too many and the other too few before one is moved.
 /// PD: `leaderTolerantSizeRatio`, for the policy "count".
 const TOLERANCE: u64 = 5;
@@ -51,15 +50,14 @@ impl Pd {
         if now < self.balance.due {
             return;
         }
-        let runs = self.may_patrol() && self.schedulers.balances_leaders();
+        let runs = self.is_active(now, SchedulerKind::BalanceLeader);
         let moved = runs && self.move_leader(now, events, out);
         self.balance.interval = next_interval(self.balance.interval, moved);
         self.balance.due = now.after(self.balance.interval);
     }
 
     fn move_leader(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
-        let running = self.operators.iter().filter(|o| o.kind == OperatorKind::Leader).count();
-        if LEADER_SCHEDULE_LIMIT <= running {
+        if !self.is_below(OperatorKind::Leader, self.config.leader_schedule_limit) {
             return false;
         }
         let Some((region, from, to)) = self.leader_to_move(now) else { return false };
@@ -85,16 +83,17 @@ impl Pd {
                 && store.state == StoreState::Up
                 && !store.is_disconnected(now)
         };
-        let stores = self.stores.values().filter(is_candidate).map(|store| store.meta.id);
-        let mut targets: Vec<(u64, StoreId)> =
-            stores.map(|store| (self.leaders_soon_on(store), store)).collect();
-        let mut sources = targets.clone();
-        sources.sort_by_key(|(count, store)| (Reverse(*count), *store));
+        let (mut sources, mut targets) = (Vec::new(), Vec::new());
+        for store in self.stores.values().filter(is_candidate) {
+            let (id, leaders) = (store.meta.id, self.leaders_soon_on(store.meta.id));
+            sources.push((store.leader_score(leaders.saturating_sub(TOLERANCE)), id));
+            targets.push((store.leader_score(leaders + TOLERANCE), id));
+        }
+        sources.sort_by_key(|(score, store)| (Reverse(*score), *store));
         targets.sort_by_key(|target| *target);
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
         sources.iter().find_map(|(most, from)| {
-            let mut worth_it =
-                targets.iter().take_while(|(fewest, _)| fewest + 2 * TOLERANCE < *most);
+            let mut worth_it = targets.iter().take_while(|(fewest, _)| fewest < most);
             worth_it.find_map(|(_, to)| Some((self.movable_region(*from, *to)?, *from, *to)))
         })
     }

@@ -1,10 +1,9 @@
-//! The balance-region scheduler: moves peers from the store that holds the most data to the one
-//! that holds the least, so that a new store gets its share.
+//! The balance-region scheduler: moves peers from the store with the highest Region score to the
+//! one with the lowest, so that a new store gets its share and a full one is relieved.
 //! PD: `pkg/schedule/schedulers/balance_region.go`, `utils.go`.
 //!
 //! How fast it goes is up to the store limits. PD draws the region at random; here the next one by
-//! id is taken, so that a run repeats. Disks are alike here, and far from full: a store's score is
-//! the size of its regions.
+//! id is taken, so that a run repeats.
 
 use std::cmp::Reverse;
 
@@ -12,16 +11,18 @@ use super::Pd;
 use super::balance_leader::{INTERVAL_MAX, next_interval};
 use super::checker::Change;
 use super::fit::RegionFit;
-use super::operator::Operator;
+use super::operator::{Operator, OperatorKind};
 use super::region_tree::RegionInfo;
 use super::scheduling::{Plan, brief};
 use super::steps::OpStep;
+use super::store_load::Score;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::StoreState;
 use crate::proto::command::Load;
 use crate::proto::event::{EventLog, OperatorName, Subject};
 use crate::proto::message::Schedule;
+use crate::proto::setting::SchedulerKind;
 
 /// How many regions of a store one look considers. PD: `defaultMaxRetryLimit`.
 const TRIES: usize = 10;
@@ -59,25 +60,16 @@ impl BalanceRegion {
     }
 }
 
-/// What a store holds in MiB, and what operators bring to it, less what they take from it.
+/// The Region scores of a store.
 #[derive(Clone, Copy)]
 struct Held {
     store: StoreId,
-    mib: u64,
-    moving: i64,
-}
-
-impl Held {
-    /// What the store counts with, given so much more or less. PD: `regionScoreV2`.
-    fn score(&self, more: i64) -> u64 {
-        self.mib.checked_add_signed(more).unwrap_or(self.mib)
-    }
-
-    /// By how much more a target counts, and a source less. What moves counts against both, in
-    /// whichever direction. PD: `sourceStoreScore`, `targetStoreScore`.
-    fn margin(&self, tolerated: i64) -> i64 {
-        INFLUENCE * self.moving.abs() + tolerated
-    }
+    /// Once the running operators are done.
+    soon: Score,
+    /// With a margin less. PD: `sourceStoreScore`.
+    as_source: Score,
+    /// With a margin more. PD: `targetStoreScore`.
+    as_target: Score,
 }
 
 impl Pd {
@@ -91,7 +83,8 @@ impl Pd {
         if now < self.balance_region.due {
             return;
         }
-        let runs = self.may_patrol() && self.schedulers.balances_regions();
+        let runs = self.is_active(now, SchedulerKind::BalanceRegion)
+            && self.is_below(OperatorKind::Region, self.config.region_schedule_limit);
         let moved = runs && self.move_region(now, events, out).is_some();
         if runs && !moved {
             // The next look begins behind the regions that this one has considered.
@@ -129,10 +122,10 @@ impl Pd {
             let engine = self.stores[&held.store].meta.engine;
             self.limits.available_at(now, held.store, engine, load, u64::MAX) <= now
         };
-        let stores = self.stores.keys().map(|store| self.held_on(now, *store));
-        let mut stores: Vec<Held> = stores.filter(|held| has_room(held, Load::Remove)).collect();
-        stores.sort_by_key(|held| (Reverse(held.score(held.moving)), held.store));
         let tolerated = self.tolerated_mib();
+        let stores = self.stores.keys().map(|store| self.held_on(now, *store, tolerated));
+        let mut stores: Vec<Held> = stores.filter(|held| has_room(held, Load::Remove)).collect();
+        stores.sort_by_key(|held| (Reverse(held.soon), held.store));
         let is_open = |held: &&Held| {
             let record = &self.stores[&held.store];
             let is_up = record.state == StoreState::Up && !record.is_disconnected(now);
@@ -140,8 +133,7 @@ impl Pd {
         };
         stores.iter().enumerate().find_map(|(at, from)| {
             // The source has to hold more than the target afterwards, too.
-            let holds = from.score(-from.margin(tolerated));
-            let is_worth_it = |to: &&Held| to.score(to.margin(tolerated)) < holds;
+            let is_worth_it = |to: &&Held| to.as_target < from.as_source;
             let targets = stores[at + 1..].iter().rev().filter(is_open).filter(is_worth_it);
             self.movable_peer(from.store, &targets.map(|to| to.store).collect::<Vec<_>>())
         })
@@ -149,7 +141,7 @@ impl Pd {
 
     /// What is still to come of running operators counts, and all of what fast ones did.
     /// PD: `GetOpInfluence`, `GetFastOpInfluence`.
-    fn held_on(&self, now: Millis, store: StoreId) -> Held {
+    fn held_on(&self, now: Millis, store: StoreId, tolerated: i64) -> Held {
         let to_come = self.operators.iter().flat_map(|operator| {
             let info = self.regions.get(operator.region);
             let steps = operator.steps[operator.current_step..].iter();
@@ -164,7 +156,13 @@ impl Pd {
             let goes = matches!(step, OpStep::RemovePeer(peer) if peer.store == store);
             (i64::from(comes) - i64::from(goes)) * mib.cast_signed()
         });
-        Held { store, mib: self.regions.size_on(store), moving: moving.sum() }
+        let (record, mib) = (&self.stores[&store], self.regions.size_on(store));
+        let score =
+            |more| record.region_score(mib.checked_add_signed(more).unwrap_or(mib), &self.config);
+        // What moves counts against a source and a target alike, in whichever direction.
+        let moving: i64 = moving.sum();
+        let margin = INFLUENCE * moving.abs() + tolerated;
+        Held { store, soon: score(moving), as_source: score(-margin), as_target: score(margin) }
     }
 
     /// By how much two stores may differ: a region's mean size, or more where a store has more than

@@ -14,7 +14,9 @@ use super::stores::StoreRecord;
 use super::strategy::{ClusterInfo, StoreChoice, distance_of};
 use crate::base::ids::{EventId, Millis, PeerId, StoreId};
 use crate::base::region::{Key, Peer, PeerRole};
-use crate::base::release::{MissingLearner, OrphanRules};
+use crate::base::release::{
+    DisconnectedPeers, MissingLearner, OrphanRules, RuleSwap, SecondOrphan, SingleReplica,
+};
 use crate::base::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use crate::proto::command::Load;
 use crate::proto::event::{BlockedReason, OperatorName};
@@ -141,6 +143,11 @@ pub(super) fn check(cluster: &ClusterInfo<'_>, info: &RegionInfo) -> CheckResult
     let Some(fit) = fit(cluster.rules, cluster.stores, info) else {
         return CheckResult::Split(cluster.rules.edges_inside(&info.region));
     };
+    // Custom rules may have left these keys to a placement policy that TiDB has since deleted.
+    // Every voter would count as an orphan.
+    if !fit.rule_fits.iter().any(|fit| fit.rule.role.allows_leader()) {
+        return CheckResult::Leave;
+    }
     let mut check = Check { cluster, info, fit: &fit, blockages: Vec::new(), later: None };
     let repair = check.fix_orphans();
     match repair.or_else(|| fit.rule_fits.iter().find_map(|rule_fit| check.fix_rule(rule_fit))) {
@@ -168,28 +175,24 @@ impl<'a> Check<'a> {
     /// last one is kept, since it may be the only copy that is alive. PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
         let first = *self.fit.orphans.first()?;
-        let orphan_rules = self.cluster.orphan_rules;
+        let orphan_rules = self.cluster.knobs.orphan_rules;
         let exchanges = orphan_rules == OrphanRules::SurplusToo;
         match self.fit_health() {
             FitHealth::Healthy => return self.remove(OperatorName::RemoveOrphanPeer, first),
             // A healthy orphan can save a copy: it takes the place of a member that is lost
             // (pd#6831).
-            FitHealth::Pinned(lost) if exchanges && self.is_on_silent_store(&lost) => {
+            FitHealth::Pinned(lost) if exchanges && self.is_lost(&lost) => {
                 if let Some(repair) = self.replace_with_orphan(lost) {
                     return Some(repair);
                 }
             }
             FitHealth::Pinned(_) | FitHealth::Unhealthy => {}
         }
-        if 2 <= self.fit.orphans.len() {
-            let repair = match orphan_rules {
-                OrphanRules::WhenHealthy => None,
-                OrphanRules::UnhealthyToo => self.unhealthy_orphan(OperatorName::RemoveOrphanPeer),
-                OrphanRules::SurplusToo => self.surplus_orphan(),
-            };
-            if repair.is_some() {
-                return repair;
-            }
+        if 2 <= self.fit.orphans.len()
+            && orphan_rules != OrphanRules::WhenHealthy
+            && let Some(repair) = self.surplus_orphan()
+        {
+            return Some(repair);
         }
         let why = BlockedReason::OrphanKeptWhileUnhealthy;
         for peer in &self.fit.orphans {
@@ -229,7 +232,7 @@ impl<'a> Check<'a> {
                 (PeerRole::Learner, PeerRole::Voter) | (PeerRole::Voter, PeerRole::Learner) => {
                     self.repair(OperatorName::ReplaceDownPeerWithOrphanPeer, takes_over, None)
                 }
-                (now, wanted) if now == wanted => {
+                (now, wanted) if now == wanted && self.sees_disconnected() => {
                     self.remove(OperatorName::RemoveReplacedOrphanPeer, lost)
                 }
                 (_, _) => continue,
@@ -238,22 +241,24 @@ impl<'a> Check<'a> {
         None
     }
 
-    /// With two orphans or more, an unhealthy one may go even though the region is not well.
-    fn unhealthy_orphan(&self, name: OperatorName) -> Option<Repair> {
-        let orphan = self.fit.orphans.iter().find(|peer| self.is_unhealthy(peer))?;
-        self.remove(name, *orphan)
-    }
-
-    /// Later a superfluous healthy one may go, too.
+    /// Of two or more orphans, an unhealthy one goes even though the Region is not healthy. In
+    /// later releases a second healthy one does, too.
     fn surplus_orphan(&self) -> Option<Repair> {
-        let extra = self.fit.extra(self.info.region.peers.len());
+        let knobs = self.cluster.knobs;
+        let counts_surplus = knobs.orphan_rules == OrphanRules::SurplusToo;
+        let removes_healthy = knobs.second_orphan == SecondOrphan::Removed
+            || counts_surplus && 0 < self.fit.extra(self.info.region.peers.len());
+        let unhealthy = match counts_surplus && self.sees_disconnected() {
+            true => OperatorName::RemoveUnhealthyOrphanPeer,
+            false => OperatorName::RemoveOrphanPeer,
+        };
         let mut has_healthy = false;
         for orphan in &self.fit.orphans {
             if self.is_unhealthy(orphan) {
-                return self.remove(OperatorName::RemoveUnhealthyOrphanPeer, *orphan);
+                return self.remove(unhealthy, *orphan);
             }
             // One healthy orphan is kept: it can take the place of a lost member.
-            if has_healthy && 0 < extra {
+            if has_healthy && removes_healthy {
                 let silent = self.fit.orphans.iter().find(|peer| self.is_on_silent_store(peer));
                 return self.remove(OperatorName::RemoveOrphanPeer, *silent.unwrap_or(orphan));
             }
@@ -304,7 +309,7 @@ impl<'a> Check<'a> {
     /// A TiFlash learner that the region lacks comes before the peer on an Offline store: to take a
     /// store offline may last hours. PD: `fixMissingTiFlashLearnerPeer`.
     fn add_missing_learner(&self) -> Option<Repair> {
-        if self.cluster.missing_learner == MissingLearner::AfterOfflinePeer {
+        if self.cluster.knobs.missing_learner == MissingLearner::AfterOfflinePeer {
             return None;
         }
         let lacks = |fit: &&RuleFit<'_>| {
@@ -328,7 +333,9 @@ impl<'a> Check<'a> {
             let change = Change::Add { store, role: rule.role.peer_role() };
             return self.repair(OperatorName::AddRulePeer, change, rule.set_by);
         }
-        if let Some((other, peer)) = self.counts_elsewhere(rule_fit) {
+        if self.cluster.knobs.rule_swap == RuleSwap::Swaps
+            && let Some((other, peer)) = self.counts_elsewhere(rule_fit)
+        {
             return self.replace(OperatorName::ReplaceRuleSwapFitPeer, other, peer);
         }
         if let StoreChoice::Deferred(at) = target {
@@ -359,7 +366,7 @@ impl<'a> Check<'a> {
         let rule = rule_fit.rule;
         let mut beside = rule_fit.stores.clone();
         // A single member is compared with itself. PD: `SelectStoreToFix`.
-        if 1 < beside.len() {
+        if 1 < beside.len() || self.cluster.knobs.single_replica == SingleReplica::Stuck {
             beside.retain(|store| store.id != old.store);
         }
         match self.cluster.target(self.info, rule, &beside) {
@@ -415,12 +422,13 @@ impl<'a> Check<'a> {
         if rule.location_labels.is_empty() {
             return None;
         }
-        let ClusterInfo { now, limits, regions, rules, .. } = *self.cluster;
+        let ClusterInfo { now, limits, stores, rules, .. } = *self.cluster;
         let size = self.info.approximate_size_mib;
         let nearest = rule_fit.stores.iter().min_by_key(|store| {
             let room_at = limits.available_at(now, store.id, store.engine, Load::Remove, size);
             let distance = distance_of(store, rule, &rule_fit.stores);
-            (distance, now < room_at, Reverse(regions.size_on(store.id)), store.id)
+            let score = self.cluster.region_score(&stores[&store.id]);
+            (distance, now < room_at, Reverse(score), store.id)
         });
         let nearest = *nearest?;
         let rules = rules.for_region(&self.info.region)?;
@@ -474,9 +482,22 @@ impl<'a> Check<'a> {
         self.info.is_down(peer.id) || self.info.is_pending(peer.id)
     }
 
-    /// Not heard from for 20 s, or without record.
+    fn sees_disconnected(&self) -> bool {
+        self.cluster.knobs.disconnected_peers == DisconnectedPeers::Unhealthy
+    }
+
+    /// Whether an orphan may take the place of this member.
+    fn is_lost(&self, peer: &Peer) -> bool {
+        match self.sees_disconnected() {
+            true => self.is_on_silent_store(peer),
+            false => self.store(peer).is_some_and(|store| store.is_down(self.cluster.now)),
+        }
+    }
+
+    /// Not heard from for 20 s, or without record. Old releases do not look at that (pd#7249).
     fn is_on_silent_store(&self, peer: &Peer) -> bool {
-        self.store(peer).is_none_or(|store| store.is_disconnected(self.cluster.now))
+        self.sees_disconnected()
+            && self.store(peer).is_none_or(|store| store.is_disconnected(self.cluster.now))
     }
 }
 
@@ -510,7 +531,8 @@ mod tests {
     ) -> Option<(OperatorName, Change)> {
         let rules = RuleSet::new(vec![Rule::default_of(3)]);
         match look_at(stores, &rules, |cluster| {
-            check(&ClusterInfo { orphan_rules, ..*cluster }, info)
+            let knobs = &crate::base::release::Knobs { orphan_rules, ..*cluster.knobs };
+            check(&ClusterInfo { knobs, ..*cluster }, info)
         }) {
             CheckResult::Repair(repair) => Some((repair.name, repair.change)),
             CheckResult::Leave

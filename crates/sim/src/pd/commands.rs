@@ -11,15 +11,17 @@ use super::region_tree::RegionInfo;
 use super::scheduling::{Plan, brief};
 use super::steps::OpStep;
 use super::store_life::Deletion;
-use super::stores::StoreRecord;
+use super::stores::{StoreRecord, Weights};
 use super::unsafe_recovery::RecoveryRequest;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
 use crate::base::region::{Peer, PeerRole};
+use crate::base::release::PdCommands;
 use crate::base::store::{Engine, StoreState};
-use crate::proto::command::{AddOperator, Load, PdCommand, RecoveryOptions};
+use crate::proto::command::{AddOperator, Load, PdCommand, RecoveryOptions, Scheduler};
+use crate::proto::config_fault::ConfigFault;
 use crate::proto::event::{EventKind, EventLog, OperatorEnd, OperatorName};
-use crate::proto::placement::Rule;
 use crate::proto::refusal::{BuildFault, PdFault, Refusal};
+use crate::proto::setting::SchedulerKind;
 
 impl Pd {
     /// Whether a command would be carried out.
@@ -50,7 +52,21 @@ impl Pd {
             PdCommand::RemoveTombstone => self.check_remove_tombstone(),
             PdCommand::DeleteStore(store) => self.check_delete(*store, Deletion::Drain),
             PdCommand::DestroyStore(store) => self.check_delete(*store, Deletion::Force),
-            PdCommand::CancelDeleteStore(store) => self.check_cancel_delete(*store),
+            PdCommand::CancelDeleteStore(store) => {
+                self.check_offered(PdCommands::CancelDelete, "store cancel-delete", "6.1.0")?;
+                self.check_cancel_delete(*store)
+            }
+            PdCommand::UpStore(store) => Ok(self.check_up_store(*store)?),
+            PdCommand::SetStoreLabels { store, change } => {
+                Ok(self.labels_after(*store, change).map(drop)?)
+            }
+            PdCommand::SetStoreWeight { store, .. } => self.record(*store).map(drop),
+            PdCommand::Rules(change) => self.check_rules(change),
+            PdCommand::DeleteRegionStorage(_)
+                if self.knobs.pd_commands < PdCommands::DeleteStoredRegion =>
+            {
+                Err(ConfigFault::NoRoute.into())
+            }
             // PD takes the region's record from its cache, and cannot delete one that is not there.
             // PD: `server/api/admin.go:DeleteRegionStorage`.
             PdCommand::DeleteRegionStorage(region) => match self.regions.get(*region) {
@@ -60,21 +76,27 @@ impl Pd {
             PdCommand::DeleteRegionCache(_) => Ok(()),
             PdCommand::SetMaxReplicas(0) => Err(Refusal::MaxReplicasZero),
             PdCommand::SetLocationLabels(labels) => {
-                check_isolation(labels, &self.rules.default_rule().isolation_level)
+                self.check_replication_config(|rule| rule.location_labels.clone_from(labels))
             }
             PdCommand::SetIsolationLevel(level) => {
-                check_isolation(&self.rules.default_rule().location_labels, level)
+                self.check_replication_config(|rule| rule.isolation_level.clone_from(level))
             }
-            PdCommand::SetMaxReplicas(_)
-            | PdCommand::SetReplication(_)
-            | PdCommand::SetHaltScheduling(_)
-            | PdCommand::Set(_) => Ok(()),
+            PdCommand::SetMaxReplicas(count) => {
+                self.check_replication_config(|rule| rule.count = *count)
+            }
+            PdCommand::SetReplication(_) | PdCommand::SetHaltScheduling(_) => Ok(()),
+            PdCommand::Set(setting) => Ok(self.config.check(*setting)?),
             PdCommand::SetStoreLimit { store, .. } => {
                 let unknown = store.filter(|store| !self.stores.contains_key(store));
                 unknown.map_or(Ok(()), |store| Err(Refusal::NoStoreToLimit(store)))
             }
             PdCommand::AddScheduler(scheduler) => self.check_add_scheduler(*scheduler),
             PdCommand::RemoveScheduler(scheduler) => self.check_remove_scheduler(*scheduler),
+            PdCommand::RemoveEvictLeader => {
+                self.check_runs(SchedulerKind::EvictLeader).or(Err(Refusal::SchedulerNotFound))
+            }
+            PdCommand::PauseScheduler { kind, .. } => Ok(self.check_runs(*kind)?),
+            PdCommand::SetEvictBatch(batch) => Ok(self.check_evict_batch(*batch)?),
             PdCommand::AddOperator(operator) => self.check_operator(now, *operator),
             PdCommand::SplitRegion { region, .. } => self.check_split(*region),
             // With placement rules PD does not guess which of the peers shall vote. PD:
@@ -131,7 +153,18 @@ impl Pd {
             PdCommand::DestroyStore(store) => {
                 self.delete_store(now, *store, Deletion::Force, cause, events)
             }
-            PdCommand::CancelDeleteStore(store) => self.cancel_delete(now, *store, cause, events),
+            PdCommand::CancelDeleteStore(store) | PdCommand::UpStore(store) => {
+                self.cancel_delete(now, *store, cause, events)
+            }
+            PdCommand::SetStoreLabels { store, change } => {
+                let labels = self.labels_after(*store, change).expect("the command was checked");
+                self.set_labels(now, *store, labels, Some(cause));
+            }
+            PdCommand::SetStoreWeight { store, leader, region } => {
+                let record = self.stores.get_mut(store).expect("checked: PD has its record");
+                record.weights = Weights { leader: *leader, region: *region };
+            }
+            PdCommand::Rules(change) => self.change_rules(now, change, cause),
             // The cache forgets it as well, so that the next heartbeat is that of a new region.
             // PD: `server/api/admin.go:DeleteRegionStorage`.
             PdCommand::DeleteRegionStorage(region) => {
@@ -142,13 +175,17 @@ impl Pd {
             PdCommand::Set(setting) => self.set(now, *setting, cause, events),
             PdCommand::SetMaxReplicas(count) => {
                 let set = events.emit(now, EventKind::MaxReplicasSet(*count), [cause]);
-                self.set_default_rule(now, set, |rule| rule.count = *count);
+                self.set_replication_config(now, set, |rule| rule.count = *count);
             }
             PdCommand::SetLocationLabels(labels) => {
-                self.set_default_rule(now, cause, |rule| rule.location_labels.clone_from(labels));
+                self.set_replication_config(now, cause, |rule| {
+                    rule.location_labels.clone_from(labels)
+                });
             }
             PdCommand::SetIsolationLevel(level) => {
-                self.set_default_rule(now, cause, |rule| rule.isolation_level.clone_from(level));
+                self.set_replication_config(now, cause, |rule| {
+                    rule.isolation_level.clone_from(level)
+                });
             }
             PdCommand::SetReplication(option) => {
                 self.replication.set(now, option, cause, &mut self.ids, events);
@@ -162,8 +199,11 @@ impl Pd {
             }
             // Without a store it is the limit of all. PD: `server/handler.go:{SetStoreLimit,
             // SetAllStoresLimit}`.
-            PdCommand::SetStoreLimit { store, per_minute, load } => {
+            PdCommand::SetStoreLimit { store, labels, per_minute, load } => {
                 let all = self.stores.keys().filter(|id| store.is_none_or(|store| store == **id));
+                let all = all.filter(|id| {
+                    labels.iter().all(|(key, value)| self.stores[id].meta.label(key) == value)
+                });
                 for (id, kind) in all.flat_map(|id| Load::ALL.map(|kind| (*id, kind))) {
                     if load.is_none_or(|load| load == kind) {
                         self.limits.set(id, kind, *per_minute);
@@ -171,7 +211,20 @@ impl Pd {
                 }
             }
             PdCommand::AddScheduler(scheduler) => self.add_scheduler(now, *scheduler, cause),
-            PdCommand::RemoveScheduler(scheduler) => self.remove_scheduler(*scheduler),
+            PdCommand::RemoveScheduler(scheduler) => {
+                self.remove_scheduler(*scheduler);
+                if let Scheduler::EvictLeader(_) = scheduler {
+                    self.on_eviction_ended(now, cause);
+                }
+            }
+            PdCommand::RemoveEvictLeader => {
+                self.schedulers.remove(SchedulerKind::EvictLeader);
+                self.on_eviction_ended(now, cause);
+            }
+            PdCommand::PauseScheduler { kind, seconds } => {
+                self.schedulers.pause(now, *kind, *seconds)
+            }
+            PdCommand::SetEvictBatch(batch) => self.schedulers.evict_batch = Some(*batch),
             PdCommand::AddOperator(operator) => self.add_operator(now, *operator, cause, events),
             PdCommand::SplitRegion { region, policy, keys } => {
                 self.split_region(now, *region, *policy, keys, cause, events);
@@ -191,14 +244,16 @@ impl Pd {
         self.patrol.mark(now, region, Some(cause));
     }
 
-    /// Changes PD's own rule, and checks every region against it. PD: `SetReplicationConfig`.
-    fn set_default_rule(&mut self, now: Millis, cause: EventId, change: impl FnOnce(&mut Rule)) {
-        let mut rule = Rule { set_by: Some(cause), ..self.rules.default_rule().clone() };
-        change(&mut rule);
-        self.rules.set(rule);
-        let all: Vec<RegionId> = self.regions.iter().map(RegionInfo::id).collect();
-        for region in all {
-            self.patrol.mark(now, region, Some(cause));
+    /// Refuses a command that came with a later release.
+    pub(super) fn check_offered(
+        &self,
+        needed: PdCommands,
+        what: &'static str,
+        since: &'static str,
+    ) -> Result<(), ConfigFault> {
+        match self.knobs.pd_commands < needed {
+            true => Err(ConfigFault::NotInRelease { what, since }),
+            false => Ok(()),
         }
     }
 
@@ -419,12 +474,4 @@ fn request(
     options: RecoveryOptions,
 ) -> RecoveryRequest<'_> {
     RecoveryRequest { failed, auto_detect, timeout_s, options }
-}
-
-/// PD: `ReplicationConfig.Validate`.
-fn check_isolation(labels: &[String], level: &str) -> Result<(), Refusal> {
-    match level.is_empty() || labels.iter().any(|label| label == level) {
-        true => Ok(()),
-        false => Err(Refusal::IsolationLevel),
-    }
 }

@@ -8,6 +8,7 @@ use super::checker::{CheckResult, check};
 use super::limits::StoreLimits;
 use super::region_tree::{RegionInfo, RegionTree};
 use super::rules::RuleSet;
+use super::schedulers::Schedulers;
 use super::steps::OpStep;
 use super::stores::StoreTable;
 use super::strategy::ClusterInfo;
@@ -16,6 +17,7 @@ use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Knobs;
 use crate::proto::event::OperatorName;
 use crate::proto::placement::Rule;
+use crate::proto::setting::ScheduleConfig;
 
 /// What PD knows when it decides about a region.
 pub struct Situation {
@@ -53,8 +55,9 @@ impl Situation {
             regions: &regions,
             rules: &RuleSet::new(self.rules.clone()),
             limits: &StoreLimits::default(),
-            orphan_rules: self.knobs.orphan_rules,
-            missing_learner: self.knobs.missing_learner,
+            knobs: &self.knobs,
+            schedulers: &Schedulers::default(),
+            config: &ScheduleConfig::default(),
         };
         match check(&cluster, info) {
             CheckResult::Repair(repair) => {

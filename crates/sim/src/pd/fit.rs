@@ -8,6 +8,7 @@ use super::rules::RuleSet;
 use super::stores::StoreTable;
 use crate::base::ids::StoreId;
 use crate::base::region::Peer;
+use crate::base::sorted::SortedMap;
 use crate::base::store::StoreMeta;
 use crate::proto::placement::Rule;
 
@@ -110,7 +111,7 @@ pub(super) fn fit<'a>(
         (*peer, store, info.is_leader(peer.id))
     });
     let members = Members(members.collect());
-    let choices = members.divide(rules, members.all());
+    let choices = members.divide(rules, members.all(), &mut Divisions::new());
     let taken = choices.iter().fold(0, |taken, choice| taken | choice.members);
     let rule_fits = rules.iter().zip(&choices).map(|(rule, choice)| {
         let has_role = |peer: &Peer| rule.role.accepts(peer.role, info.is_leader(peer.id));
@@ -143,6 +144,10 @@ struct Choice {
     score: (u32, u32, u64),
 }
 
+/// The best choices found so far, by the number of rules and the members that were left. Without
+/// them, many rules for the same stores would be tried with every order of the members.
+type Divisions = SortedMap<(usize, u64), Vec<Choice>>;
+
 impl<'a> Members<'a> {
     fn all(&self) -> u64 {
         self.0.iter().take(MOST_FITTED).fold(0, |all, _| all << 1 | 1)
@@ -156,8 +161,11 @@ impl<'a> Members<'a> {
     /// The best choice for each rule from the `free` members. What an earlier rule gets counts more
     /// than what a later one does; of choices that are alike, the first is taken.
     /// PD: `fitRule`, `compareBest`.
-    fn divide(&self, rules: &[Arc<Rule>], free: u64) -> Vec<Choice> {
+    fn divide(&self, rules: &[Arc<Rule>], free: u64, solved: &mut Divisions) -> Vec<Choice> {
         let Some((rule, others)) = rules.split_first() else { return Vec::new() };
+        if let Some(best) = solved.get(&(rules.len(), free)) {
+            return best.clone();
+        }
         let suits = |at: usize| self.0[at].1.is_some_and(|store| rule.admits(store));
         let suitable =
             (0..self.0.len().min(MOST_FITTED)).filter(|at| free >> at & 1 == 1 && suits(*at));
@@ -168,11 +176,14 @@ impl<'a> Members<'a> {
             if best.first().is_some_and(|known| choice.score < known.score) {
                 continue;
             }
-            let mut choices = self.divide(others, free & !members);
+            let mut choices = self.divide(others, free & !members, solved);
             choices.insert(0, choice);
             if best.is_empty() || scores(&best).lt(scores(&choices)) {
                 best = choices;
             }
+        }
+        if 2 < rules.len() {
+            solved.insert((rules.len(), free), best.clone());
         }
         best
     }

@@ -9,9 +9,8 @@ use super::leader::{Disk, PdState};
 use super::lost_stores::LostStores;
 use super::merge_checker::Merging;
 use super::replication::Replication;
-use super::rules::RuleSet;
+use super::rules::{DEFAULT_MAX_REPLICAS, RuleSet};
 use super::schedulers::Schedulers;
-use super::stores::IdAllocator;
 use crate::base::ids::StoreId;
 use crate::base::limits::Limit;
 use crate::proto::command::{Halt, PdCommand};
@@ -24,8 +23,6 @@ use crate::proto::setting::ScheduleConfig;
 pub const CLUSTER_ID: u64 = 1_746_496_800 << 32 | 0x2F35_11CA;
 /// The id that a PD with empty disks gives itself.
 const NEW_CLUSTER_ID: u64 = CLUSTER_ID + (3_600 << 32);
-/// How many replicas a new PD wants. PD: `defaultMaxReplicas`.
-const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// Whose metadata is on PD's disks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -52,6 +49,11 @@ impl PdCommand {
 }
 
 impl Pd {
+    /// The cluster ID that PD read when it started. `pd-recover` changes only the one on disk.
+    pub fn cluster_id(&self) -> u64 {
+        self.cluster_id
+    }
+
     /// Why PD answers no request; `None` if it does.
     pub fn silence(&self) -> Option<PdFault> {
         match (self.presence, self.disk.identity) {
@@ -98,16 +100,18 @@ impl Pd {
         let Identity::Given { cluster_id, alloc_id } = self.disk.identity else {
             if self.disk.identity == Identity::New {
                 self.forget_configuration();
+                self.cluster_id = NEW_CLUSTER_ID;
                 self.presence = PdState::ClusterIdMismatch;
             }
             return;
         };
+        self.cluster_id = cluster_id;
         if cluster_id != CLUSTER_ID {
             self.presence = PdState::ClusterIdMismatch;
             return;
         }
         self.disk.identity = Identity::Own;
-        self.ids = IdAllocator::starting_at(alloc_id + 1);
+        self.ids.leave_out(alloc_id);
     }
 
     /// The settings are on PD's disks, too.
@@ -127,17 +131,10 @@ impl Pd {
     /// # Errors
     /// In the words of tikv-server, which ends.
     pub(crate) fn check_identity(&self, store: StoreId, empty: bool) -> Result<(), StartFault> {
-        let remote = match self.disk.identity {
-            Identity::Given { cluster_id, .. } => cluster_id,
-            Identity::Own | Identity::New => NEW_CLUSTER_ID,
-        };
-        match self.presence {
-            PdState::Serving => Ok(()),
-            PdState::Electing(_) | PdState::Stopped => Err(StartFault::WaitsForPd(store)),
-            PdState::ClusterIdMismatch if empty => Err(StartFault::WouldBootstrap(store)),
-            PdState::ClusterIdMismatch => {
-                Err(StartFault::ClusterIdMismatch { local: CLUSTER_ID, remote })
-            }
+        match self.cluster_id {
+            CLUSTER_ID => Ok(()),
+            _ if empty => Err(StartFault::WouldBootstrap(store)),
+            remote => Err(StartFault::ClusterIdMismatch { local: CLUSTER_ID, remote }),
         }
     }
 

@@ -19,7 +19,7 @@ use super::stores::StoreTable;
 use super::unsafe_recovery::UnsafeRecovery;
 use crate::base::ids::{EventId, MINUTE, Millis, RegionId, SECOND, StoreId};
 use crate::base::region::Region;
-use crate::base::release::StoredRegions;
+use crate::base::release::{StoreCounting, StoredRegions};
 use crate::base::store::StoreState;
 use crate::proto::command::PdCommand;
 use crate::proto::event::{EventKind, EventLog, RecoveryStage, Subject};
@@ -120,6 +120,11 @@ impl Pd {
         self.presence == PdState::Serving
     }
 
+    /// Whether PD has a leader, even one with the ID of another cluster.
+    pub(crate) fn has_leader(&self) -> bool {
+        matches!(self.presence, PdState::Serving | PdState::ClusterIdMismatch)
+    }
+
     /// Whether PD has heard enough since its leader began to schedule anything.
     pub fn is_prepared(&self) -> bool {
         self.collecting.is_none()
@@ -162,6 +167,13 @@ impl Pd {
             events.emit(now, EventKind::PdLeaderLost, [cause]);
         }
         self.presence = next;
+        self.is_synced = false;
+    }
+
+    /// Lets the member that is being elected know the Regions' leaders, as a follower does that is
+    /// fully synchronized. PD: `pkg/syncer`.
+    pub(crate) fn sync_next_leader(&mut self) {
+        self.is_synced = true;
     }
 
     /// `pd-recover --from-old-member` edits what is on disk; the running leader does not notice.
@@ -205,6 +217,7 @@ impl Pd {
         self.recovery = UnsafeRecovery::new(self.knobs);
         self.operators = Operators::default();
         self.limits = self.limits.restarted();
+        self.schedulers.on_new_leader();
         self.balance = BalanceLeader::from(now);
         self.balance_region = BalanceRegion::from(now);
         self.merging = Merging::of_new_leader(now);
@@ -224,6 +237,10 @@ impl Pd {
             self.disk.heartbeats.clear();
         }
         self.shown.clear();
+        self.uncounted = match self.knobs.store_counting {
+            StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
+            StoreCounting::Continuous => SortedSet::new(),
+        };
         for (store, record) in &mut self.stores {
             record.last_heartbeat = self.disk.heartbeats.get(store).copied();
             record.region_count = 0;
@@ -232,14 +249,15 @@ impl Pd {
     }
 
     fn load_regions(&mut self) {
-        self.regions = RegionTree::default();
+        let before = std::mem::take(&mut self.regions);
         // Recovery has cleared the cache, not the storage: regions that it replaced are there
         // again.
         let replaceable = self.knobs.stored_regions == StoredRegions::Replaceable;
         for region in self.disk.regions.values() {
             // One that is older than what it overlaps is passed over, as PD does.
             let info = RegionInfo::unreported(region.clone(), 0);
-            self.regions.put(RegionInfo { replaceable, ..info });
+            let synced = before.get(region.id).filter(|_| self.is_synced).cloned();
+            self.regions.put(synced.unwrap_or(RegionInfo { replaceable, ..info }));
         }
     }
 
@@ -297,6 +315,7 @@ impl Pd {
         fold(u64::from(self.disk.stores_deleted));
         self.digest_identity(fold);
         self.schedulers.digest(fold);
+        self.config.digest_limits(fold);
         self.merging.digest(&self.config, fold);
         fold(self.collecting.map_or(0, |collecting| 1 + collecting.since.0));
         fold(self.disk.regions.len() as u64);

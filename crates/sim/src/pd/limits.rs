@@ -19,9 +19,6 @@ const SMALL_REGION_MIB: u64 = 20;
 /// Up to this many MiB a region is empty, and costs nothing. PD: `EmptyRegionApproximateSize`.
 const EMPTY_REGION_MIB: u64 = 1;
 
-/// Operators of the kind `replica` that may run at once. PD: `replica-schedule-limit`.
-pub(super) const REPLICA_SCHEDULE_LIMIT: usize = 64;
-
 /// Peers a minute. PD: `default-store-limit`, `default-tiflash-store-limit`.
 fn peers_a_minute(engine: Engine) -> u64 {
     match engine {

@@ -28,12 +28,15 @@ mod ranges;
 pub mod region_check;
 pub mod region_tree;
 pub mod replication;
+mod rule_commands;
 mod rules;
 mod schedulers;
 mod scheduling;
 pub mod steps;
 mod store_check;
+mod store_labels;
 mod store_life;
+pub mod store_load;
 pub mod stores;
 mod strategy;
 #[cfg(test)]
@@ -47,6 +50,7 @@ pub mod unsafe_recovery;
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
 use crate::base::order;
 use crate::base::region::{Key, Peer, Region};
@@ -84,7 +88,10 @@ pub struct Pd {
     knobs: Knobs,
     config: ScheduleConfig,
     presence: PdState,
+    cluster_id: u64,
     disk: Disk,
+    /// Whether the next leader takes over what this one has heard of the Regions.
+    is_synced: bool,
     /// `None` once it has heard of most regions.
     collecting: Option<Collecting>,
     once_tombstone: SortedSet<StoreId>,
@@ -93,6 +100,8 @@ pub struct Pd {
     stores: StoreTable,
     /// The state last shown for each store.
     shown: SortedMap<StoreId, StoreStatus>,
+    /// Stores whose counts are 0 until a Region heartbeat names them (pd#4953).
+    uncounted: SortedSet<StoreId>,
     next_store_check: Millis,
     lost_stores: LostStores,
     replication: Replication,
@@ -117,7 +126,7 @@ impl Pd {
     /// PD as it is when a run begins: it has the records of all stores and, without leaders, of all
     /// regions. It allocates ids from `next_id` on.
     pub(crate) fn new(setup: &Setup, knobs: Knobs, next_id: u64) -> Pd {
-        let stores: StoreTable = SortedMap::from_iter(
+        let mut stores: StoreTable = SortedMap::from_iter(
             setup.stores.iter().map(|store| (store.meta.id, record_of(store))),
         );
         let with_tiflash = setup.tables.iter().filter(|table| 0 < table.tiflash_replicas);
@@ -131,6 +140,11 @@ impl Pd {
                 .put(RegionInfo::unreported(Arc::new(setup.region.clone()), setup.size_mib))
                 .expect("the ranges of a checked setup do not overlap");
         }
+        let default_mib = setup.default_capacity_mib();
+        for (id, record) in &mut stores {
+            let capacity_mib = setup.capacities_mib.get(id).copied().unwrap_or(default_mib);
+            record.space = DiskSpace::new(capacity_mib, regions.size_on(*id), 0);
+        }
         let disk = Disk::of(&stores, &regions);
         let shown = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
         let shown = SortedMap::from_iter(shown);
@@ -138,12 +152,15 @@ impl Pd {
             knobs,
             config: ScheduleConfig::default(),
             presence: PdState::Serving,
+            cluster_id: identity::CLUSTER_ID,
             disk,
+            is_synced: false,
             collecting: None,
             once_tombstone: SortedSet::new(),
             ids: IdAllocator::starting_at(next_id),
             stores,
             shown,
+            uncounted: SortedSet::new(),
             next_store_check: Millis::ZERO.after(STORE_CHECK_MS),
             lost_stores: LostStores::default(),
             replication: Replication::default(),
@@ -237,6 +254,7 @@ impl Pd {
         if heartbeat.report.is_none() {
             record.last_heartbeat = Some(now);
             record.region_count = heartbeat.region_count;
+            self.note_space(now, store, heartbeat.space);
             self.disk.note_heartbeat(now, store);
             self.notice_status(now, store, None, events);
         }
@@ -287,6 +305,7 @@ impl Pd {
             }
             return None;
         };
+        self.uncounted.retain(|store| reported.peer_on(*store).is_none());
         if change.meta {
             self.disk.keep(reported.clone(), &change.evicted);
         }
@@ -468,14 +487,15 @@ impl Pd {
         rules.filter(|rule| rule.table == Some(table)).find(|rule| rule.group.id == "tiflash")
     }
 
-    /// PD's own rule, which `max-replicas`, `location-labels` and `isolation-level` change.
+    /// `max-replicas`, `location-labels` and `isolation-level`, as a rule. The rule `pd/default`
+    /// among [`Pd::rules`] differs if it was written directly.
     pub fn default_rule(&self) -> &Rule {
-        self.rules.default_rule()
+        &self.rules.config
     }
 
     /// `max-replicas`.
     pub fn max_replicas(&self) -> u64 {
-        self.rules.default_rule().count
+        self.rules.config.count
     }
 
     /// The settings that `pd-ctl config set` changes.
@@ -552,6 +572,8 @@ fn record_of(setup: &StoreSetup) -> StoreRecord {
         physically_destroyed: false,
         last_heartbeat: setup.running.then_some(Millis::ZERO),
         region_count: 0,
+        space: Default::default(),
+        weights: Default::default(),
         last_event: None,
     }
 }

@@ -8,6 +8,7 @@ use super::steps::OpStep;
 use super::stores::StoreTable;
 use crate::base::ids::{EventId, MINUTE, Millis, RegionId, SECOND};
 use crate::base::region::RegionEpoch;
+use crate::base::release::LostPeerRemoval;
 use crate::proto::event::{OperatorEnd, OperatorName};
 use crate::proto::message::Schedule;
 
@@ -124,6 +125,8 @@ pub struct Operator {
     pub created_by: EventId,
     /// When PD looks after it next, unless a region heartbeat comes first.
     pub(super) push_at: Millis,
+    /// When its steps are sent. Only the removal of a peer on an unknown store can be late.
+    pub(super) delivery: LostPeerRemoval,
 }
 
 /// What has become of an operator.
@@ -169,11 +172,16 @@ impl Operator {
             created_at: now,
             created_by,
             push_at: now,
+            delivery: LostPeerRemoval::AtOnce,
         }
     }
 
     /// How many milliseconds it may take: the sum of what its steps may take.
     pub fn timeout_ms(&self) -> u64 {
+        if self.delivery == LostPeerRemoval::TimesOut {
+            // PD 6.1.0: `step.go:fastStepWaitDuration`.
+            return (self.size_mib / 10).max(10) * SECOND;
+        }
         self.steps.iter().map(|step| step.timeout_ms(self.size_mib)).sum()
     }
 
@@ -338,7 +346,9 @@ impl Operators {
 
     /// Starts an operator.
     pub(super) fn add(&mut self, operator: Operator) {
-        self.pushes.insert((operator.push_at, operator.region));
+        if operator.delivery == LostPeerRemoval::AtOnce {
+            self.pushes.insert((operator.push_at, operator.region));
+        }
         self.replica += usize::from(operator.kind == OperatorKind::Replica);
         let region = operator.region;
         let displaced = self.running.insert(region, operator);
@@ -362,6 +372,9 @@ impl Operators {
         occasion: Occasion,
     ) -> Option<Progress> {
         let operator = self.running.get_mut(&info.id())?;
+        if occasion == Occasion::Push && operator.delivery != LostPeerRemoval::AtOnce {
+            return None;
+        }
         let progress = operator.advance(now, info, stores, occasion);
         if let Some(step) = operator.step()
             && occasion == Occasion::Push

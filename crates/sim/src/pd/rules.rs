@@ -4,8 +4,14 @@
 use std::sync::Arc;
 
 use crate::base::ids::{EventId, TableId};
+use crate::base::limits::MAX_CUSTOM_RULES;
 use crate::base::region::{Key, Region};
-use crate::proto::placement::Rule;
+use crate::base::sorted::SortedMap;
+use crate::proto::config_fault::ConfigFault;
+use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
+
+/// How many replicas a new PD wants. PD: `defaultMaxReplicas`.
+pub(super) const DEFAULT_MAX_REPLICAS: u64 = 3;
 
 /// The rules in the order in which they are applied, and for each range of keys those that hold
 /// there.
@@ -13,6 +19,11 @@ use crate::proto::placement::Rule;
 pub(super) struct RuleSet {
     rules: Vec<Arc<Rule>>,
     ranges: Vec<RuleRange>,
+    /// Configured groups, which outlast their rules. A group with rules is as these have it.
+    groups: SortedMap<String, RuleGroup>,
+    /// `max-replicas`, `location-labels` and `isolation-level`. PD keeps them apart from the rule
+    /// `pd/default`, which can be changed or deleted by itself.
+    pub(super) config: Rule,
 }
 
 /// The keys from `start` to the next range's, and the rules for them.
@@ -25,7 +36,15 @@ struct RuleRange {
 impl RuleSet {
     /// These rules, of which one has to cover each key.
     pub(super) fn new(rules: Vec<Rule>) -> RuleSet {
-        let mut set = RuleSet { rules: rules.into_iter().map(Arc::new).collect(), ranges: vec![] };
+        let config = rules.iter().find(|rule| rule.is_default()).cloned();
+        // TiDB configures this group when it starts, before it has any rule.
+        let tiflash = Rule::tiflash(TableId(0), 0, None).group;
+        let mut set = RuleSet {
+            config: config.unwrap_or_else(|| Rule::default_of(DEFAULT_MAX_REPLICAS)),
+            rules: rules.into_iter().map(Arc::new).collect(),
+            ranges: Vec::new(),
+            groups: [(tiflash.id.clone(), tiflash)].into(),
+        };
         set.arrange();
         set
     }
@@ -35,15 +54,107 @@ impl RuleSet {
         &self.rules
     }
 
-    /// PD's own rule.
-    pub(super) fn default_rule(&self) -> &Rule {
-        let mut rules = self.rules.iter();
-        rules.find(|rule| rule.name() == ("pd", "default")).expect("nobody can delete it")
+    /// The rule `pd/default`, unless it was deleted.
+    pub(super) fn default_rule(&self) -> Option<&Rule> {
+        self.rules.iter().map(|rule| &**rule).find(|rule| rule.is_default())
+    }
+
+    /// All groups that have rules or a configuration, by ID.
+    pub(super) fn groups(&self) -> SortedMap<String, RuleGroup> {
+        let mut groups = self.groups.clone();
+        for rule in &self.rules {
+            groups.insert(rule.group.id.clone(), rule.group.clone());
+        }
+        groups
+    }
+
+    /// The rules after a change, unchecked. PD: `ruleConfigPatch`.
+    pub(super) fn changed(&self, change: &RuleChange, cause: Option<EventId>) -> RuleSet {
+        let mut new = RuleSet { groups: self.groups(), ..self.clone() };
+        let write = |new: &mut RuleSet, group: &str, rule: &Rule| {
+            let rule = Rule { group: RuleGroup::named(group), set_by: cause, ..rule.clone() };
+            new.rules.retain(|known| known.name() != rule.name());
+            if 0 < rule.count {
+                new.rules.push(Arc::new(Rule { table: self.table_of(&rule), ..rule }));
+            }
+        };
+        match change {
+            RuleChange::Set(rule) => {
+                write(&mut new, &rule.group.id, rule);
+                if rule.is_default() {
+                    new.config.count = rule.count;
+                }
+            }
+            RuleChange::Batch(rules) => {
+                rules.iter().for_each(|rule| write(&mut new, &rule.group.id, rule))
+            }
+            RuleChange::Delete { group, id } => new.rules.retain(|rule| rule.name() != (group, id)),
+            RuleChange::SetGroup(group) => drop(new.groups.insert(group.id.clone(), group.clone())),
+            RuleChange::DeleteGroup(id) => drop(new.groups.remove(id)),
+            RuleChange::SetBundles { bundles, partial } => {
+                new.delete_groups(|id| !partial || bundles.iter().any(|new| new.group.id == id));
+                for bundle in bundles {
+                    new.groups.insert(bundle.group.id.clone(), bundle.group.clone());
+                    bundle.rules.iter().for_each(|rule| write(&mut new, &bundle.group.id, rule));
+                }
+            }
+            RuleChange::DeleteBundle(group) => new.delete_groups(|id| id == group),
+        }
+        new.groups.retain(|id, group| *group != RuleGroup::named(id));
+        for rule in &mut new.rules {
+            let group = new.groups.get(&rule.group.id).cloned();
+            Arc::make_mut(rule).group = group.unwrap_or_else(|| RuleGroup::named(&rule.group.id));
+        }
+        new.arrange();
+        new
+    }
+
+    fn delete_groups(&mut self, is_deleted: impl Fn(&str) -> bool) {
+        self.rules.retain(|rule| !is_deleted(&rule.group.id));
+        self.groups.retain(|id, _| !is_deleted(id));
+    }
+
+    /// The table of a rule that has the name and the keys of one of TiDB's.
+    fn table_of(&self, rule: &Rule) -> Option<TableId> {
+        let table = rule.start.table().filter(|table| table.0 < u64::MAX)?;
+        let tiflash = Rule::tiflash(table, rule.count, None);
+        let mut known = self.rules.iter().map(|known| &**known).chain([&tiflash]);
+        let same = known.find(|known| known.name() == rule.name())?;
+        same.table.filter(|_| (&same.start, &same.end) == (&rule.start, &rule.end))
+    }
+
+    /// Checks that every key can have one leader. PD: `buildRuleList`, `checkApplyRules`.
+    pub(super) fn check(&self) -> Result<(), ConfigFault> {
+        if self.rules.is_empty() {
+            return Err(ConfigFault::RuleList("no rule left".to_owned()));
+        }
+        if MAX_CUSTOM_RULES < self.rules.iter().filter(|rule| rule.is_custom()).count() {
+            return Err(ConfigFault::TooManyRules);
+        }
+        for (at, RuleRange { start, rules }) in self.ranges.iter().enumerate() {
+            let fault = if rules.is_empty() {
+                "no rule"
+            } else if 1 < rules.iter().filter(|rule| rule.role == RuleRole::Leader).count() {
+                "multiple leader replicas"
+            } else if !rules.iter().any(|rule| rule.role.allows_leader()) {
+                "needs at least one leader or voter"
+            } else {
+                continue;
+            };
+            let end = self.ranges.get(at + 1).map(|next| next.start.clone()).unwrap_or_default();
+            return Err(ConfigFault::RuleList(format!("{fault} for range {{{start}, {end}}}")));
+        }
+        Ok(())
     }
 
     /// Writes a rule, in the place of one with the same group and id.
+    /// The group is configured as the rule has it.
     pub(super) fn set(&mut self, rule: Rule) {
         self.rules.retain(|known| known.name() != rule.name());
+        let differs = |known: &Rule| known.group.id == rule.group.id && known.group != rule.group;
+        for known in self.rules.iter_mut().filter(|known| differs(known)) {
+            Arc::make_mut(known).group = rule.group.clone();
+        }
         self.rules.push(Arc::new(rule));
         self.arrange();
     }
@@ -51,11 +162,11 @@ impl RuleSet {
     /// Writes the rules of a table's placement policy in the place of those that it had; none takes
     /// the policy away. Returns whether that is a change.
     pub(super) fn set_policy(&mut self, table: TableId, rules: Vec<Rule>) -> bool {
-        let of_policy = |rule: &Rule| rule.table == Some(table) && rule.group.id != "tiflash";
-        if rules.is_empty() && !self.rules.iter().any(|known| of_policy(known)) {
+        let group = format!("TiDB_DDL_{table}");
+        if rules.is_empty() && !self.rules.iter().any(|known| known.group.id == group) {
             return false;
         }
-        self.rules.retain(|known| !of_policy(known));
+        self.delete_groups(|id| id == group);
         self.rules.extend(rules.into_iter().map(Arc::new));
         self.arrange();
         true
@@ -156,7 +267,6 @@ fn applied<'a>(rules: impl Iterator<Item = &'a Arc<Rule>>) -> Vec<Arc<Rule>> {
 mod tests {
     use super::*;
     use crate::pd::testing::region;
-    use crate::proto::placement::RuleGroup;
 
     fn table_region(from: Key, to: Key) -> Region {
         Region { start: from, end: to, ..region(1, "", "", &[(11, 1)]) }

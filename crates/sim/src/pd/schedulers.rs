@@ -8,22 +8,25 @@
 use crate::base::sorted::SortedMap;
 
 use super::Pd;
-use super::balance_leader::{LEADER_SCHEDULE_LIMIT, next_interval};
+use super::balance_leader::next_interval;
 use super::operator::OperatorKind;
 use super::region_tree::RegionInfo;
 use super::scheduling::Plan;
 use super::steps::OpStep;
-use crate::base::ids::{EventId, Millis, RegionId, StoreId};
+use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
+use crate::base::limits::MAX_SPAN_MS;
 use crate::base::region::PeerRole;
-use crate::base::release::DefaultSchedulers;
+use crate::base::release::{DefaultSchedulers, PdCommands};
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::Scheduler;
+use crate::proto::config_fault::ConfigFault;
 use crate::proto::event::{EventLog, OperatorName};
 use crate::proto::message::Schedule;
 use crate::proto::refusal::Refusal;
+use crate::proto::setting::SchedulerKind;
 
 /// Leaders that one round takes off a store. PD: `EvictLeaderBatchSize`.
-const BATCH: usize = 3;
+const BATCH: u64 = 3;
 
 /// What is scheduled besides the checks of regions. It is on PD's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,6 +37,12 @@ pub(super) struct Schedulers {
     without_balance_region: bool,
     /// Stores that are to lead nothing, and the events of the commands that asked for it.
     evicting: SortedMap<StoreId, EventId>,
+    /// The `batch` of evict-leader, if it was set.
+    pub(super) evict_batch: Option<u64>,
+    /// Until when schedulers are paused. Only the leader's memory has this.
+    paused: SortedMap<SchedulerKind, Millis>,
+    /// Whether evict-leader was added under the present leader, which then need not load it.
+    is_evict_added: bool,
     due: Millis,
     interval: u64,
 }
@@ -59,6 +68,29 @@ impl Schedulers {
         (!self.evicting.is_empty()).then_some(self.due)
     }
 
+    /// Pauses a scheduler; for 0 seconds, resumes it. PD: `PauseOrResumeScheduler`.
+    pub(super) fn pause(&mut self, now: Millis, kind: SchedulerKind, seconds: u64) {
+        self.paused.insert(kind, now.after(seconds.saturating_mul(SECOND).min(MAX_SPAN_MS)));
+    }
+
+    pub(super) fn on_new_leader(&mut self) {
+        self.is_evict_added = false;
+        self.paused.clear();
+    }
+
+    /// Removes a scheduler with its configuration.
+    pub(super) fn remove(&mut self, kind: SchedulerKind) {
+        self.paused.remove(&kind);
+        match kind {
+            SchedulerKind::BalanceLeader => self.without_balance_leader = true,
+            SchedulerKind::BalanceRegion => self.without_balance_region = true,
+            SchedulerKind::EvictLeader => {
+                self.evicting.clear();
+                self.evict_batch = None;
+            }
+        }
+    }
+
     /// Folds what people have changed.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
         if self.without_balance_leader {
@@ -68,6 +100,7 @@ impl Schedulers {
             fold(3);
         }
         self.evicting.keys().for_each(|store| fold(store.0 << 1));
+        self.paused.values().map(|until| until.0).chain(self.evict_batch).for_each(fold);
     }
 }
 
@@ -95,11 +128,58 @@ impl Pd {
             .chain(["balance-hot-region-scheduler"])
             .chain(others.iter().copied())
             .chain(evict)
+            .filter(|name| self.is_loaded(name))
+    }
+
+    /// A new leader loads its schedulers only when it has heard of most Regions (pd#4707).
+    /// PD: `coordinator.go:Run`.
+    fn is_loaded(&self, name: &str) -> bool {
+        self.is_prepared()
+            || self.schedulers.is_evict_added && name == SchedulerKind::EvictLeader.name()
     }
 
     /// The event of the command that first asked to take leaders off a store, of those that hold.
     pub fn evicting_since(&self) -> Option<EventId> {
         self.schedulers.evicting.values().min().copied()
+    }
+
+    /// The stores that evict-leader keeps free of leaders.
+    pub fn evicted_stores(&self) -> impl Iterator<Item = StoreId> {
+        self.schedulers.evicting.keys().copied()
+    }
+
+    /// How many leaders evict-leader takes off a store in one round.
+    pub fn evict_batch(&self) -> u64 {
+        self.schedulers.evict_batch.unwrap_or(BATCH)
+    }
+
+    /// Whether `pd-ctl scheduler pause` still holds for a scheduler.
+    pub fn is_paused(&self, now: Millis, kind: SchedulerKind) -> bool {
+        self.schedulers.paused.get(&kind).is_some_and(|until| now < *until)
+    }
+
+    /// Whether a scheduler may create operators now.
+    pub(super) fn is_active(&self, now: Millis, kind: SchedulerKind) -> bool {
+        self.may_patrol() && self.check_runs(kind).is_ok() && !self.is_paused(now, kind)
+    }
+
+    pub(super) fn check_runs(&self, kind: SchedulerKind) -> Result<(), ConfigFault> {
+        let runs = match kind {
+            SchedulerKind::BalanceLeader => self.schedulers.balances_leaders(),
+            SchedulerKind::BalanceRegion => self.schedulers.balances_regions(),
+            SchedulerKind::EvictLeader => !self.schedulers.evicting.is_empty(),
+        };
+        if runs && self.is_loaded(kind.name()) {
+            Ok(())
+        } else {
+            Err(ConfigFault::SchedulerNotFound)
+        }
+    }
+
+    pub(super) fn check_evict_batch(&self, batch: u64) -> Result<(), ConfigFault> {
+        self.check_offered(PdCommands::EvictBatch, "evict-leader-scheduler set batch", "8.3.0")?;
+        self.check_runs(SchedulerKind::EvictLeader)?;
+        if (1..=10).contains(&batch) { Ok(()) } else { Err(ConfigFault::EvictBatch) }
     }
 
     /// A second evict-leader for the same store is one more word for the first.
@@ -117,12 +197,13 @@ impl Pd {
     }
 
     pub(super) fn check_remove_scheduler(&self, scheduler: Scheduler) -> Result<(), Refusal> {
-        let runs = match scheduler {
-            Scheduler::BalanceLeader => self.schedulers.balances_leaders(),
-            Scheduler::BalanceRegion => self.schedulers.balances_regions(),
-            Scheduler::EvictLeader(store) => self.schedulers.evicts(store),
+        let kind = match scheduler {
+            Scheduler::BalanceLeader => SchedulerKind::BalanceLeader,
+            Scheduler::BalanceRegion => SchedulerKind::BalanceRegion,
+            Scheduler::EvictLeader(id) if self.schedulers.evicts(id) => SchedulerKind::EvictLeader,
+            Scheduler::EvictLeader(_) => return Err(Refusal::SchedulerNotFound),
         };
-        if runs { Ok(()) } else { Err(Refusal::SchedulerNotFound) }
+        self.check_runs(kind).or(Err(Refusal::SchedulerNotFound))
     }
 
     pub(super) fn add_scheduler(&mut self, now: Millis, scheduler: Scheduler, cause: EventId) {
@@ -131,17 +212,26 @@ impl Pd {
             Scheduler::BalanceRegion => self.schedulers.without_balance_region = false,
             Scheduler::EvictLeader(store) => {
                 self.schedulers.evicting.entry(store).or_insert(cause);
+                self.schedulers.is_evict_added = true;
                 self.schedulers.due = now;
             }
         }
     }
 
+    /// A repair may have waited for a store that can lead, so all Regions are checked again.
+    pub(super) fn on_eviction_ended(&mut self, now: Millis, cause: EventId) {
+        self.regions.iter().for_each(|info| self.patrol.mark(now, info.id(), Some(cause)));
+    }
+
     pub(super) fn remove_scheduler(&mut self, scheduler: Scheduler) {
         match scheduler {
-            Scheduler::BalanceLeader => self.schedulers.without_balance_leader = true,
-            Scheduler::BalanceRegion => self.schedulers.without_balance_region = true,
+            Scheduler::BalanceLeader => self.schedulers.remove(SchedulerKind::BalanceLeader),
+            Scheduler::BalanceRegion => self.schedulers.remove(SchedulerKind::BalanceRegion),
             Scheduler::EvictLeader(store) => {
                 self.schedulers.evicting.remove(&store);
+                if self.schedulers.evicting.is_empty() {
+                    self.schedulers.remove(SchedulerKind::EvictLeader);
+                }
             }
         }
     }
@@ -156,17 +246,17 @@ impl Pd {
         if self.schedulers.due().is_none_or(|due| now < due) {
             return;
         }
-        let moved = self.may_patrol() && self.evict_batch(now, events, out);
+        let moved =
+            self.is_active(now, SchedulerKind::EvictLeader) && self.evict_round(now, events, out);
         self.schedulers.interval = next_interval(self.schedulers.interval, moved);
         self.schedulers.due = now.after(self.schedulers.interval);
     }
 
-    fn evict_batch(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
+    fn evict_round(&mut self, now: Millis, events: &mut EventLog, out: &mut Vec<Schedule>) -> bool {
         let mut moved = false;
-        for _ in 0..BATCH {
+        for _ in 0..self.evict_batch() {
             for (from, asked) in self.schedulers.evicting.clone() {
-                let running = self.operators.iter().filter(|o| o.kind == OperatorKind::Leader);
-                if LEADER_SCHEDULE_LIMIT <= running.count() {
+                if !self.is_below(OperatorKind::Leader, self.config.leader_schedule_limit) {
                     return moved;
                 }
                 let Some((region, to)) = self.evictable(now, from) else { continue };

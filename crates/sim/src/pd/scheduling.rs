@@ -3,14 +3,14 @@
 use super::Pd;
 use super::builder::steps_of;
 use super::checker::{Blockage, Change, CheckResult, Repair, check};
-use super::limits::REPLICA_SCHEDULE_LIMIT;
-use super::operator::{Occasion, Operator, Progress};
+use super::operator::{Occasion, Operator, OperatorKind, Progress};
 use super::region_tree::RegionInfo;
 use super::steps::OpStep;
 use super::strategy::ClusterInfo;
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
 use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
+use crate::base::release::LostPeerRemoval;
 use crate::proto::command::Load;
 use crate::proto::event::{BlockedReason, EventKind, EventLog, OperatorEnd, OperatorName, Subject};
 use crate::proto::message::Schedule;
@@ -24,8 +24,9 @@ impl Pd {
             regions: &self.regions,
             rules: &self.rules,
             limits: &self.limits,
-            orphan_rules: self.knobs.orphan_rules,
-            missing_learner: self.knobs.missing_learner,
+            knobs: &self.knobs,
+            schedulers: &self.schedulers,
+            config: &self.config,
         }
     }
 
@@ -38,7 +39,17 @@ impl Pd {
 
     /// Whether another operator that makes up replicas may run.
     pub(super) fn may_schedule(&self) -> bool {
-        self.operators.replica_count() < REPLICA_SCHEDULE_LIMIT
+        (self.operators.replica_count() as u64) < self.config.replica_schedule_limit
+    }
+
+    /// Whether fewer operators of a kind run than its schedule limit allows.
+    pub(super) fn is_below(&self, kind: OperatorKind, limit: u64) -> bool {
+        (self.operators.iter().filter(|operator| operator.kind == kind).count() as u64) < limit
+    }
+
+    /// Has every Region checked again.
+    pub(super) fn mark_all(&mut self, now: Millis, cause: Option<EventId>) {
+        self.regions.iter().for_each(|info| self.patrol.mark(now, info.id(), cause));
     }
 
     /// Checks the regions that are due. Nothing while unsafe recovery runs.
@@ -153,7 +164,9 @@ impl Pd {
         };
         // `replica-schedule-limit` operators run. A joint state is left all the same, as it blocks
         // every other change.
-        if !self.may_schedule() && !info.region.in_joint_state() {
+        let is_limited = !self.may_schedule() && !info.region.in_joint_state();
+        // Under a limit of 0 the Region's turn never comes, and splits and merges must go on.
+        if is_limited && 0 < self.config.replica_schedule_limit {
             self.patrol.park(region);
             return None;
         }
@@ -166,6 +179,7 @@ impl Pd {
             CheckResult::Split(keys) => return self.split_at_rules(now, region, keys, events),
             CheckResult::Deferred(at) => self.patrol.wait(region, at),
             CheckResult::Blocked(list) => self.emit_blockages(now, region, list, events),
+            CheckResult::Repair(_) if is_limited => self.patrol.park(region),
             CheckResult::Repair(repair) => return self.repair(now, region, repair, events),
         }
         None
@@ -252,7 +266,15 @@ impl Pd {
                 self.limits.take(now, store, self.stores[&store].meta.engine, load, size);
             }
         }
-        let operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
+        let mut operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
+        // Old releases stop halfway when they charge a store without a record (pd#5279).
+        if let Some(Change::Remove(Peer { store, .. })) = plan.change
+            && self.knobs.lost_peer_removal != LostPeerRemoval::AtOnce
+            && !self.stores.contains_key(&store)
+        {
+            operator.delivery = self.knobs.lost_peer_removal;
+            events.emit(now, EventKind::OperatorNotSent { region, store }, [created]);
+        }
         self.operators.add(operator);
     }
 

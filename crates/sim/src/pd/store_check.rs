@@ -4,7 +4,7 @@
 use super::Pd;
 use crate::base::ids::{EventId, HOUR, Millis, RegionId, StoreId};
 use crate::base::order;
-use crate::base::release::EmptyStore;
+use crate::base::release::{EmptyStore, OldTombstones};
 use crate::base::store::StoreState;
 use crate::proto::event::{EventKind, EventLog, Subject};
 
@@ -28,6 +28,7 @@ impl Pd {
                     self.make_tombstone(now, store, events)
                 }
                 StoreState::Offline => {}
+                StoreState::Tombstone if self.knobs.old_tombstones == OldTombstones::Kept => {}
                 StoreState::Tombstone if silence <= TOMBSTONE_GC_MS => {}
                 StoreState::Tombstone => {
                     let cause = events.latest(Subject::Record(store));

@@ -5,9 +5,10 @@
 use super::Pd;
 use super::region_tree::RegionInfo;
 use super::stores::StoreRecord;
-use crate::base::ids::{EventId, HOUR, Millis, RegionId, StoreId};
+use crate::base::ids::{EventId, HOUR, Millis, StoreId};
 use crate::base::release::StoreDeleteCheck;
 use crate::base::store::{Engine, StoreMeta, StoreState};
+use crate::proto::config_fault::ConfigFault;
 use crate::proto::event::{EventKind, EventLog};
 use crate::proto::refusal::{Refusal, StartFault, StoreFault};
 use crate::proto::setting::Setting;
@@ -43,6 +44,7 @@ impl Pd {
                 store: meta.id,
                 address: meta.address.clone(),
                 by: other.meta.id,
+                is_offline: other.state == StoreState::Offline,
             })),
             None => Ok(()),
         }
@@ -62,8 +64,9 @@ impl Pd {
     ) -> Result<(), Refusal> {
         self.check_put_store(meta)?;
         if let Some(record) = self.stores.get_mut(&meta.id) {
-            record.meta = meta.clone();
+            record.meta.address.clone_from(&meta.address);
             record.started = now;
+            self.set_labels(now, meta.id, self.labels_after_restart(meta), cause);
             return Ok(());
         }
         let registered = events.emit(now, EventKind::StoreRegistered(meta.id), cause);
@@ -77,6 +80,8 @@ impl Pd {
             down_after_ms: self.config.max_store_down_ms,
             last_heartbeat: Some(now),
             region_count: 0,
+            space: Default::default(),
+            weights: Default::default(),
             last_event: Some(registered),
         };
         self.shown.insert(meta.id, record.status(now));
@@ -84,6 +89,11 @@ impl Pd {
         self.lost_stores.register(meta.id);
         self.mark_store(now, meta.id, registered);
         Ok(())
+    }
+
+    /// Keeps an ID that a command has chosen from being allocated.
+    pub(crate) fn reserve_id(&mut self, id: u64) {
+        self.ids.leave_out(id);
     }
 
     /// The id that a store without one would get.
@@ -173,6 +183,18 @@ impl Pd {
         Err(Refusal::StoreCancelDelete { store, fault })
     }
 
+    /// Whether the HTTP API sets a store Up. Unlike pd-ctl, it accepts one that is Up already.
+    pub(super) fn check_up_store(&self, store: StoreId) -> Result<(), ConfigFault> {
+        match self.stores.get(&store) {
+            None => Err(ConfigFault::StoreNotFound(store)),
+            Some(record) if record.state == StoreState::Tombstone => {
+                Err(ConfigFault::StoreRemoved(store))
+            }
+            Some(record) if record.physically_destroyed => Err(ConfigFault::StoreDestroyed(store)),
+            Some(_) => Ok(()),
+        }
+    }
+
     pub(super) fn delete_store(
         &mut self,
         now: Millis,
@@ -216,8 +238,7 @@ impl Pd {
                 self.notice_status(now, store, Some(cause), events);
             }
         }
-        let all: Vec<RegionId> = self.regions.iter().map(RegionInfo::id).collect();
-        all.into_iter().for_each(|region| self.patrol.mark(now, region, Some(cause)));
+        self.mark_all(now, Some(cause));
     }
 
     /// A new store that has taken its share serves: below a hundred regions at once, else with nine

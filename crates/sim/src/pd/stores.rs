@@ -2,8 +2,10 @@
 
 use crate::base::sorted::SortedMap;
 
+use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, MINUTE, Millis, StoreId};
 use crate::base::store::{DISCONNECTED_AFTER, StoreMeta, StoreState, StoreStatus};
+use crate::proto::setting::ONE;
 
 /// All stores PD knows. An erased one is not among them.
 pub type StoreTable = SortedMap<StoreId, StoreRecord>;
@@ -27,8 +29,27 @@ pub struct StoreRecord {
     pub last_heartbeat: Option<Millis>,
     /// The number of peers it last reported.
     pub region_count: u64,
+    /// Its disk as it last reported it; all 0 before the first heartbeat.
+    pub space: DiskSpace,
+    /// Its share in balancing.
+    pub weights: Weights,
     /// The event that last changed how PD sees it: its registration, a change of status.
     pub last_event: Option<EventId>,
+}
+
+/// What `pd-ctl store weight` sets, in thousandths. PD divides a store's scores by them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Weights {
+    /// `leader_weight`.
+    pub leader: u64,
+    /// `region_weight`.
+    pub region: u64,
+}
+
+impl Default for Weights {
+    fn default() -> Weights {
+        Weights { leader: ONE, region: ONE }
+    }
 }
 
 impl StoreRecord {

@@ -1,17 +1,20 @@
 //! Where a new peer may go. PD: `checker/replica_strategy.go` and the filters of
 //! `pkg/schedule/filter`.
 //!
-//! Left out: storage thresholds, snapshot and pending-peer counts.
+//! Left out: snapshot and pending-peer counts.
 
 use super::limits::StoreLimits;
 use super::region_tree::{RegionInfo, RegionTree};
 use super::rules::RuleSet;
+use super::schedulers::Schedulers;
+use super::store_load::Score;
 use super::stores::{StoreRecord, StoreTable};
 use crate::base::ids::{Millis, StoreId};
-use crate::base::release::{MissingLearner, OrphanRules};
+use crate::base::release::Knobs;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::proto::command::Load;
 use crate::proto::placement::Rule;
+use crate::proto::setting::ScheduleConfig;
 
 /// The answer to the question where a peer may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,8 +34,9 @@ pub(super) struct ClusterInfo<'a> {
     pub(super) regions: &'a RegionTree,
     pub(super) rules: &'a RuleSet,
     pub(super) limits: &'a StoreLimits,
-    pub(super) orphan_rules: OrphanRules,
-    pub(super) missing_learner: MissingLearner,
+    pub(super) knobs: &'a Knobs,
+    pub(super) schedulers: &'a Schedulers,
+    pub(super) config: &'a ScheduleConfig,
 }
 
 impl ClusterInfo<'_> {
@@ -41,7 +45,7 @@ impl ClusterInfo<'_> {
     /// Of the stores that hold no peer of the region, suit the rule and stay in service, those
     /// farthest from the others are candidates. Only then does it count whether they are connected
     /// and have room now: PD rather waits than to place a peer badly. Of several the one with the
-    /// least data is taken. PD: `SelectStoreToAdd`.
+    /// lowest score is taken. PD: `SelectStoreToAdd`.
     pub(super) fn target(
         &self,
         info: &RegionInfo,
@@ -61,13 +65,14 @@ impl ClusterInfo<'_> {
         at_least: u64,
     ) -> StoreChoice {
         let mut farthest = at_least;
-        let mut best: Option<(u64, StoreId)> = None;
+        let mut best: Option<(Score, StoreId)> = None;
         let mut later: Option<Millis> = None;
         for (id, store) in self.stores {
             let is_open = store.state == StoreState::Up
                 && !store.is_down(self.now)
                 && info.region.peer_on(*id).is_none()
                 && rule.admits(&store.meta)
+                && !store.is_low_space(|| self.regions.count_on(*id), self.config)
                 && is_isolated(&store.meta, rule, beside);
             let distance = distance_of(&store.meta, rule, beside);
             if !is_open || distance < farthest {
@@ -85,7 +90,7 @@ impl ClusterInfo<'_> {
                 later = Some(later.map_or(room_at, |at| at.min(room_at)));
                 continue;
             }
-            let candidate = (self.regions.size_on(*id), *id);
+            let candidate = (self.region_score(store), *id);
             best = Some(best.map_or(candidate, |known| known.min(candidate)));
         }
         match (best, later) {
@@ -95,6 +100,10 @@ impl ClusterInfo<'_> {
         }
     }
 
+    pub(super) fn region_score(&self, store: &StoreRecord) -> Score {
+        store.region_score(self.regions.size_on(store.meta.id), self.config)
+    }
+
     /// Whether leadership may be transferred to the store.
     /// PD: `builder.go:allowLeader`, `StoreStateFilter.Target`.
     pub(super) fn allows_leader(&self, info: &RegionInfo, store: StoreId) -> bool {
@@ -102,6 +111,7 @@ impl ClusterInfo<'_> {
             store.state == StoreState::Up && !store.is_disconnected(self.now)
         };
         let store = self.stores.get(&store).filter(is_in_service);
+        let store = store.filter(|store| !self.schedulers.evicts(store.meta.id));
         let rules = self.rules.for_region(&info.region).unwrap_or_default();
         store.is_some_and(|store| {
             rules.iter().any(|rule| rule.role.allows_leader() && rule.admits(&store.meta))
@@ -142,10 +152,18 @@ mod tests {
         regions.put(RegionInfo::reported(heartbeat(&other, 5), Millis(0))).expect("new");
         let rules = RuleSet::new(vec![rule.clone()]);
         let (now, regions, rules) = (Millis(0), &regions, &rules);
-        let orphan_rules = OrphanRules::SurplusToo;
-        let missing_learner = MissingLearner::First;
-        let cluster =
-            ClusterInfo { now, stores, regions, rules, limits, orphan_rules, missing_learner };
+        let (knobs, config) =
+            (&crate::base::release::Release::Master.knobs(), &ScheduleConfig::default());
+        let cluster = ClusterInfo {
+            now,
+            stores,
+            regions,
+            rules,
+            limits,
+            knobs,
+            config,
+            schedulers: &Default::default(),
+        };
         let beside = [1, 2].map(|id| &stores[&StoreId(id)].meta);
         cluster.target(&info(&[(11, 1), (12, 2)]), rule, &beside)
     }

@@ -168,7 +168,13 @@ impl TestCluster {
         report: Option<StoreReport>,
     ) -> StoreHeartbeatResponse {
         let (store, replication) = (StoreId(store), 0);
-        let heartbeat = StoreHeartbeat { store, region_count: 1, report, replication };
+        let heartbeat = StoreHeartbeat {
+            store,
+            region_count: 1,
+            space: Default::default(),
+            report,
+            replication,
+        };
         self.pd.on_store_heartbeat(self.now, heartbeat, &mut self.events)
     }
 

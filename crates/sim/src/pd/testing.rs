@@ -10,9 +10,10 @@ use super::stores::{StoreRecord, StoreTable};
 use super::strategy::ClusterInfo;
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
-use crate::base::release::{MissingLearner, OrphanRules};
+use crate::base::release::Release;
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::proto::message::RegionHeartbeat;
+use crate::proto::setting::ScheduleConfig;
 
 /// A key of these letters; empty is unbounded.
 pub(super) fn key(text: &str) -> Key {
@@ -80,6 +81,8 @@ pub(super) fn store_table(tikv: &[u64], tiflash: &[u64]) -> StoreTable {
         down_after_ms: crate::base::store::DOWN_AFTER,
         last_heartbeat: Some(Millis::ZERO),
         region_count: 0,
+        space: Default::default(),
+        weights: Default::default(),
         last_event: None,
     };
     let all = with(tikv, Engine::TiKv).into_iter().chain(with(tiflash, Engine::TiFlash));
@@ -94,7 +97,15 @@ pub(super) fn look_at<T>(
 ) -> T {
     let (regions, limits) = (RegionTree::default(), StoreLimits::default());
     let (now, regions, limits) = (Millis(0), &regions, &limits);
-    let orphan_rules = OrphanRules::SurplusToo;
-    let missing_learner = MissingLearner::First;
-    look(&ClusterInfo { now, stores, regions, rules, limits, orphan_rules, missing_learner })
+    let (knobs, config) = (&Release::Master.knobs(), &ScheduleConfig::default());
+    look(&ClusterInfo {
+        now,
+        stores,
+        regions,
+        rules,
+        limits,
+        knobs,
+        config,
+        schedulers: &Default::default(),
+    })
 }

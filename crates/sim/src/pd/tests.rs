@@ -353,7 +353,13 @@ fn heartbeats_of_tombstone_stores_and_stale_leaders_are_ignored() {
     assert_eq!(cluster.pd.on_region_heartbeat(cluster.now, newer, &mut cluster.events), None);
     assert_eq!(cluster.pd.region(R).expect("led").leader, leader);
     let heard = cluster.pd.stores()[&StoreId(2)].last_heartbeat;
-    let sign = StoreHeartbeat { store: StoreId(2), region_count: 1, report: None, replication: 0 };
+    let sign = StoreHeartbeat {
+        store: StoreId(2),
+        region_count: 1,
+        space: Default::default(),
+        report: None,
+        replication: 0,
+    };
     cluster.pd.on_store_heartbeat(Millis(5), sign, &mut cluster.events);
     assert_eq!(cluster.pd.stores()[&StoreId(2)].last_heartbeat, heard);
 }

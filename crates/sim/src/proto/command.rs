@@ -7,12 +7,15 @@ use std::fmt;
 
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::Key;
-use crate::base::release::{Knobs, Release};
-use crate::base::store::{Engine, StoreMeta};
+use crate::base::release::Knobs;
+use crate::base::store::StoreMeta;
+use crate::proto::file::FileCommand;
 use crate::proto::message::{PeerChange, RecoveryPlan};
+use crate::proto::placement::RuleChange;
 use crate::proto::policy::PlacementPolicy;
 pub use crate::proto::replication::{ReplicationMode, ReplicationOption};
-use crate::proto::setting::Setting;
+use crate::proto::setting::{LabelChange, SchedulerKind, Setting};
+pub use crate::proto::tiup::{Nodes, TiupAction, TiupCommand};
 
 /// A request to change the cluster. It may be refused; see [`Refusal`](crate::Refusal).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,11 +87,10 @@ pub enum Command {
     Table(TableCommand),
     /// What is asked of PD, or done to it.
     Pd(PdCommand),
-    /// `tiup cluster …`: one of the commands above, for the stores at these addresses.
+    /// `tiup cluster …`.
     Tiup(TiupCommand),
-    /// `tiup cluster upgrade …`: every process restarts in another release. tiup restarts one after
-    /// the other, here all do at once.
-    Upgrade(Release),
+    /// A file is written, or read by one of the commands above.
+    File(FileCommand),
     /// Every process behaves like another release from now on, or in one respect. It stands for an
     /// upgrade, but nothing restarts. Nobody can type it.
     SetKnobs(Knobs),
@@ -105,6 +107,8 @@ impl From<TableCommand> for Command {
 /// What TiDB is asked to do with a table, `db.name`, by its statements of the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableCommand {
+    /// `USE db`: later statements may leave this database out.
+    Use(String),
     /// `CREATE TABLE t`: a table without rows, whose keys get a region of their own.
     Create {
         /// The table.
@@ -264,6 +268,26 @@ pub enum PdCommand {
     DeleteRegionCache(RegionId),
     /// `pd-ctl store cancel-delete N`: an Offline store is Up again.
     CancelDeleteStore(StoreId),
+    /// `curl -X POST …/pd/api/v1/store/N/state?state=Up`: the same, also before 6.1.
+    UpStore(StoreId),
+    /// `pd-ctl store label N …`: changes PD's record, not the configuration of the store.
+    SetStoreLabels {
+        /// The store.
+        store: StoreId,
+        /// What changes.
+        change: LabelChange,
+    },
+    /// `pd-ctl store weight N LEADER REGION`: the store's share in balancing.
+    SetStoreWeight {
+        /// The store.
+        store: StoreId,
+        /// The leader weight, in thousandths.
+        leader: u64,
+        /// The Region weight, in thousandths.
+        region: u64,
+    },
+    /// `pd-ctl config placement-rules …`: writes or deletes placement rules.
+    Rules(RuleChange),
     /// `pd-ctl config set max-replicas N`: changes the count of the default placement rule.
     SetMaxReplicas(u64),
     /// `pd-ctl config set location-labels zone,host`: by which labels the replicas of a region are
@@ -283,6 +307,8 @@ pub enum PdCommand {
     SetStoreLimit {
         /// Whose; all stores where none is named.
         store: Option<StoreId>,
+        /// Only the stores with all of these labels.
+        labels: Vec<(String, String)>,
         /// Peers a minute.
         per_minute: u64,
         /// Of which kind; both where none is named.
@@ -292,6 +318,17 @@ pub enum PdCommand {
     AddScheduler(Scheduler),
     /// `pd-ctl scheduler remove …`.
     RemoveScheduler(Scheduler),
+    /// `pd-ctl scheduler remove evict-leader-scheduler`: for all of its stores.
+    RemoveEvictLeader,
+    /// `pd-ctl scheduler pause NAME SECONDS`, `pd-ctl scheduler resume NAME`.
+    PauseScheduler {
+        /// The scheduler.
+        kind: SchedulerKind,
+        /// For how long; 0 resumes it.
+        seconds: u64,
+    },
+    /// `pd-ctl scheduler config evict-leader-scheduler set batch N`.
+    SetEvictBatch(u64),
     /// `pd-ctl operator add …`, where all that follows is ids.
     AddOperator(AddOperator),
     /// `pd-ctl operator add split-region R --policy=usekey --keys=HEX,…`.
@@ -508,6 +545,20 @@ pub enum MachineCommand {
         /// Milliseconds; 0 makes it fast again.
         by_ms: u64,
     },
+    /// `fill disk of … to 85%`: other files take up space until so much of the disk is used.
+    FillDisk {
+        /// Whose disk.
+        store: StoreId,
+        /// Of its capacity; 0 deletes the files.
+        percent: u64,
+    },
+    /// `resize disk of … to 500GiB`: the disk gets another capacity.
+    ResizeDisk {
+        /// Whose disk.
+        store: StoreId,
+        /// The capacity in MiB.
+        mib: u64,
+    },
     /// `skew clock of … by 30s`: the store's wall clock is off.
     SkewClock {
         /// Whose clock.
@@ -517,6 +568,22 @@ pub enum MachineCommand {
     },
     /// `tikv-ctl --data-dir … unsafe-recover remove-fail-stores …`.
     RemoveFailStores(RemoveFailStores),
+    /// `tikv-ctl --data-dir … recreate-region`: an empty Region takes the place of a lost one.
+    RecreateRegion {
+        /// The stopped store that gets its only peer.
+        store: StoreId,
+        /// The lost Region, whose range is read from PD.
+        region: RegionId,
+    },
+    /// `tikv-ctl --data-dir … tombstone`: a stopped store gives up its peers of some Regions.
+    Tombstone {
+        /// The store.
+        store: StoreId,
+        /// The Regions.
+        regions: Vec<RegionId>,
+        /// `--force`: also peers that PD still lists as members.
+        force: bool,
+    },
 }
 
 /// `tikv-ctl unsafe-recover remove-fail-stores`: peers on a stopped store take members on failed
@@ -531,33 +598,4 @@ pub struct RemoveFailStores {
     pub regions: Vec<RegionId>,
     /// `--promote-learner`: a learner that is left alone becomes a voter.
     pub promote_learner: bool,
-}
-
-/// `tiup cluster …`: something is done to stores by their addresses.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TiupCommand {
-    /// What.
-    pub action: TiupAction,
-    /// To whom.
-    pub nodes: Nodes,
-}
-
-/// What tiup does to nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TiupAction {
-    /// `tiup cluster stop`.
-    Stop,
-    /// `tiup cluster start`.
-    Start,
-    /// `tiup cluster scale-in`: PD drains the store.
-    ScaleIn,
-}
-
-/// Nodes as tiup names them.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Nodes {
-    /// `-N 10.0.1.5:20160,…`.
-    At(Vec<String>),
-    /// `-R tikv`, or `-R tiflash`.
-    Role(Engine),
 }

@@ -190,6 +190,8 @@ pub enum Fault {
     HeldApplier(StoreId),
     /// Writes to a store's disk take so many milliseconds.
     SlowDisk(StoreId, u64),
+    /// Other files have filled a store's disk to this percentage.
+    FilledDisk(StoreId, u64),
     /// A store's clock is off by so many milliseconds.
     Clock(StoreId, i64),
 }
@@ -204,6 +206,7 @@ impl Fault {
             Fault::Stall(store)
             | Fault::HeldApplier(store)
             | Fault::SlowDisk(store, _)
+            | Fault::FilledDisk(store, _)
             | Fault::Clock(store, _) => *store == id,
         }
     }
@@ -220,6 +223,7 @@ impl fmt::Display for Fault {
             Fault::Stall(store) => write!(f, "pause store {store}"),
             Fault::HeldApplier(store) => write!(f, "pause apply of {store}"),
             Fault::SlowDisk(store, ms) => write!(f, "slow disk of {store} by {ms}ms"),
+            Fault::FilledDisk(store, percent) => write!(f, "fill disk of {store} to {percent}%"),
             Fault::Clock(store, ms) => write!(f, "skew clock of {store} by {ms}ms"),
         }
     }
@@ -239,6 +243,8 @@ pub enum FaultRefusal {
     },
     /// The process stalls already.
     StorePaused(StoreId),
+    /// A disk would hold more than its capacity.
+    DiskOverfull(StoreId),
     /// The process does not stall.
     StoreNotPaused(StoreId),
     /// The store applies nothing already.
@@ -257,6 +263,9 @@ impl fmt::Display for FaultRefusal {
             Self::NoRaftWithPd => f.write_str("no Raft message passes between a store and pd"),
             Self::RateTooHigh { percent } => {
                 write!(f, "{percent}% is more than all messages; at most 100%")
+            }
+            Self::DiskOverfull(store) => {
+                write!(f, "the disk of store {store} cannot be more than 100% full")
             }
             Self::StorePaused(store) => write!(f, "store {store} is paused already"),
             Self::StoreNotPaused(store) => write!(f, "store {store} is not paused"),

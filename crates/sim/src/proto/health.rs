@@ -80,6 +80,8 @@ pub enum HealthIssue {
         /// The member.
         peer: Peer,
     },
+    /// A store with members has a full disk: it refuses writes, and its followers fall behind.
+    DiskFull(StoreId),
     /// A store that PD counts on has not been heard from.
     HeartbeatStale {
         /// The store.
@@ -122,6 +124,7 @@ impl HealthIssue {
             | HealthIssue::RowsWithoutRegion
             | HealthIssue::OfflineStoreAtRisk(_)
             | HealthIssue::HeartbeatStale { .. }
+            | HealthIssue::DiskFull(_)
             | HealthIssue::LookedUpInVain { .. }
             | HealthIssue::RecoveryRuns(_) => None,
         }
@@ -142,6 +145,7 @@ impl HealthIssue {
             | HealthIssue::PeerDown { peer, .. }
             | HealthIssue::PeerPending { peer, .. } => Some(peer.store),
             HealthIssue::HeartbeatStale { store, .. }
+            | HealthIssue::DiskFull(store)
             | HealthIssue::LookedUpInVain { store, .. }
             | HealthIssue::OfflineStoreAtRisk(store) => Some(*store),
             HealthIssue::PdSilent
@@ -175,6 +179,7 @@ impl HealthIssue {
             | HealthIssue::PeerPending { region, peer } => events
                 .latest(Subject::Peer(*region, peer.id))
                 .or(events.latest(Subject::Members(*region))),
+            HealthIssue::DiskFull(_) => None,
             HealthIssue::HeartbeatStale { store, .. } => events.latest(Subject::Process(*store)),
             HealthIssue::OperatorUnderWay { region, .. } => events.latest(Subject::Repair(*region)),
         }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, PeerId, RegionId, StoreId};
 use crate::base::region::{Key, Peer, Region, RegionEpoch};
 use crate::proto::replication::DrStatus;
@@ -138,6 +139,8 @@ pub struct StoreHeartbeat {
     pub store: StoreId,
     /// How many peers it holds.
     pub region_count: u64,
+    /// The space on its disk.
+    pub space: DiskSpace,
     /// What unsafe recovery asked for. A heartbeat that carries one does not refresh PD's
     /// last-heartbeat time (PD: `grpc_service.go:StoreHeartbeat`).
     pub report: Option<StoreReport>,

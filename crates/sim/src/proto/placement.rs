@@ -107,8 +107,7 @@ impl LabelConstraint {
     }
 
     /// PD: `LabelConstraint.MatchStore`.
-    fn admits(&self, store: &StoreMeta) -> bool {
-        let value = store.label(&self.key);
+    fn admits(&self, value: &str) -> bool {
         let is_listed = !value.is_empty() && self.values.iter().any(|listed| listed == value);
         match self.op {
             LabelOp::In => is_listed,
@@ -128,6 +127,52 @@ pub struct RuleGroup {
     pub index: u64,
     /// Whether the rules of the groups before it count no more.
     pub overrides: bool,
+}
+
+impl RuleGroup {
+    /// A group that has no configuration of its own.
+    pub fn named(id: &str) -> RuleGroup {
+        RuleGroup { id: id.to_owned(), index: 0, overrides: false }
+    }
+}
+
+/// A group with all of its rules. PD: `GroupBundle`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RuleBundle {
+    /// The group.
+    pub group: RuleGroup,
+    /// Its rules, whose group ID may be empty.
+    pub rules: Vec<Rule>,
+}
+
+/// A change of the placement rules. PD reads only the ID of a rule's group, and fills in `table`
+/// and `set_by` itself. PD: `server/api/rule.go`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RuleChange {
+    /// `POST config/rule`. The count of `pd/default` also becomes `max-replicas`.
+    Set(Box<Rule>),
+    /// `placement-rules save`: writes each rule, or deletes it if its count is 0.
+    Batch(Vec<Rule>),
+    /// `DELETE config/rule/GROUP/ID`.
+    Delete {
+        /// The ID of the group.
+        group: String,
+        /// The ID of the rule.
+        id: String,
+    },
+    /// `rule-group set`.
+    SetGroup(RuleGroup),
+    /// `DELETE config/rule_group/ID`: resets the configuration of the group. Its rules stay.
+    DeleteGroup(String),
+    /// `rule-bundle set` and `rule-bundle save`: replaces whole groups.
+    SetBundles {
+        /// The groups.
+        bundles: Vec<RuleBundle>,
+        /// Whether the other groups stay.
+        partial: bool,
+    },
+    /// `rule-bundle delete`: deletes a group with its rules.
+    DeleteBundle(String),
 }
 
 /// A placement rule.
@@ -165,7 +210,7 @@ impl Rule {
     /// PD's own rule: so many voters everywhere. PD: `RuleManager.Initialize`.
     pub fn default_of(max_replicas: u64) -> Rule {
         Rule {
-            group: RuleGroup { id: "pd".to_owned(), index: 0, overrides: false },
+            group: RuleGroup::named("pd"),
             id: "default".to_owned(),
             index: 0,
             overrides: false,
@@ -203,6 +248,22 @@ impl Rule {
         (&self.group.id, &self.id)
     }
 
+    /// Whether it is `pd/default`.
+    pub fn is_default(&self) -> bool {
+        self.name() == ("pd", "default")
+    }
+
+    /// Whether neither PD nor TiDB would write it.
+    pub fn is_custom(&self) -> bool {
+        self.table.is_none() && !self.is_default()
+    }
+
+    /// Whether its constraints on `engine` let it place a peer on a TiFlash store.
+    pub(crate) fn allows_tiflash(&self) -> bool {
+        let on_engine = || self.constraints.iter().filter(|constraint| constraint.key == "engine");
+        on_engine().next().is_some() && on_engine().all(|constraint| constraint.admits("tiflash"))
+    }
+
     /// What kind of store it is for.
     pub fn engine(&self) -> Engine {
         match self.constraints.contains(&LabelConstraint::tiflash()) {
@@ -219,6 +280,6 @@ impl Rule {
         let is_exclusive = |label: &str| label == "exclusive" || label.starts_with('$');
         (store.engine == Engine::TiKv || is_named("engine"))
             && store.labels.keys().all(|label| !is_exclusive(label) || is_named(label))
-            && self.constraints.iter().all(|constraint| constraint.admits(store))
+            && self.constraints.iter().all(|asked| asked.admits(store.label(&asked.key)))
     }
 }

@@ -6,8 +6,10 @@ use crate::base::ids::{RegionId, StoreId};
 use crate::base::limits::{Limit, MAX_PER_MINUTE};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
+use crate::proto::config_fault::ConfigFault;
 use crate::proto::fault::FaultRefusal;
 use crate::proto::policy::PolicyError;
+use crate::proto::tiup::TiupFault;
 
 /// Why a command was not carried out. Nothing has changed. The text is what the real tool prints
 /// where it has one, and the page shows it unchanged.
@@ -29,6 +31,8 @@ pub enum Refusal {
     Start(StartFault),
     /// PD is not there, or is there already.
     Pd(PdFault),
+    /// PD does not accept a change of its configuration.
+    Config(ConfigFault),
     /// No such table.
     UnknownTable(String),
     /// A table that cannot be made, dropped or split.
@@ -157,6 +161,12 @@ pub enum Refusal {
         /// Why.
         fault: DiskFault,
     },
+    /// An error of TiUP.
+    Tiup(TiupFault),
+    /// No file of this name was written.
+    NoFile(String),
+    /// The file has another kind of content than the command needs.
+    WrongFile(String),
     /// No node has this address.
     UnknownAddress(String),
     /// The cluster would outgrow the simulation.
@@ -168,10 +178,31 @@ pub enum Refusal {
 pub enum DiskFault {
     /// The store runs, and has locked its disk.
     InUse,
+    /// Its disk is empty.
+    NoData,
     /// It is itself among the failed ones.
     IsFailed,
     /// It has no peer of this region.
     NoRegion(RegionId),
+    /// `recreate-region`: PD does not know the Region.
+    NothingToRecreate(RegionId),
+    /// `recreate-region`: the store has a Region with the same range as the new one of this ID.
+    StillExists(RegionId),
+    /// `recreate-region`: this Region of the store has some of the keys.
+    Overlap(RegionId),
+    /// `tombstone`: PD does not know the Region.
+    NotInPd(RegionId),
+    /// `tombstone`: the store has never had the Region.
+    NoLocalState {
+        /// The Region.
+        region: RegionId,
+        /// With `--force`, the error has other words.
+        force: bool,
+    },
+    /// `tombstone`: the members that PD knows are no newer than the store's.
+    SameMembers(RegionId),
+    /// `tombstone`: PD still lists the peer.
+    StillMember(RegionId),
 }
 
 impl DiskFault {
@@ -182,7 +213,26 @@ impl DiskFault {
                 "error while open kvdb: Storage Engine IO error: While lock file: \
                  /tikv/{store}/data/db/LOCK: Resource temporarily unavailable"
             ),
+            Self::NoData => write!(f, "/tikv/{store}/data/db: No such file or directory"),
             Self::IsFailed => write!(f, "{REMOVE_FAIL_STORES} Store {store} in the failed list"),
+            Self::NothingToRecreate(region) => write!(f, "no such region {region} on PD"),
+            Self::StillExists(id) => write!(f, "{RECREATE} \"region still exists id: {id}\""),
+            Self::Overlap(id) => write!(f, "{RECREATE} \"region overlap with id: {id}\""),
+            Self::NotInPd(region) => write!(f, "no such region in pd: {region}"),
+            Self::NoLocalState { region, force: true } => {
+                write!(f, "region: {region}, error: \"{region} region local state not exists\"")
+            }
+            Self::NoLocalState { region, force: false } => {
+                write!(f, "region: {region}, error: \"Can't find RegionLocalState\"")
+            }
+            Self::SameMembers(region) => write!(
+                f,
+                "region: {region}, error: \"invalid conf_ver: please make sure you have removed \
+                 the peer by PD\""
+            ),
+            Self::StillMember(region) => {
+                write!(f, "region: {region}, error: \"The peer is still in target peers\"")
+            }
             Self::NoRegion(region) => {
                 write!(f, "{REMOVE_FAIL_STORES} No such region {region} on the store")
             }
@@ -190,6 +240,7 @@ impl DiskFault {
     }
 }
 
+const RECREATE: &str = "Debugger::recreate_region:";
 const REMOVE_FAIL_STORES: &str = "Debugger::remove_fail_stores:";
 
 /// Why PD can make no operator. PD: `pkg/schedule/operator/builder.go`.
@@ -290,6 +341,9 @@ impl fmt::Display for Refusal {
                 write!(f, "store {store} is running; only a stopped store can lose its disk")
             }
             Self::Limit(limit) => write!(f, "RegionScope does not simulate {limit}"),
+            Self::Tiup(fault) => fault.fmt(f),
+            Self::NoFile(name) => write!(f, "open {name}: no such file or directory"),
+            Self::WrongFile(name) => write!(f, "{name} is a file for another command"),
             Self::Fault(refusal) => refusal.fmt(f),
             Self::Start(fault) => fault.fmt(f),
             Self::Pd(fault) => fault.fmt(f),
@@ -389,6 +443,7 @@ impl fmt::Display for Refusal {
             }
             Self::NoLeader(region) => write!(f, "region {region} has no leader"),
             Self::RecoveryInProgress(region) => recovery_in_progress(f, *region),
+            Self::Config(fault) => write!(f, "{fault}"),
             Self::IsolationLevel => f.write_str(
                 "Failed to set config: [400] \"isolation-level must be one of location-labels or \
                  empty\"",
@@ -492,8 +547,6 @@ pub enum StartFault {
         /// The first such Region.
         region: RegionId,
     },
-    /// It would wait until PD has a leader.
-    WaitsForPd(StoreId),
     /// PD: another store in service has registered the address; tikv-server ends with this.
     DuplicatedAddress {
         /// The store that wants to register.
@@ -502,6 +555,8 @@ pub enum StartFault {
         address: String,
         /// Who has the address.
         by: StoreId,
+        /// Whether that store is Offline.
+        is_offline: bool,
     },
     /// Another process listens there already.
     AddressInUse {
@@ -542,13 +597,11 @@ impl fmt::Display for StartFault {
             Self::NoVoter { store, region } => {
                 write!(f, "store {store} cannot start: Region {region} on its disk has no voter")
             }
-            Self::WaitsForPd(store) => {
-                write!(f, "store {store} cannot start: it waits for PD, which has no leader")
-            }
-            Self::DuplicatedAddress { store, address, by } => write!(
+            Self::DuplicatedAddress { store, address, by, is_offline } => write!(
                 f,
                 "duplicated store address: id:{store} address:\"{address}\" , already registered \
-                 by id:{by} address:\"{address}\" "
+                 by id:{by} address:\"{address}\" {}",
+                if *is_offline { "state:Offline " } else { "" }
             ),
             Self::ClusterIdMismatch { local, remote } => write!(
                 f,
@@ -579,6 +632,8 @@ pub(crate) const MOST_REGIONS: u64 = 1_000;
 pub enum TableFault {
     /// There is a table of this name.
     Exists(String),
+    /// A table is named without its database, before any `USE`.
+    NoDatabase,
     /// There is none to drop.
     Unknown(String),
     /// There is no such database.
@@ -622,6 +677,7 @@ impl fmt::Display for TableFault {
         const RANGES: &str = "ERROR 8212 (HY000): Failed to split region ranges:";
         match self {
             Self::Exists(table) => write!(f, "ERROR 1050 (42S01): Table '{table}' already exists"),
+            Self::NoDatabase => f.write_str("ERROR 1046 (3D000): No database selected"),
             Self::Unknown(table) => write!(f, "ERROR 1051 (42S02): Unknown table '{table}'"),
             Self::UnknownSchema(schema) => {
                 write!(f, "ERROR 1049 (42000): Unknown database '{schema}'")

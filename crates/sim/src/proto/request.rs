@@ -64,6 +64,8 @@ outcomes! {
     StaleCommand,
     /// PD's cache has no region for the key, or PD has no leader.
     RegionUnknown,
+    /// The leader's disk is full, or the disks of too many followers are.
+    DiskFull,
 }
 
 /// Why a store does not serve a request.
@@ -81,6 +83,8 @@ pub(crate) enum RequestError {
     RecoveryInProgress,
     /// The region is being merged.
     Merging,
+    /// The leader's disk is full, or the disks of too many followers are.
+    DiskFull,
     /// No process listens at the store's address.
     StoreNotReachable,
     /// The store takes the request and says nothing.
@@ -98,6 +102,7 @@ impl RequestError {
             RequestError::RecoveryInProgress => RequestOutcome::RecoveryInProgress,
             RequestError::Merging => RequestOutcome::ProposalInMergingMode,
             RequestError::StoreNotReachable => RequestOutcome::StoreNotReachable,
+            RequestError::DiskFull => RequestOutcome::DiskFull,
             RequestError::TimedOut => RequestOutcome::TimedOut,
         }
     }

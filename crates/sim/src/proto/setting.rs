@@ -2,6 +2,10 @@
 
 use crate::base::ids::HOUR;
 use crate::base::store::DOWN_AFTER;
+use crate::proto::config_fault::ConfigFault;
+
+/// A ratio or a weight of 1. Both are kept in thousandths.
+pub const ONE: u64 = 1_000;
 
 /// A setting and its new value: `pd-ctl config set …`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,6 +22,22 @@ pub enum Setting {
     SplitMergeInterval(u64),
     /// `merge-schedule-limit`: PD merges so many regions at a time; 0 merges none.
     MergeScheduleLimit(u64),
+    /// `leader-schedule-limit`: how many leaders the schedulers transfer at a time.
+    LeaderScheduleLimit(u64),
+    /// `region-schedule-limit`: how many peers balance-region moves at a time.
+    RegionScheduleLimit(u64),
+    /// `replica-schedule-limit`: how many Regions the rule checker repairs at a time.
+    ReplicaScheduleLimit(u64),
+    /// `low-space-ratio`: in thousandths. PD avoids a store whose disk is fuller.
+    LowSpaceRatio(u64),
+    /// `high-space-ratio`: in thousandths. The default score formula, v2, does not read it.
+    HighSpaceRatio(u64),
+    /// `hot-region-schedule-limit`: only stored, because no Region is hot.
+    HotRegionScheduleLimit(u64),
+    /// `max-pending-peer-count`: only stored.
+    MaxPendingPeerCount(u64),
+    /// `max-snapshot-count`: only stored.
+    MaxSnapshotCount(u64),
 }
 
 /// The value of each [`Setting`].
@@ -33,6 +53,22 @@ pub struct ScheduleConfig {
     pub split_merge_interval_ms: u64,
     /// `merge-schedule-limit`.
     pub merge_schedule_limit: u64,
+    /// `leader-schedule-limit`.
+    pub leader_schedule_limit: u64,
+    /// `region-schedule-limit`.
+    pub region_schedule_limit: u64,
+    /// `replica-schedule-limit`.
+    pub replica_schedule_limit: u64,
+    /// `low-space-ratio`, in thousandths.
+    pub low_space_ratio: u64,
+    /// `high-space-ratio`, in thousandths.
+    pub high_space_ratio: u64,
+    /// `hot-region-schedule-limit`.
+    pub hot_region_schedule_limit: u64,
+    /// `max-pending-peer-count`.
+    pub max_pending_peer_count: u64,
+    /// `max-snapshot-count`.
+    pub max_snapshot_count: u64,
 }
 
 /// PD's defaults, but for the size up to which it merges: that is 20 MiB, and 54 since 8.4. Here no
@@ -45,11 +81,48 @@ impl Default for ScheduleConfig {
             max_merge_region_keys: 0,
             split_merge_interval_ms: HOUR,
             merge_schedule_limit: 8,
+            leader_schedule_limit: 4,
+            region_schedule_limit: 2_048,
+            replica_schedule_limit: 64,
+            low_space_ratio: 800,
+            high_space_ratio: 700,
+            hot_region_schedule_limit: 4,
+            max_pending_peer_count: 64,
+            max_snapshot_count: 64,
         }
     }
 }
 
 impl ScheduleConfig {
+    /// Checks the configuration that a setting leads to. PD: `ScheduleConfig.Validate`.
+    pub(crate) fn check(mut self, setting: Setting) -> Result<(), ConfigFault> {
+        self.set(setting);
+        if ONE < self.low_space_ratio {
+            Err(ConfigFault::RatioOutOfRange("low-space-ratio"))
+        } else if ONE < self.high_space_ratio {
+            Err(ConfigFault::RatioOutOfRange("high-space-ratio"))
+        } else if self.low_space_ratio <= self.high_space_ratio {
+            Err(ConfigFault::RatioOrder)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Folds the limits of scheduling into the fingerprint, if any was changed.
+    pub(crate) fn digest_limits(&self, fold: &mut impl FnMut(u64)) {
+        let limits = |config: &ScheduleConfig| {
+            [
+                config.leader_schedule_limit,
+                config.region_schedule_limit,
+                config.replica_schedule_limit,
+                config.low_space_ratio,
+            ]
+        };
+        if limits(self) != limits(&ScheduleConfig::default()) {
+            limits(self).into_iter().for_each(fold);
+        }
+    }
+
     /// Changes a setting.
     pub(crate) fn set(&mut self, setting: Setting) {
         match setting {
@@ -58,6 +131,51 @@ impl ScheduleConfig {
             Setting::MaxMergeRegionKeys(keys) => self.max_merge_region_keys = keys,
             Setting::SplitMergeInterval(ms) => self.split_merge_interval_ms = ms,
             Setting::MergeScheduleLimit(limit) => self.merge_schedule_limit = limit,
+            Setting::LeaderScheduleLimit(limit) => self.leader_schedule_limit = limit,
+            Setting::RegionScheduleLimit(limit) => self.region_schedule_limit = limit,
+            Setting::ReplicaScheduleLimit(limit) => self.replica_schedule_limit = limit,
+            Setting::LowSpaceRatio(ratio) => self.low_space_ratio = ratio,
+            Setting::HighSpaceRatio(ratio) => self.high_space_ratio = ratio,
+            Setting::HotRegionScheduleLimit(limit) => self.hot_region_schedule_limit = limit,
+            Setting::MaxPendingPeerCount(count) => self.max_pending_peer_count = count,
+            Setting::MaxSnapshotCount(count) => self.max_snapshot_count = count,
+        }
+    }
+}
+
+/// What `pd-ctl store label` does to the labels in PD's record of a store.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LabelChange {
+    /// Adds or changes these labels. An empty value deletes one.
+    Merge(Vec<(String, String)>),
+    /// `--rewrite`: replaces all labels.
+    Rewrite(Vec<(String, String)>),
+    /// `--delete`: deletes the label with this key.
+    Delete(String),
+}
+
+/// A scheduler, without its arguments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum SchedulerKind {
+    /// Balances the numbers of leaders.
+    BalanceLeader,
+    /// Balances the Region scores.
+    BalanceRegion,
+    /// Takes all leaders off some stores.
+    EvictLeader,
+}
+
+impl SchedulerKind {
+    /// All of them.
+    pub const ALL: [SchedulerKind; 3] =
+        [SchedulerKind::BalanceLeader, SchedulerKind::BalanceRegion, SchedulerKind::EvictLeader];
+
+    /// PD's name.
+    pub fn name(self) -> &'static str {
+        match self {
+            SchedulerKind::BalanceLeader => "balance-leader-scheduler",
+            SchedulerKind::BalanceRegion => "balance-region-scheduler",
+            SchedulerKind::EvictLeader => "evict-leader-scheduler",
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::base::sorted::{SortedMap, SortedSet};
 
+use crate::base::disk::TIB;
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
@@ -24,6 +25,8 @@ pub struct Setup {
     /// TiKV's `raftstore.raft-log-gc-count-limit`, if it is set: after so many entries a leader
     /// cuts its log although a member lacks them, which then needs a snapshot.
     pub raft_log_gc_count_limit: Option<u64>,
+    /// The capacities of disks. Other stores have [`Setup::default_capacity_mib`].
+    pub capacities_mib: SortedMap<StoreId, u64>,
 }
 
 /// A store at the start of a run.
@@ -125,6 +128,13 @@ impl RegionSetup {
 }
 
 impl Setup {
+    /// 1 TiB, doubled until a replica of every Region would take at most half of it. A cluster
+    /// that says nothing about disks never runs short of space.
+    pub fn default_capacity_mib(&self) -> u64 {
+        let data_mib: u64 = self.regions.iter().map(|region| region.size_mib).sum();
+        (2 * data_mib).next_power_of_two().max(TIB)
+    }
+
     /// Whether a cluster can be built of this.
     ///
     /// # Errors

@@ -13,11 +13,12 @@ use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
 use crate::base::order;
 use crate::base::region::{Key, Peer, PeerRole, Region};
-use crate::base::release::AvailableWhen;
+use crate::base::release::{AvailableWhen, DownTiflash};
 use crate::base::store::{Engine, StoreStatus};
 use crate::pd::Pd;
 use crate::proto::event::{EventKind, Subject};
 use crate::proto::policy::PlacementPolicy;
+use crate::proto::refusal::TableFault;
 use crate::proto::setup::TableSetup;
 use crate::tikv::raftstore::Store;
 use crate::world::context::Context;
@@ -32,12 +33,17 @@ const BACKOFF_MAX_TICKS: u64 = 10;
 const FIRST_TABLE: u64 = 104;
 /// PROGRESS is counted in 1/10000.
 pub const PROGRESS_FULL: u64 = 10_000;
+/// The databases that every TiDB has.
+pub const SYSTEM_SCHEMAS: [&str; 4] =
+    ["information_schema", "mysql", "metrics_schema", "performance_schema"];
 
 /// The DDL owner of TiDB.
 #[derive(Debug)]
 pub struct Tidb {
     tables: Vec<Table>,
     schemas: SortedSet<String>,
+    /// The database that `USE` has selected.
+    selected: Option<String>,
     /// The last id that was given to a table or to the job that made it.
     last_id: u64,
     dropped: Vec<DroppedTable>,
@@ -122,6 +128,7 @@ impl Tidb {
             tables: tables.iter().map(Table::of).collect(),
             schemas: tables.iter().filter_map(schema).chain(["test".to_owned()]).collect(),
             last_id: tables.iter().map(|table| table.id.0).max().unwrap_or(FIRST_TABLE - 2),
+            selected: None,
             dropped: Vec::new(),
             policies: Vec::new(),
             ticks: 0,
@@ -143,6 +150,23 @@ impl Tidb {
     /// `test`, and those that were created.
     pub fn has_schema(&self, name: &str) -> bool {
         self.schemas.iter().any(|known| known.eq_ignore_ascii_case(name))
+    }
+
+    /// `USE`.
+    pub(crate) fn select_schema(&mut self, name: &str) {
+        self.selected = Some(name.to_owned());
+    }
+
+    /// A table's name with its database.
+    ///
+    /// # Errors
+    /// It has none, and none is selected.
+    pub fn qualified(&self, table: &str) -> Result<String, TableFault> {
+        match &self.selected {
+            _ if table.contains('.') => Ok(table.to_owned()),
+            Some(schema) => Ok(format!("{schema}.{table}")),
+            None => Err(TableFault::NoDatabase),
+        }
     }
 
     /// `CREATE DATABASE`.
@@ -363,6 +387,7 @@ fn count_replicas(
     for (store, status) in tiflash {
         match status {
             StoreStatus::Up | StoreStatus::Disconnected => {}
+            StoreStatus::Down if ctx.knobs.down_tiflash == DownTiflash::Blocks => {}
             StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => continue,
         }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());

@@ -13,6 +13,7 @@ use crate::proto::event::{EventKind, EventLog};
 use crate::proto::setup::Setup;
 use crate::world::checker::Checker;
 use crate::world::client_stats::ClientStats;
+use crate::world::disks::Disks;
 use crate::world::event_queue::{EventQueue, Scheduled};
 use crate::world::machines::Machines;
 use crate::world::network::Network;
@@ -38,6 +39,7 @@ pub(crate) struct Context {
     /// once.
     pub(crate) labels: SortedMap<StoreId, SortedMap<String, String>>,
     pub(crate) machines: Machines,
+    pub(crate) disks: Disks,
     pub(crate) events: EventLog,
     pub(crate) checker: Checker,
     pub(crate) client_stats: ClientStats,
@@ -65,6 +67,7 @@ impl Context {
             traffic: TrafficLog::default(),
             labels: SortedMap::new(),
             machines: Machines::default(),
+            disks: Disks::of(setup),
             events: EventLog::default(),
             checker: Checker::default(),
             client_stats: ClientStats::default(),

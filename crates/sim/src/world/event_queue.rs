@@ -71,6 +71,8 @@ pub(crate) enum Scheduled {
     SplitAgain { keys: Vec<Key>, cause: EventId, until: Millis },
     /// TiDB's garbage collection, while there are dropped tables.
     TidbGc,
+    /// The job of TiUP that this event began looks whether it can go on.
+    TiupDue(EventId),
     /// Clients ask for something of a region.
     Request(RequestKind, RegionId),
     /// Clients query a table.
@@ -109,6 +111,7 @@ impl Scheduled {
             | Scheduled::TidbPoll
             | Scheduled::SplitAgain { .. }
             | Scheduled::TidbGc
+            | Scheduled::TiupDue(_)
             | Scheduled::Request(..)
             | Scheduled::Query(_) => None,
         }

@@ -8,3 +8,4 @@ pub(crate) mod machines;
 pub(crate) mod checker;
 pub(crate) mod client_stats;
 pub mod traffic;
+pub(crate) mod disks;

@@ -109,10 +109,10 @@ pub(super) fn pd_not_ahead(cluster: &Cluster, region: RegionId) -> Option<Broken
 
 /// [`Invariant::EveryKeyHasRegion`]: every key lies in a region on one of the stores that reported
 /// to the recovery. Such a store may become a Tombstone right after, when it was being drained:
-/// PD's region cache is empty then. A disk that a person threw away excuses a hole; and so does a
-/// PD that takes a cluster without any region for one that has nothing to recover (pd#5044).
+/// PD's region cache is empty then. A disk that a person threw away or edited excuses a hole; so
+/// does a PD that takes a cluster without any region for one with nothing to recover (pd#5044).
 fn every_key_has_region(cluster: &Cluster) -> Option<Broken> {
-    if cluster.stores().any(|store| store.has_lost_disk()) {
+    if cluster.stores().any(|store| store.has_lost_disk()) || cluster.ctx.checker.has_edits() {
         return None;
     }
     let takes_nothing_for_well = match cluster.knobs().tiflash_reports {

@@ -128,6 +128,8 @@ pub(super) fn store_record(id: StoreId, engine: Engine) -> StoreRecord {
         down_after_ms: crate::base::store::DOWN_AFTER,
         last_heartbeat: None,
         region_count: 0,
+        space: Default::default(),
+        weights: Default::default(),
         last_event: None,
     }
 }

@@ -40,6 +40,7 @@ impl EventKind {
             E::StoreStarted(store)
             | E::StoreStopped(store)
             | E::StorePaused(store)
+            | E::StoreWaitsForPd(store)
             | E::StoreResumed(store)
             | E::DiskLost(store) => Some(Subject::Process(*store)),
             E::StorePanicked { store, .. } => Some(Subject::Process(*store)),
@@ -75,6 +76,9 @@ impl EventKind {
             E::PdLeaderLost | E::PdLeaderElected => Some(Subject::PdLeader),
             E::RecoveryStage { .. } => Some(Subject::Recovery),
             E::Commanded(_)
+            | E::TiupEnded { .. }
+            | E::StoreStartFailed { .. }
+            | E::SplitBrain { .. }
             | E::SplitRefused { .. }
             | E::TableSplit { .. }
             | E::SnapshotCanceled { .. }
@@ -92,6 +96,8 @@ impl EventKind {
             | E::DrStateSwitched { .. }
             | E::ReplicationUpdated { .. }
             | E::StoreServing(_)
+            | E::DiskUsageChanged { .. }
+            | E::OperatorNotSent { .. }
             | E::TombstoneKept(_)
             | E::RegionCacheReset
             | E::HeartbeatRefused { .. }

@@ -7,6 +7,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
+use crate::base::disk::{DiskSpace, DiskUsage};
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Peer, Region};
 use crate::base::store::StoreStatus;
@@ -14,13 +15,16 @@ use crate::proto::command::Command;
 use crate::proto::health::HealthIssue;
 use crate::proto::invariant::Broken;
 use crate::proto::message::{GetStoreError, PeerChange};
+use crate::proto::refusal::Refusal;
 use crate::proto::replication::DrState;
 
 mod log;
+mod log_file;
 mod recovery;
 mod repairs;
 
 pub use log::{EventLog, Subject};
+pub use log_file::LogFile;
 pub use recovery::{ForceLeaderRefusal, RecoveryStage, StageOutput, VoteFault};
 pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
 
@@ -70,8 +74,24 @@ impl Deref for Event {
 pub enum EventKind {
     /// A person's command was accepted.
     Commanded(Command),
+    /// A command of TiUP that had to wait has ended.
+    TiupEnded {
+        /// The subcommand.
+        action: &'static str,
+        /// Why it failed, if it did.
+        error: Option<Box<Refusal>>,
+    },
     /// A store's process started, with empty caches.
     StoreStarted(StoreId),
+    /// A store's process was started and cannot reach a leader of PD. It keeps trying.
+    StoreWaitsForPd(StoreId),
+    /// A store's process ended before it served, mostly because PD refused it.
+    StoreStartFailed {
+        /// The store.
+        store: StoreId,
+        /// The reason.
+        error: Box<Refusal>,
+    },
     /// A store's process ended; its memory is gone.
     StoreStopped(StoreId),
     /// A store's process panicked on a log that cannot be right, as TiKV does: a leader contradicts
@@ -99,6 +119,16 @@ pub enum EventKind {
         peer: Peer,
         /// In this term.
         term: u64,
+    },
+    /// Two leaders serve the keys of a Region, each with its own majority, because replicas that
+    /// an operator has given up are running. Emitted once for each Region.
+    SplitBrain {
+        /// The Region.
+        region: RegionId,
+        /// The store of one leader.
+        store: StoreId,
+        /// The store of the other.
+        other: StoreId,
     },
     /// A leader stepped down: it lost its quorum, or saw a higher term.
     SteppedDown {
@@ -312,6 +342,22 @@ pub enum EventKind {
     StoreRegistered(StoreId),
     /// PD counts a new store in: it has taken its share of regions.
     StoreServing(StoreId),
+    /// A TiKV store has found its disk full, or no longer full.
+    DiskUsageChanged {
+        /// The store.
+        store: StoreId,
+        /// What it had found before.
+        from: DiskUsage,
+        /// The space now.
+        space: DiskSpace,
+    },
+    /// PD has created an operator and does not send it, because it has no record of a store in it.
+    OperatorNotSent {
+        /// The Region.
+        region: RegionId,
+        /// The store.
+        store: StoreId,
+    },
     /// A tombstone's record stays: PD's region cache shows regions there.
     TombstoneKept(StoreId),
     /// A store that had lost its disk started as a new one, at the same address.
@@ -476,7 +522,7 @@ pub enum EventKind {
         /// The learner.
         peer: Peer,
     },
-    /// Unsafe recovery created an empty region where no replica had survived: its data is lost.
+    /// Unsafe recovery or `tikv-ctl` created an empty Region: the data in its range is lost.
     EmptyRegionCreated(Arc<Region>),
 
     /// A change of a table's TiFlash replicas was put off until the table's health check passes.

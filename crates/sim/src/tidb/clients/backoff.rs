@@ -20,9 +20,11 @@ pub(super) enum Cause {
     RegionScheduling,
     /// Unsafe recovery has the region: `BoRegionRecoveryInProgress`.
     RecoveryInProgress,
+    /// A disk is full: `BoTiKVDiskFull`.
+    DiskFull,
 }
 
-const CAUSES: usize = Cause::RecoveryInProgress as usize + 1;
+const CAUSES: usize = Cause::DiskFull as usize + 1;
 
 impl Cause {
     /// The first wait and the longest, in milliseconds, and whether they are drawn.
@@ -32,6 +34,7 @@ impl Cause {
             Cause::PdRpc => (500, 3_000, true),
             Cause::RegionMiss | Cause::RegionScheduling => (2, 500, false),
             Cause::RecoveryInProgress => (100, 10_000, true),
+            Cause::DiskFull => (500, 5_000, false),
         }
     }
 }
@@ -61,7 +64,10 @@ impl Backoff {
 
     /// What decides the future.
     pub(super) fn digest(&self) -> u64 {
-        self.waits.iter().fold(self.slept_ms, |digest, waits| digest << 8 ^ u64::from(*waits))
+        let [others @ .., disk_full] = self.waits;
+        others.iter().fold(self.slept_ms + u64::from(disk_full), |digest, waits| {
+            digest << 8 ^ u64::from(*waits)
+        })
     }
 }
 

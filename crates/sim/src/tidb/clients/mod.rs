@@ -242,6 +242,7 @@ impl ClientRegion {
                 }
                 RequestError::NoLeader => (route.turn(), Some(Cause::RegionScheduling)),
                 RequestError::RecoveryInProgress => (false, Some(Cause::RecoveryInProgress)),
+                RequestError::DiskFull => (true, Some(Cause::DiskFull)),
                 RequestError::Merging => (true, Some(Cause::RegionScheduling)),
             };
             if !keeps {

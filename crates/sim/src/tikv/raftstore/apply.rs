@@ -238,6 +238,7 @@ impl PeerFsm {
             ScheduleStep::ChangePeerV2(changes) => {
                 self.propose_change(changes, cause, ctx);
             }
+            ScheduleStep::TransferLeader(to) if self.is_too_full_to_lead(*to, &ctx.disks) => {}
             ScheduleStep::TransferLeader(to) if self.force_leader.is_none() => {
                 self.wake(ctx);
                 let to = to.id.0;

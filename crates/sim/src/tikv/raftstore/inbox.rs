@@ -89,6 +89,7 @@ impl Store {
         };
         self.with_peer(region, ctx, |peer, ctx, out| peer.on_message(envelope, ctx, out));
         if let Some((range, cause)) = snapshot {
+            self.measured_mib = None;
             self.destroy_merged_by_snapshot(&range, cause, ctx);
         }
     }

@@ -4,6 +4,7 @@
 //! which the store empties into its raft client, PD, or the tombstone.
 
 mod apply;
+mod disk_full;
 mod force_leader;
 mod hibernate;
 mod inbox;
@@ -71,6 +72,8 @@ pub struct Store {
     /// The number of its latest process, and whether that runs.
     incarnation: u64,
     running: bool,
+    /// The event since which its process waits for PD, before it counts as running.
+    pub(crate) waiting_for_pd: Option<EventId>,
     disk_lost: bool,
     /// The id its machine got when it started on an empty disk.
     replaced_by: Option<StoreId>,
@@ -99,6 +102,9 @@ pub struct Store {
     /// Leaders' terms for which a refusal by a tombstone has been recorded.
     refused: SortedMap<RegionId, u64>,
     failed_resolves_before: u64,
+    /// The size of its replicas, unless one has changed since the last store heartbeat. To add
+    /// them up each time would cost more than all else that hibernated Regions do.
+    measured_mib: Option<u64>,
 }
 
 #[derive(Debug)]
@@ -126,6 +132,7 @@ impl Store {
             meta,
             incarnation: 0,
             running: false,
+            waiting_for_pd: None,
             disk_lost: false,
             replaced_by: None,
             peers: SortedMap::new(),
@@ -141,6 +148,7 @@ impl Store {
             broadcast: SortedMap::new(),
             refused: SortedMap::new(),
             failed_resolves_before: 0,
+            measured_mib: None,
         }
     }
 
@@ -157,6 +165,21 @@ impl Store {
     /// Whether its process runs.
     pub fn is_running(&self) -> bool {
         self.running
+    }
+
+    /// Whether its process was started and has not reached PD yet. It serves nothing until then.
+    pub fn waits_for_pd(&self) -> bool {
+        self.waiting_for_pd.is_some()
+    }
+
+    /// Whether it runs or waits for PD.
+    pub fn has_process(&self) -> bool {
+        self.running || self.waits_for_pd()
+    }
+
+    /// Whether it has never run and has no data.
+    pub(crate) fn is_new(&self) -> bool {
+        self.incarnation == 0 && self.disk.is_empty()
     }
 
     /// The peers it runs, by ascending region id; none while it is stopped.
@@ -238,6 +261,7 @@ impl Store {
     /// A table's keys are deleted; a region that has no others is as small as an empty one then.
     /// TiKV: `UnsafeDestroyRange`.
     pub(crate) fn destroy_table(&mut self, table: TableId) {
+        self.measured_mib = None;
         let (start, end) = (Key::table_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
         for peer in self.peers.values_mut() {
             let region = peer.region();
@@ -276,6 +300,7 @@ impl Store {
         assert!(self.running, "store {} does not run", self.id());
         ctx.network.hang_up(self.id());
         self.running = false;
+        self.measured_mib = None;
         self.failed_resolves_before += self.client.metrics().resolves.failed;
         self.client = RaftClient::new(self.id());
         self.plan = None;
@@ -492,6 +517,7 @@ impl Store {
         let (store, region, epoch) = (self.id(), storage.region.id, storage.region.epoch);
         let mut fsm = PeerFsm::new(store, id, storage, size_mib, cause, ctx);
         fsm.adopt_replication(self.replication.clone(), ctx);
+        self.measured_mib = None;
         self.peers.insert(region, Box::new(fsm));
         ctx.checker.on_created(region, store, id);
         ctx.checker.on_epoch(region, store, id, epoch);
@@ -508,6 +534,7 @@ impl Store {
         ctx: &mut Context,
     ) {
         let Some(mut peer) = self.peers.remove(&region) else { return };
+        self.measured_mib = None;
         peer.fail_requests(RequestOutcome::RegionNotFound, ctx);
         let (id, store) = (peer.id(), self.id());
         let mut region_then = peer.region().clone();
@@ -546,6 +573,7 @@ impl Store {
             }
         }
         for split in out.splits {
+            self.measured_mib = None;
             self.create_split_off(split, ctx);
         }
         for merged in out.merged {
@@ -611,7 +639,8 @@ impl Store {
     /// A leader's digest for the fingerprint, with what the process keeps in memory.
     pub(crate) fn digest(&self, fold: &mut impl FnMut(u64)) {
         fold(self.id().0);
-        fold(u64::from(self.running) << 32 | self.incarnation);
+        let process = u64::from(self.waits_for_pd()) << 1 | u64::from(self.running);
+        fold(process << 32 | self.incarnation);
         fold(u64::from(self.disk_lost) << 63 | self.replaced_by.map_or(0, |store| store.0));
         for peer in self.peers() {
             fold(peer.region_id().0);

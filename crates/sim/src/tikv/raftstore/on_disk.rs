@@ -92,16 +92,30 @@ impl Store {
 
     /// `tikv-ctl unsafe-recover remove-fail-stores`: the members on these stores are struck off the
     /// list that each peer keeps, and the epoch stays. TiKV: `remove_failed_stores`.
-    pub(crate) fn remove_fail_stores(&mut self, asked: &RemoveFailStores) {
+    ///
+    /// Returns the Regions that have changed.
+    pub(crate) fn remove_fail_stores(&mut self, asked: &RemoveFailStores) -> Vec<RegionId> {
+        let mut changed = Vec::new();
         let is_named =
             |region: &RegionId| asked.regions.is_empty() || asked.regions.contains(region);
         let peers = self.disk.iter_mut().filter(|(region, _)| is_named(region));
         for (_, DiskPeer { storage, .. }) in peers {
+            let before = storage.region.clone();
             remove_members(
                 Arc::make_mut(&mut storage.region),
                 &asked.failed,
                 asked.promote_learner,
             );
+            changed.extend((before != storage.region).then_some(before.id));
+        }
+        changed
+    }
+
+    /// `tikv-ctl tombstone`: replaces a peer by a tombstone with the members that PD knows, or else
+    /// with its own. TiKV: `set_region_tombstone`, `set_region_tombstone_by_id`.
+    pub(crate) fn set_tombstone(&mut self, region: RegionId, at_pd: Option<Arc<Region>>) {
+        if let Some(peer) = self.disk.remove(&region) {
+            self.place_tombstone(at_pd.unwrap_or(peer.storage.region), peer.id);
         }
     }
 }

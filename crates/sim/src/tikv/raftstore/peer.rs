@@ -84,6 +84,8 @@ pub struct PeerFsm {
     /// applier is held.
     pub(super) applied_before_snapshot: Option<u64>,
     pub(super) size_mib: u64,
+    /// Whether it has limited replication to followers with full disks.
+    pub(super) throttles: bool,
     pub(super) replication: Replication,
     /// The event that made the peer lead, or brought it about.
     pub(super) cause: Option<EventId>,
@@ -124,7 +126,7 @@ impl PeerFsm {
             max_election_tick: 2 * ELECTION_TICKS,
             applied: storage.applied,
             max_size_per_msg: 1 << 20,
-            max_inflight_msgs: 256,
+            max_inflight_msgs: super::disk_full::MAX_INFLIGHT,
             // A leader that does not hear from a majority steps down, and a peer that was cut off
             // asks before it campaigns, so that it does not depose a healthy leader when it
             // returns.
@@ -159,6 +161,7 @@ impl PeerFsm {
             apply_panicked: false,
             applied_before_snapshot: None,
             size_mib,
+            throttles: false,
             replication: Replication::default(),
             cause,
             change_cause: None,
@@ -477,6 +480,7 @@ impl PeerFsm {
     /// messages to send, entries to write and entries to apply, and counts on each once it is told
     /// that it is done. TiKV: `peer.rs:handle_raft_ready_append`, `on_persist_ready`.
     pub(super) fn handle_ready(&mut self, ctx: &mut Context, out: &mut Outbox) {
+        self.throttle_full_followers(&ctx.disks);
         while self.node.has_ready() {
             let was_leader = self.hibernation.was_leader;
             let mut ready = self.node.ready();

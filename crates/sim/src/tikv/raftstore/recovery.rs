@@ -234,7 +234,8 @@ impl Store {
     pub(crate) fn heartbeat_pd(&mut self, report: Option<StoreReport>, ctx: &mut Context) {
         let region_count = self.peers.len() as u64;
         let (store, replication) = (self.id(), self.replication_state());
-        let heartbeat = StoreHeartbeat { store, region_count, report, replication };
+        let space = self.check_disk(None, ctx);
+        let heartbeat = StoreHeartbeat { store, region_count, space, report, replication };
         let incarnation = self.incarnation();
         if let Some(latency) = ctx.network.latency_to_pd(self.id()) {
             ctx.schedule(latency, Scheduled::StoreHeartbeat(Box::new(heartbeat), incarnation));
@@ -356,7 +357,8 @@ impl PeerFsm {
             }
         } else {
             self.work = None;
-            if self.region().in_joint_state() {
+            // A peer that is no longer force leader leaves the joint state to PD.
+            if self.region().in_joint_state() && self.is_force_leader() {
                 let cause = ctx.events.latest(Subject::Members(self.region_id()));
                 self.propose_change(&[], cause, ctx);
             }

@@ -82,6 +82,7 @@ impl PeerFsm {
             return Err(RequestError::EpochNotMatch);
         }
         match ask {
+            RequestKind::Write if !self.admit_write(ctx, out) => Err(RequestError::DiskFull),
             // The target takes the source over as PrepareMerge has left it, so nothing may follow.
             // TiKV: `peer.rs:propose_normal`.
             RequestKind::Write if self.merge_state().is_some() => Err(RequestError::Merging),
@@ -101,7 +102,11 @@ impl PeerFsm {
 
     /// One write at the leader, by command.
     pub(crate) fn put(&mut self, ctx: &mut Context, out: &mut Outbox) {
-        if self.is_leader() && self.force_leader.is_none() && self.merge_state().is_none() {
+        if self.is_leader()
+            && self.force_leader.is_none()
+            && self.merge_state().is_none()
+            && self.admit_write(ctx, out)
+        {
             let table = self.region().start.table().unwrap_or(TableId(0));
             self.propose_write(table, ctx, out);
         }

@@ -120,6 +120,7 @@ impl PeerFsm {
         let mut rows = rows.share(&parts.collect::<Vec<&Region>>());
         self.node.mut_store().rows = rows.pop().expect("what is left of the region is a part");
         let derived = self.change_range(derived, ctx);
+        new.iter().for_each(|part| ctx.checker.on_keys_moved(derived.id, part.id));
         let (leads, size_mib) = (self.is_leader(), self.size_mib);
         let mut cause = ctx.events.latest(crate::proto::event::Subject::Members(derived.id));
         if leads {

@@ -68,6 +68,7 @@ impl Checker {
         forced: bool,
     ) {
         self.one_leader_per_term(region, term, peer, forced);
+        self.suspect_split_brain(region);
         // Its votes were late: a later term has had a leader, whose entries it need not have, and
         // it will commit none.
         if Some(term) < self.newest_term(region) {
@@ -177,10 +178,9 @@ impl Checker {
         }
         let known = history.term_at(index);
         let excused = history.two_leaders_expected;
-        if known != Some(term) && known.is_some() && !excused {
-            let what = format!(
-                "region {region} applied entry {index} of term {term} and of term {known:?}"
-            );
+        if let Some(known) = known.filter(|known| *known != term && !excused) {
+            let what =
+                format!("region {region} applied entry {index} of term {term} and of term {known}");
             self.report(Broken::region(Invariant::StateMachineSafety, region, what));
         }
     }
@@ -231,6 +231,7 @@ impl Checker {
         after: &Region,
         changes: &[PeerChange],
     ) {
+        self.suspect_split_brain(after.id);
         let lawful = match changes {
             [] => before.in_joint_state() && !after.in_joint_state(),
             [_] => !before.in_joint_state() && !after.in_joint_state(),

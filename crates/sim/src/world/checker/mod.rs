@@ -6,7 +6,7 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use history::History;
 
-use crate::base::ids::{PeerId, RegionId, StoreId};
+use crate::base::ids::{EventId, PeerId, RegionId, StoreId};
 use crate::base::region::RegionEpoch;
 use crate::base::store::StoreStatus;
 use crate::proto::event::EventKind;
@@ -26,6 +26,12 @@ pub(crate) struct Checker {
     replaced: SortedSet<StoreId>,
     /// Those of them that were started again.
     returned: SortedSet<StoreId>,
+    /// Regions that `tikv-ctl` has changed past Raft, each with the last such command.
+    edited: SortedMap<RegionId, EventId>,
+    /// Regions that may have two leaders, and whose leader or members have just changed.
+    split_brain_suspects: Vec<RegionId>,
+    /// Regions that were found with two leaders.
+    pub(crate) split_brain: SortedSet<RegionId>,
     broken: Vec<Broken>,
     /// How many of them have been emitted as events.
     emitted: usize,
@@ -39,17 +45,14 @@ impl Checker {
         if let EventKind::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } = kind {
             self.given_up.insert(*store);
         }
-        // What is split off a region that a recovery has replaced is replaced, too; and so are the
-        // keys that another region takes over from it.
-        if let EventKind::RegionSplit { region, new, .. } = kind
-            && self.expects_two_leaders(region.id)
-        {
-            new.iter().for_each(|part| self.expect_two_leaders(part.id));
-        }
-        if let EventKind::RegionsMerged { region, source, .. } = kind
-            && self.expects_two_leaders(*source)
-        {
-            self.expect_two_leaders(region.id);
+    }
+
+    /// A split or merge passes keys on. If their Region was replaced by force, so is the heir.
+    pub(crate) fn on_keys_moved(&mut self, from: RegionId, to: RegionId) {
+        if let Some(command) = self.edit_of(from) {
+            self.on_edited(to, command);
+        } else if self.expects_two_leaders(from) {
+            self.expect_two_leaders(to);
         }
     }
 
@@ -61,9 +64,14 @@ impl Checker {
         counted_on: &SortedSet<StoreId>,
     ) {
         for store in stores.filter(|store| !counted_on.contains(store)) {
-            self.given_up.insert(store);
-            self.replaced.insert(store);
+            self.on_replaced(store);
         }
+    }
+
+    /// Regions go on by force without the peers of this store.
+    pub(crate) fn on_replaced(&mut self, store: StoreId) {
+        self.given_up.insert(store);
+        self.replaced.insert(store);
     }
 
     /// A store that was given up is started again: its peers may still hold majorities that a
@@ -71,6 +79,33 @@ impl Checker {
     pub(crate) fn on_return(&mut self, store: StoreId, regions: impl Iterator<Item = RegionId>) {
         self.returned.insert(store);
         regions.for_each(|region| self.expect_two_leaders(region));
+    }
+
+    /// `tikv-ctl` has changed a Region on one disk. No invariant is promised for it from now on.
+    pub(crate) fn on_edited(&mut self, region: RegionId, command: EventId) {
+        self.edited.insert(region, command);
+        self.expect_two_leaders(region);
+    }
+
+    /// The last command of `tikv-ctl` that changed the Region.
+    pub(crate) fn edit_of(&self, region: RegionId) -> Option<EventId> {
+        self.edited.get(&region).copied()
+    }
+
+    /// Whether `tikv-ctl` has changed any Region.
+    pub(crate) fn has_edits(&self) -> bool {
+        !self.edited.is_empty()
+    }
+
+    fn suspect_split_brain(&mut self, region: RegionId) {
+        if self.expects_two_leaders(region) {
+            self.split_brain_suspects.push(region);
+        }
+    }
+
+    /// Takes a Region that has to be checked for two leaders.
+    pub(crate) fn next_split_brain_suspect(&mut self) -> Option<RegionId> {
+        self.split_brain_suspects.pop()
     }
 
     /// The stores that were given up and started again.
@@ -94,7 +129,8 @@ impl Checker {
     }
 
     pub(crate) fn report(&mut self, broken: Broken) {
-        if !self.broken.contains(&broken) {
+        let is_edited = broken.region.is_some_and(|region| self.edited.contains_key(&region));
+        if !is_edited && !self.broken.contains(&broken) {
             self.broken.push(broken);
         }
     }

@@ -138,6 +138,7 @@ impl PeerFsm {
             region.start = source.start.clone();
         }
         let region = self.change_range(region, ctx);
+        ctx.checker.on_keys_moved(source.id, region.id);
         let mut cause = ctx.events.latest(Subject::Members(source.id));
         if self.is_leader() {
             let why = self.change_cause.take().into_iter().chain(cause);
@@ -190,6 +191,7 @@ impl Store {
             && let Some(peer) = self.peers.get_mut(&target)
         {
             peer.size_mib += size;
+            self.measured_mib = None;
             peer.node.mut_store().rows.take_in(rows);
         }
         self.with_peer(target, ctx, PeerFsm::on_source_ready);

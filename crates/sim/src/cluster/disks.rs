@@ -1,0 +1,73 @@
+//! How full the disks of a cluster are, and the commands that fill and resize them.
+
+use super::Cluster;
+use crate::base::disk::{DiskSpace, GIB};
+use crate::base::ids::{EventId, RegionId, StoreId};
+use crate::base::limits::MAX_COUNT;
+use crate::proto::command::{Command, MachineCommand};
+use crate::proto::fault::FaultRefusal;
+use crate::proto::health::HealthIssue;
+use crate::proto::refusal::Refusal;
+
+impl Cluster {
+    /// The space on a store's disk now. PD knows it only from the last heartbeat.
+    pub fn disk(&self, store: StoreId) -> Option<DiskSpace> {
+        Some(self.ctx.disks.space(store, self.stores.get(&store)?.used_mib()))
+    }
+
+    /// Whether full disks keep a Region from taking writes, whichever of its voters leads.
+    pub fn refuses_writes_for_space(&self, region: RegionId) -> bool {
+        let disks = &self.ctx.disks;
+        disks.is_any_full()
+            && self.leader_of(region).is_some_and(|leader| !leader.has_quorum_with_space(disks))
+    }
+
+    /// The running stores that have found their disks full.
+    pub(super) fn full_stores(&self) -> impl Iterator<Item = StoreId> {
+        self.ctx.disks.full_stores().filter(|store| self.stores[store].is_running())
+    }
+
+    /// The commands that make full disks large enough. Nobody knows which files may be deleted.
+    pub(super) fn enlarge_full_disks(&self, issues: &[HealthIssue]) -> Vec<Command> {
+        let enlarge = |store| {
+            let DiskSpace { capacity_mib, used_mib, .. } = self.disk(store)?;
+            let mib = (2 * capacity_mib.max(used_mib)).max(100 * GIB);
+            let helps = mib <= MAX_COUNT && !self.is_paused(store);
+            helps.then_some(Command::Machine(MachineCommand::ResizeDisk { store, mib }))
+        };
+        let full =
+            self.full_stores().filter(|store| issues.contains(&HealthIssue::DiskFull(*store)));
+        full.filter_map(enlarge).collect()
+    }
+
+    pub(super) fn check_fill_disk(&self, store: StoreId, percent: u64) -> Result<(), Refusal> {
+        self.known(store)?;
+        if percent <= 100 { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
+    }
+
+    pub(super) fn check_resize_disk(&self, store: StoreId, mib: u64) -> Result<(), Refusal> {
+        let space = self.disk(store).ok_or(Refusal::UnknownStore(store))?;
+        let fits = space.capacity_mib - space.available_mib <= mib;
+        if fits { Ok(()) } else { Err(FaultRefusal::DiskOverfull(store).into()) }
+    }
+
+    pub(super) fn fill_disk(&mut self, store: StoreId, percent: u64, cause: EventId) {
+        let space = self.disk(store).expect("the command was checked");
+        self.ctx.disks.fill(store, space, percent);
+        self.notice_disk(store, cause);
+    }
+
+    pub(super) fn resize_disk(&mut self, store: StoreId, mib: u64, cause: EventId) {
+        self.ctx.disks.resize(store, mib);
+        self.notice_disk(store, cause);
+    }
+
+    fn notice_disk(&mut self, id: StoreId, cause: EventId) {
+        let is_paused = self.is_paused(id);
+        if let Some(store) =
+            self.stores.get_mut(&id).filter(|store| store.is_running() && !is_paused)
+        {
+            store.check_disk(Some(cause), &mut self.ctx);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! Resolves the names in a command that depend on earlier ones: files, and tables after `USE`.
+
+use std::borrow::Cow;
+
+use super::Cluster;
+use crate::proto::command::{Command, TableCommand};
+use crate::proto::file::FileCommand;
+use crate::proto::refusal::Refusal;
+
+impl Cluster {
+    /// The command with the content of its file, and with the database of its table.
+    ///
+    /// # Errors
+    /// There is no such file, or no database is selected.
+    pub fn resolve<'a>(&self, command: &'a Command) -> Result<Cow<'a, Command>, Refusal> {
+        if let Command::File(FileCommand::Read(name, reader)) = command {
+            let document = self.files.get(name).ok_or_else(|| Refusal::NoFile(name.clone()))?;
+            let resolved = reader.command(document.clone());
+            return resolved.map(Cow::Owned).ok_or_else(|| Refusal::WrongFile(name.clone()));
+        }
+        if !matches!(command, Command::Table(_) | Command::SetTiflashReplica { .. }) {
+            return Ok(Cow::Borrowed(command));
+        }
+        let mut command = command.clone();
+        if let Command::SetTiflashReplica { table, .. }
+        | Command::Table(
+            TableCommand::Create { table, .. }
+            | TableCommand::Drop { table, .. }
+            | TableCommand::Place { table, .. }
+            | TableCommand::Split { table, .. },
+        ) = &mut command
+        {
+            *table = self.tidb.qualified(table)?;
+        }
+        Ok(Cow::Owned(command))
+    }
+}

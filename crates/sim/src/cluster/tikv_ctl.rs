@@ -1,0 +1,140 @@
+//! The commands of `tikv-ctl` that change the disk of a stopped store. They bypass Raft, so its
+//! guarantees end for the Regions that they touch.
+//! TiKV: `cmd/tikv-ctl/src/executor.rs`, `src/server/debug.rs`.
+
+use std::sync::Arc;
+
+use super::Cluster;
+use crate::base::ids::{EventId, PeerId, RegionId, StoreId};
+use crate::base::region::{Peer, PeerRole, Region, RegionEpoch};
+use crate::proto::command::RemoveFailStores;
+use crate::proto::event::EventKind;
+use crate::proto::refusal::{DiskFault, Refusal, StartFault};
+use crate::tikv::raftstore::Store;
+
+impl Cluster {
+    /// Whether `tikv-ctl` has changed the Region, or created another one with its keys.
+    pub fn is_edited(&self, region: RegionId) -> bool {
+        self.ctx.checker.edit_of(region).is_some()
+    }
+
+    pub(super) fn remove_fail_stores(&mut self, asked: &RemoveFailStores, cause: EventId) {
+        let store = self.stores.get_mut(&asked.store).expect("the command was checked");
+        let changed = store.remove_fail_stores(asked);
+        changed.iter().for_each(|region| self.ctx.checker.on_edited(*region, cause));
+        // PD is not told, but no advice may start these stores again.
+        let failed = asked.failed.iter().filter_map(|id| self.stores.get(id));
+        for store in failed.filter(|store| !store.is_running()) {
+            if changed.iter().any(|region| store.has_peer_on_disk(*region)) {
+                self.ctx.checker.on_replaced(store.id());
+            }
+        }
+    }
+
+    /// The Region that `recreate-region` would write: the range that PD knows, under a new ID and
+    /// the next version, so that its first heartbeat replaces the lost one.
+    pub(super) fn recreated_region(
+        &self,
+        store: StoreId,
+        lost: RegionId,
+    ) -> Result<Region, Refusal> {
+        let refused = |fault| Refusal::Disk { store, fault };
+        let disk = self.open_disk(store)?;
+        let lost = self.region_at_pd(lost)?.ok_or(refused(DiskFault::NothingToRecreate(lost)))?;
+        let id = self.pd.next_store_id().0;
+        let new = Region {
+            id: RegionId(id),
+            epoch: RegionEpoch { version: lost.epoch.version + 1, conf_ver: 1 },
+            peers: vec![Peer { id: PeerId(id + 1), store, role: PeerRole::Voter }],
+            ..Region::clone(lost)
+        };
+        match disk.regions_here().find(|here| here.overlaps(&new)) {
+            Some(here) if (&here.start, &here.end) == (&new.start, &new.end) => {
+                Err(refused(DiskFault::StillExists(new.id)))
+            }
+            Some(here) => Err(refused(DiskFault::Overlap(here.id))),
+            None => Ok(new),
+        }
+    }
+
+    pub(super) fn recreate_region(&mut self, store: StoreId, lost: RegionId, cause: EventId) {
+        let new = Arc::new(self.recreated_region(store, lost).expect("the command was checked"));
+        let peer = new.peers[0].id;
+        self.pd.reserve_id(peer.0);
+        let disk = self.stores.get_mut(&store).expect("the command was checked");
+        disk.place_peer(new.clone(), peer, 1);
+        self.ctx.checker.on_epoch(new.id, store, peer, new.epoch);
+        // tikv-ctl does not ask whether other stores still have these keys.
+        let everywhere = self.stores.values().flat_map(Store::regions_here);
+        for region in everywhere.filter(|old| !old.peers.is_empty() && old.overlaps(&new)) {
+            self.ctx.checker.on_edited(region.id, cause);
+        }
+        self.ctx.client_stats.lose_range(&new);
+        self.ctx.emit(EventKind::EmptyRegionCreated(new), [cause]);
+    }
+
+    pub(super) fn check_tombstone(
+        &self,
+        store: StoreId,
+        regions: &[RegionId],
+        force: bool,
+    ) -> Result<(), Refusal> {
+        let refused = |fault| Err(Refusal::Disk { store, fault });
+        let disk = self.open_disk(store)?;
+        let peer = |region: &Region| region.peer_on(store).map(|peer| peer.id);
+        for &region in regions {
+            let at_pd = if force { None } else { self.region_at_pd(region)? };
+            match (disk.region_on_disk(region), at_pd) {
+                (_, None) if !force => return refused(DiskFault::NotInPd(region)),
+                (None, _) if disk.tombstone_of(region).is_none() => {
+                    return refused(DiskFault::NoLocalState { region, force });
+                }
+                (Some(here), Some(at_pd)) if at_pd.epoch.conf_ver <= here.epoch.conf_ver => {
+                    return refused(DiskFault::SameMembers(region));
+                }
+                (Some(here), Some(at_pd)) if peer(at_pd) == peer(here) => {
+                    return refused(DiskFault::StillMember(region));
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn tombstone(
+        &mut self,
+        store: StoreId,
+        regions: &[RegionId],
+        force: bool,
+        cause: EventId,
+    ) {
+        let disk = self.stores.get_mut(&store).expect("the command was checked");
+        for &region in regions {
+            let at_pd = self.pd.region(region).filter(|_| !force);
+            disk.set_tombstone(region, at_pd.map(|info| info.region.clone()));
+            if force {
+                self.ctx.checker.on_edited(region, cause);
+            }
+        }
+    }
+
+    fn open_disk(&self, id: StoreId) -> Result<&Store, Refusal> {
+        let store = self.known(id)?;
+        if let Some(by) = store.replaced_by() {
+            Err(StartFault::Replaced { store: id, by }.into())
+        } else if store.is_running() {
+            Err(Refusal::Disk { store: id, fault: DiskFault::InUse })
+        } else if store.has_lost_disk() {
+            Err(Refusal::Disk { store: id, fault: DiskFault::NoData })
+        } else {
+            Ok(store)
+        }
+    }
+
+    fn region_at_pd(&self, region: RegionId) -> Result<Option<&Arc<Region>>, Refusal> {
+        match self.pd.silence() {
+            Some(fault) => Err(Refusal::Pd(fault)),
+            None => Ok(self.pd.region(region).map(|info| &info.region)),
+        }
+    }
+}

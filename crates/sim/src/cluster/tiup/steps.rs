@@ -1,0 +1,290 @@
+//! The steps of TiUP's jobs. Each acts through the commands that an operator has, too.
+
+use super::TiupJob;
+use crate::base::ids::{EventId, Millis, SECOND, StoreId};
+use crate::base::release::Release;
+use crate::base::store::{StoreMeta, StoreState};
+use crate::cluster::Cluster;
+use crate::pd::leader::PdState;
+use crate::proto::command::{Command, PdCommand, Scheduler};
+use crate::proto::fault::Node;
+use crate::proto::refusal::{Refusal, StartFault};
+use crate::proto::setting::Setting;
+use crate::proto::tiup::{NewNode, TiupFault, host_and_port, node_id};
+use crate::tikv::raftstore::Store;
+
+/// How long a process may take to open its port. TiUP: `--wait-timeout`.
+const START_TIMEOUT_MS: u64 = 120 * SECOND;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    Stop(Vec<StoreId>),
+    Start(Vec<StoreId>),
+    AwaitUp(Vec<StoreId>),
+    /// The time that a process needs to restart.
+    Pause,
+    StopPd,
+    StartPd,
+    /// In a rolling restart, a follower takes over.
+    SyncPd,
+    AwaitPd,
+    Install(Release),
+    RaiseLimits,
+    Evict {
+        id: StoreId,
+        timeout_ms: u64,
+    },
+    AwaitEvicted {
+        id: StoreId,
+        timeout_ms: u64,
+    },
+    EndEviction(StoreId),
+    /// `last` is the store's number of leaders, and since when it has had them.
+    AwaitLeaders {
+        id: StoreId,
+        last: Option<(usize, Millis)>,
+    },
+    /// Asks PD to take the store offline.
+    Delete(StoreId),
+    MarkScaledIn(Vec<StoreId>),
+    /// Stops the process and deletes its data.
+    Destroy(StoreId),
+    /// Removes nodes from the topology.
+    Forget(Vec<StoreId>),
+    RemoveTombstone,
+    Deploy(Vec<NewNode>),
+    RefreshConfig(Vec<StoreId>),
+}
+
+pub(super) enum Progress {
+    Done,
+    Waiting,
+}
+
+/// The nodes of a component are handled in parallel, so an error does not keep the others back.
+fn in_parallel<T>(items: &[T], run: impl FnMut(&T) -> Result<(), Refusal>) -> Result<(), Refusal> {
+    let results: Vec<_> = items.iter().map(run).collect();
+    results.into_iter().collect()
+}
+
+impl Cluster {
+    pub(super) fn run_step(
+        &mut self,
+        step: &mut Step,
+        job: &mut TiupJob,
+    ) -> Result<Progress, Refusal> {
+        let (cause, waited) = (job.cause, self.ctx.now.since(job.since));
+        let await_start = |late: Option<String>| match late {
+            None => Ok(Progress::Done),
+            Some(_) if waited < START_TIMEOUT_MS => Ok(Progress::Waiting),
+            Some(node) => Err(TiupFault::StartTimeout(node).into()),
+        };
+        let is_pd_stopped = self.pd.presence() == PdState::Stopped;
+        match step {
+            Step::Stop(ids) => in_parallel(ids, |id| self.stop_node(*id, job))?,
+            Step::Start(ids) => in_parallel(ids, |id| self.start_node(*id, job))?,
+            Step::AwaitUp(ids) => {
+                let late = ids.iter().find(|id| !self.node(**id).is_running());
+                return await_start(late.map(|id| self.node_id(*id)));
+            }
+            Step::AwaitPd => {
+                return await_start((!self.pd.has_leader()).then(|| "pd:2379".to_owned()));
+            }
+            Step::Pause if waited == 0 => return Ok(Progress::Waiting),
+            Step::StopPd if !is_pd_stopped => {
+                job.output.push("Stopping component pd".to_owned());
+                self.attempt(PdCommand::StopPd, cause)?;
+            }
+            Step::StartPd if is_pd_stopped => {
+                job.output.push("Starting component pd".to_owned());
+                self.attempt(PdCommand::StartPd, cause)?;
+            }
+            Step::Pause | Step::StopPd | Step::StartPd => {}
+            Step::SyncPd => self.pd.sync_next_leader(),
+            Step::Install(release) => self.attempt(Command::SetKnobs(release.knobs()), cause)?,
+            Step::RaiseLimits => self.raise_limits(job),
+            Step::Evict { timeout_ms, .. } if !self.pd.has_leader() && waited < *timeout_ms => {
+                return Ok(Progress::Waiting);
+            }
+            Step::Evict { id, .. } => self.evict(*id, job)?,
+            Step::AwaitEvicted { id, timeout_ms } => {
+                if 0 < job.leaders && self.leader_count(*id) != Some(0) {
+                    if waited < *timeout_ms {
+                        return Ok(Progress::Waiting);
+                    }
+                    let node = self.node_id(*id);
+                    job.output.push(format!("Ignore evicting store leader from {node}, timed out"));
+                }
+            }
+            Step::EndEviction(id) => self.end_eviction(*id, cause)?,
+            Step::AwaitLeaders { id, last } => return Ok(self.await_leaders(*id, last, job)),
+            Step::Delete(id) => {
+                if let Some(store) = self.id_in_pd(*id)? {
+                    self.attempt(PdCommand::DeleteStore(store), cause)?;
+                }
+            }
+            Step::MarkScaledIn(ids) => {
+                for id in ids {
+                    self.tiup.scaled_in.insert(self.node(*id).meta().address.clone());
+                }
+            }
+            Step::Destroy(id) => {
+                self.stop_node(*id, job)?;
+                job.output.push(format!("Destroying instance {}", self.node_id(*id)));
+                self.attempt(Command::LoseDisk(*id), cause)?;
+            }
+            Step::Forget(ids) => ids.iter().for_each(|id| self.forget_node(*id)),
+            Step::RemoveTombstone => self.erase_tombstones(cause)?,
+            Step::Deploy(nodes) => in_parallel(nodes, |node| self.deploy(node, job))?,
+            Step::RefreshConfig(ids) => self.reach(ids)?,
+        }
+        Ok(Progress::Done)
+    }
+
+    /// Like [`Cluster::apply`], but as a part of the command `cause`.
+    pub(super) fn attempt(
+        &mut self,
+        command: impl Into<Command>,
+        cause: EventId,
+    ) -> Result<(), Refusal> {
+        let command = command.into();
+        self.admit(&command)?;
+        self.carry_out(&command, cause);
+        Ok(())
+    }
+
+    /// The store on a node's machine, which has another ID after a start on an empty disk.
+    pub(super) fn node(&self, id: StoreId) -> &Store {
+        let store = self.stores.get(&id).expect("no store leaves the simulation");
+        store.replaced_by().filter(|by| *by != id).map_or(store, |by| self.node(by))
+    }
+
+    fn node_id(&self, id: StoreId) -> String {
+        let meta = self.node(id).meta();
+        node_id(meta.engine, &meta.address)
+    }
+
+    fn host(&self, id: StoreId) -> String {
+        host_and_port(&self.node(id).meta().address).0.to_owned()
+    }
+
+    fn id_in_pd(&self, id: StoreId) -> Result<Option<StoreId>, Refusal> {
+        Ok(self.record_of_node(self.node(id).meta())?.map(|record| record.meta.id))
+    }
+
+    pub(super) fn reach(&self, ids: &[StoreId]) -> Result<(), Refusal> {
+        let cut_off = ids.iter().find(|id| !self.ctx.network.carries(**id, Node::Pd));
+        cut_off.map_or(Ok(()), |id| Err(TiupFault::Unreachable(self.host(*id)).into()))
+    }
+
+    fn stop_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
+        self.reach(&[id])?;
+        if !self.node(id).has_process() {
+            return Ok(());
+        }
+        job.output.push(format!("Stopping instance {}", self.node_id(id)));
+        self.attempt(Command::StopStores(vec![self.node(id).id()]), job.cause)
+    }
+
+    /// A store that PD refuses fails at once and with its own error, not after TiUP's timeout.
+    fn start_node(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
+        self.reach(&[id])?;
+        // Another command may have destroyed the node since this one began.
+        if self.tiup.removed.contains(&id) {
+            return Err(Refusal::UnknownAddress(self.node_id(id)));
+        }
+        if self.node(id).has_process() {
+            return Ok(());
+        }
+        job.output.push(format!("Starting instance {}", self.node_id(id)));
+        self.attempt(Command::StartStores(vec![self.node(id).id()]), job.cause)
+    }
+
+    pub(super) fn new_store(&self, node: &NewNode) -> StoreMeta {
+        let NewNode { engine, address, labels } = node.clone();
+        StoreMeta { id: self.pd.next_store_id(), engine, address, labels }
+    }
+
+    /// The topology is saved before the start, so a node that PD refuses stays in it.
+    fn deploy(&mut self, node: &NewNode, job: &mut TiupJob) -> Result<(), Refusal> {
+        let meta = self.new_store(node);
+        if self.stores.contains_key(&meta.id) {
+            return Err(StartFault::Exists(meta.id).into());
+        }
+        self.place_store(&meta);
+        self.pd.reserve_id(meta.id.0);
+        self.start_node(meta.id, job)
+    }
+
+    fn forget_node(&mut self, id: StoreId) {
+        let address = self.node(id).meta().address.clone();
+        let here = self.stores.values().filter(|store| store.meta().address == address);
+        self.tiup.removed.extend(here.map(Store::id));
+        self.tiup.scaled_in.remove(&address);
+    }
+
+    fn erase_tombstones(&mut self, cause: EventId) -> Result<(), Refusal> {
+        self.attempt(PdCommand::RemoveTombstone, cause)?;
+        let left = self.pd.stores().values().filter(|record| record.state == StoreState::Tombstone);
+        let left: Vec<StoreId> = left.map(|record| record.meta.id).collect();
+        if left.is_empty() { Ok(()) } else { Err(Refusal::TombstonesHoldRegions(left)) }
+    }
+
+    /// Even a limit that an operator has set to 0 is raised.
+    /// TiUP: `operation/upgrade.go:increaseScheduleLimit`.
+    fn raise_limits(&mut self, job: &mut TiupJob) {
+        let config = *self.pd.config();
+        let mut raise = |setting: fn(u64) -> Setting, old: u64, by: u64| {
+            let new = old.max(old.saturating_add(by).min(2 * by));
+            if self.attempt(PdCommand::Set(setting(new)), job.cause).is_ok() {
+                job.restore.push(setting(old));
+            }
+        };
+        raise(Setting::LeaderScheduleLimit, config.leader_schedule_limit, 32);
+        raise(Setting::RegionScheduleLimit, config.region_schedule_limit, 512);
+    }
+
+    /// TiUP reads the store's own metrics, not PD's count. TiUP: `spec/tikv.go:genLeaderCounter`.
+    fn leader_count(&self, id: StoreId) -> Option<usize> {
+        let store = self.node(id);
+        let answers = store.is_running() && !self.is_paused(id) && self.reach(&[id]).is_ok();
+        answers.then(|| store.peers().filter(|peer| peer.is_leader()).count())
+    }
+
+    /// TiUP: `spec/tikv.go:PreRestart`, `pdapi.go:EvictStoreLeader`.
+    fn evict(&mut self, id: StoreId, job: &mut TiupJob) -> Result<(), Refusal> {
+        let count = self.leader_count(id).ok_or_else(|| TiupFault::NoLeaderCount(self.host(id)))?;
+        job.leaders = 0;
+        let Some(store) = self.id_in_pd(id)?.filter(|_| 0 < count) else { return Ok(()) };
+        job.leaders = count;
+        job.output.push(format!("Evicting {count} leaders from store {}...", self.node_id(id)));
+        self.attempt(PdCommand::AddScheduler(Scheduler::EvictLeader(store)), job.cause)
+    }
+
+    /// An eviction that an operator has added ends, too. TiUP: `pdapi.go:RemoveStoreEvict`.
+    fn end_eviction(&mut self, id: StoreId, cause: EventId) -> Result<(), Refusal> {
+        let store = self.id_in_pd(id)?.ok_or_else(|| TiupFault::NoStore(self.node_id(id)))?;
+        match self.attempt(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)), cause) {
+            Err(Refusal::SchedulerNotFound) => Ok(()),
+            other => other,
+        }
+    }
+
+    /// A store with many leaders gets two thirds of them back first, as long as they keep coming.
+    /// TiUP: `pdapi.go:RecoverStoreLeader`.
+    fn await_leaders(
+        &self,
+        id: StoreId,
+        last: &mut Option<(usize, Millis)>,
+        job: &TiupJob,
+    ) -> Progress {
+        let (now, count) = (self.ctx.now, self.leader_count(id).unwrap_or_default());
+        let changed = last.filter(|(last, _)| *last == count).map_or(now, |(_, at)| at);
+        *last = Some((count, changed));
+        let gives_up = 10 * SECOND <= now.since(changed) || 400 * SECOND <= now.since(job.since);
+        match job.leaders < 200 || job.leaders * 2 / 3 <= count || gives_up {
+            true => Progress::Done,
+            false => Progress::Waiting,
+        }
+    }
+}

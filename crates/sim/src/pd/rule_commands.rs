@@ -1,0 +1,130 @@
+//! Commands that change placement rules, directly or through the replication configuration.
+//! PD: `server/api/rule.go`, `server/server.go:SetReplicationConfig`.
+
+use std::sync::Arc;
+
+use super::Pd;
+use crate::base::ids::{EventId, Millis};
+use crate::base::limits::Limit;
+use crate::proto::config_fault::ConfigFault;
+use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
+use crate::proto::refusal::Refusal;
+
+impl Pd {
+    /// All rule groups, in the order in which they are applied.
+    pub fn rule_groups(&self) -> Vec<RuleGroup> {
+        let mut groups: Vec<RuleGroup> = self.rules.groups().into_values().collect();
+        groups.sort_by_key(|group| group.index);
+        groups
+    }
+
+    /// All rules as they would be after a change.
+    pub(crate) fn rules_after(&self, change: &RuleChange) -> Vec<Arc<Rule>> {
+        self.rules.changed(change, None).all().to_vec()
+    }
+
+    pub(super) fn check_rules(&self, change: &RuleChange) -> Result<(), Refusal> {
+        match change {
+            RuleChange::Set(rule) => {
+                if rule.is_default() {
+                    self.check_replication_config(|config| config.count = rule.count)?;
+                }
+                self.check_rule(&rule.group.id, rule)?;
+            }
+            RuleChange::Batch(rules) => {
+                let mut written = rules.iter().filter(|rule| 0 < rule.count);
+                written.try_for_each(|rule| self.check_rule(&rule.group.id, rule))?;
+            }
+            RuleChange::SetBundles { bundles, .. } => {
+                for bundle in bundles {
+                    let group = &bundle.group.id;
+                    bundle.rules.iter().try_for_each(|rule| self.check_rule(group, rule))?;
+                }
+            }
+            RuleChange::Delete { .. }
+            | RuleChange::SetGroup(_)
+            | RuleChange::DeleteGroup(_)
+            | RuleChange::DeleteBundle(_) => {}
+        }
+        Ok(self.rules.changed(change, None).check()?)
+    }
+
+    /// Checks one rule by itself. PD: `RuleManager.AdjustRule`.
+    fn check_rule(&self, group: &str, rule: &Rule) -> Result<(), Refusal> {
+        let Rule { id, start, end, count, .. } = rule;
+        let has_store = self.stores.values().any(|store| rule.admits(&store.meta));
+        let fault = if !end.is_empty() && end <= start {
+            "endKey should be greater than startKey".to_owned()
+        } else if !start.is_empty() && !start.is_encoded() {
+            "start key should be encoded in table mode".to_owned()
+        } else if !end.is_empty() && !end.is_encoded() {
+            "end key should be encoded in table mode".to_owned()
+        } else if !rule.group.id.is_empty() && rule.group.id != group {
+            format!("rule group {} does not match group ID {group}", rule.group.id)
+        } else if group.is_empty() {
+            "group ID should not be empty".to_owned()
+        } else if id.is_empty() {
+            "ID should not be empty".to_owned()
+        } else if *count == 0 {
+            "invalid count 0".to_owned()
+        } else if rule.role == RuleRole::Leader && 1 < *count {
+            format!("define multiple leaders by count {count}")
+        } else if !has_store && !self.stores.is_empty() {
+            format!("rule '{id}' from rule group '{group}' can not match any store")
+        } else if rule.role != RuleRole::Learner && rule.allows_tiflash() {
+            return Err(ConfigFault::NotSimulated("voters on TiFlash stores").into());
+        } else {
+            return Limit::RuleCount.check(*count).map_err(Refusal::Limit);
+        };
+        Err(ConfigFault::RuleContent(fault).into())
+    }
+
+    pub(super) fn change_rules(&mut self, now: Millis, change: &RuleChange, cause: EventId) {
+        self.rules = self.rules.changed(change, Some(cause));
+        self.mark_all(now, Some(cause));
+    }
+
+    /// Checks a change of `max-replicas`, `location-labels` or `isolation-level`. PD copies them
+    /// to the rule `pd/default`, and refuses if that would overwrite a change of the rule.
+    pub(super) fn check_replication_config(
+        &self,
+        change: impl FnOnce(&mut Rule),
+    ) -> Result<(), Refusal> {
+        let old = &self.rules.config;
+        let mut new = old.clone();
+        change(&mut new);
+        if !new.isolation_level.is_empty() && !new.location_labels.contains(&new.isolation_level) {
+            return Err(Refusal::IsolationLevel);
+        }
+        let covers_all = |rule: &&Rule| rule.start.is_empty() && rule.end.is_empty();
+        match self.rules.default_rule().filter(covers_all) {
+            _ if new == *old => Ok(()),
+            None => Err(ConfigFault::NoDefaultRule.into()),
+            Some(rule) if !agrees(rule, old) => Err(ConfigFault::DefaultRuleDiffers.into()),
+            Some(_) => Ok(()),
+        }
+    }
+
+    pub(super) fn set_replication_config(
+        &mut self,
+        now: Millis,
+        cause: EventId,
+        change: impl Fn(&mut Rule),
+    ) {
+        if let Some(rule) =
+            self.rules.default_rule().filter(|rule| agrees(rule, &self.rules.config))
+        {
+            let mut rule = Rule { set_by: Some(cause), ..rule.clone() };
+            change(&mut rule);
+            self.rules.set(rule);
+        }
+        change(&mut self.rules.config);
+        self.mark_all(now, Some(cause));
+    }
+}
+
+fn agrees(rule: &Rule, config: &Rule) -> bool {
+    rule.count == config.count
+        && rule.location_labels == config.location_labels
+        && rule.isolation_level == config.isolation_level
+}

@@ -1,0 +1,90 @@
+//! The labels in PD's record of a store, which `pd-ctl store label` and a restart both write.
+//! PD: `server/cluster/cluster.go:{UpdateStoreLabels, DeleteStoreLabel, putStoreImpl}`.
+
+use super::Pd;
+use crate::base::ids::{EventId, Millis, StoreId};
+use crate::base::release::{PdCommands, RestartLabels};
+use crate::base::sorted::SortedMap;
+use crate::base::store::StoreMeta;
+use crate::proto::config_fault::ConfigFault;
+use crate::proto::setting::LabelChange;
+
+type Labels = SortedMap<String, String>;
+
+impl Pd {
+    /// The labels that a store has after a change.
+    pub(super) fn labels_after(
+        &self,
+        store: StoreId,
+        change: &LabelChange,
+    ) -> Result<Labels, ConfigFault> {
+        let meta = &self.stores.get(&store).ok_or(ConfigFault::InvalidStore(store))?.meta;
+        let mut labels = meta.labels.clone();
+        merge(&mut labels, "engine", meta.label("engine"));
+        match change {
+            LabelChange::Merge(new) | LabelChange::Rewrite(new) => {
+                if matches!(change, LabelChange::Rewrite(_)) {
+                    labels.clear();
+                }
+                for (key, value) in new {
+                    check_label(key, value)?;
+                    merge(&mut labels, key, value);
+                }
+            }
+            LabelChange::Delete(key) => {
+                self.check_offered(PdCommands::DeleteLabel, "store label --delete", "6.3.0")?;
+                labels.remove(key).ok_or_else(|| ConfigFault::NoSuchLabel(key.clone()))?;
+            }
+        }
+        // `StoreMeta` keeps the engine apart from the other labels.
+        match labels.remove("engine").unwrap_or_default() == meta.label("engine") {
+            true => Ok(labels),
+            false => Err(ConfigFault::NotSimulated("a change of the label `engine`")),
+        }
+    }
+
+    /// The labels of a known store that registers again, with those of its configuration.
+    pub(super) fn labels_after_restart(&self, meta: &StoreMeta) -> Labels {
+        let mut labels = self.stores[&meta.id].meta.labels.clone();
+        if self.knobs.restart_labels == RestartLabels::Replaced || labels == meta.labels {
+            return meta.labels.clone();
+        }
+        meta.labels.iter().for_each(|(key, value)| merge(&mut labels, key, value));
+        labels
+    }
+
+    pub(super) fn set_labels(
+        &mut self,
+        now: Millis,
+        store: StoreId,
+        labels: Labels,
+        cause: Option<EventId>,
+    ) {
+        let record = self.stores.get_mut(&store).expect("its labels were just read");
+        if record.meta.labels != labels {
+            record.meta.labels = labels;
+            self.mark_all(now, cause);
+        }
+    }
+}
+
+/// Keys are compared without case, and an empty value deletes the label. PD: `MergeLabels`.
+fn merge(labels: &mut Labels, key: &str, value: &str) {
+    let known = labels.keys().find(|known| known.eq_ignore_ascii_case(key));
+    let key = known.map_or(key, String::as_str).to_owned();
+    match value.is_empty() {
+        true => labels.remove(&key),
+        false => labels.insert(key, value.to_owned()),
+    };
+}
+
+/// PD: `ValidateLabels`.
+fn check_label(key: &str, value: &str) -> Result<(), ConfigFault> {
+    let is_edge = |c: char| c.is_ascii_alphanumeric();
+    let is_plain = |text: &str| text.chars().all(|c| is_edge(c) || "-_./".contains(c));
+    let name = key.strip_prefix('$').unwrap_or(key);
+    if !(is_plain(name) && name.starts_with(is_edge) && name.ends_with(is_edge)) {
+        return Err(ConfigFault::LabelKey(key.to_owned()));
+    }
+    if is_plain(value) { Ok(()) } else { Err(ConfigFault::LabelValue(value.to_owned())) }
+}

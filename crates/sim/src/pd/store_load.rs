@@ -1,0 +1,155 @@
+//! How much a store holds in PD's view, and the scores by which PD compares stores.
+//! PD: `pkg/core/store.go`.
+
+use super::Pd;
+use super::stores::StoreRecord;
+use crate::base::disk::{DiskSpace, GIB};
+use crate::base::ids::{Millis, StoreId};
+use crate::proto::setting::{ONE, ScheduleConfig};
+
+/// A store with fewer Regions is not low on space while more than [`INITIAL_MIN_MIB`] are
+/// available. PD: `InitClusterRegionThreshold`.
+const FEW_REGIONS: u64 = 100;
+/// PD: `initialMinSpace`.
+const INITIAL_MIN_MIB: u64 = 8 * GIB;
+/// With less available space the Region score rises steeply, whatever `low-space-ratio` is.
+const STEEP_BELOW_GIB: f64 = 50.0;
+/// What the steep part adds to the score of a disk without any space.
+const FULL_SCORE: f64 = 1e10;
+/// How much the available space weighs before the steep part.
+const SPACE_WEIGHT: f64 = 256.0;
+
+/// What `pd-ctl store` counts on a store.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StoreCounts {
+    /// `region_count`.
+    pub regions: u64,
+    /// `region_size`.
+    pub region_mib: u64,
+    /// `leader_count`.
+    pub leaders: u64,
+    /// `leader_size`.
+    pub leader_mib: u64,
+}
+
+/// A score, as the bits of a float that is not negative. Those have the order of the numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Score(u64);
+
+impl Score {
+    fn weighted(score: f64, weight: u64) -> Score {
+        // PD: `minWeight`.
+        Score((score / (weight as f64 / ONE as f64).max(1e-6)).to_bits())
+    }
+}
+
+impl StoreRecord {
+    /// Whether the rule checker gives the store no more peers. PD: `IsLowSpace`.
+    pub(super) fn is_low_space(
+        &self,
+        regions: impl FnOnce() -> u64,
+        config: &ScheduleConfig,
+    ) -> bool {
+        let DiskSpace { capacity_mib, available_mib, .. } = self.space;
+        available_mib * ONE < capacity_mib * (ONE - config.low_space_ratio)
+            && (available_mib <= INITIAL_MIN_MIB || FEW_REGIONS <= regions())
+    }
+
+    /// The leader score with so many leaders. PD: `LeaderScore`, for the policy "count".
+    pub(super) fn leader_score(&self, leaders: u64) -> Score {
+        Score::weighted(leaders as f64, self.weights.leader)
+    }
+
+    /// The Region score with Regions of so many MiB. PD: `regionScoreV2`.
+    ///
+    /// PD smooths the reported space over time. Here it is what the Regions and other files leave.
+    pub(super) fn region_score(&self, region_mib: u64, config: &ScheduleConfig) -> Score {
+        let gib = |mib: u64| mib as f64 / GIB as f64;
+        let DiskSpace { capacity_mib, used_mib, available_mib } = self.space;
+        let (size, capacity) = (region_mib as f64, gib(capacity_mib));
+        let available =
+            gib((available_mib + used_mib).min(capacity_mib).saturating_sub(region_mib));
+        let spare = capacity * (ONE - config.low_space_ratio) as f64 / ONE as f64;
+        let spare = spare.max(STEEP_BELOW_GIB);
+        let score = if capacity <= available || capacity < 1.0 {
+            size
+        } else if spare < available {
+            let room = available - spare + 1.0;
+            size * (1.0 + SPACE_WEIGHT * ln(capacity / room) / (capacity - room))
+        } else {
+            size * (1.0 + SPACE_WEIGHT * ln(capacity) / capacity)
+                + FULL_SCORE * (1.0 - available / spare)
+        };
+        Score::weighted(score, self.weights.region)
+    }
+}
+
+/// The natural logarithm of a number from 1 on. `f64::ln` may differ between platforms, and a run
+/// must not.
+fn ln(x: f64) -> f64 {
+    let doublings = (x as u64).max(1).ilog2();
+    let rest = x / (1_u64 << doublings) as f64;
+    let z = (rest - 1.0) / (rest + 1.0);
+    let series = (0..12).rfold(0.0, |sum, n| sum * (z * z) + 1.0 / f64::from(2 * n + 1));
+    f64::from(doublings) * std::f64::consts::LN_2 + 2.0 * z * series
+}
+
+impl Pd {
+    /// What PD shows of a store. In old releases that can be less than its Region cache has.
+    pub fn store_counts(&self, store: StoreId) -> StoreCounts {
+        if self.uncounted.contains(&store) {
+            return StoreCounts::default();
+        }
+        let led = self.regions.leaders_on(store);
+        let infos = led.iter().filter_map(|region| self.regions.get(*region));
+        StoreCounts {
+            regions: self.regions.count_on(store),
+            region_mib: self.regions.size_on(store),
+            leaders: led.len() as u64,
+            leader_mib: infos.map(|info| info.approximate_size_mib).sum(),
+        }
+    }
+
+    /// Whether PD takes the store for low on space, by its last heartbeat.
+    pub fn is_low_space(&self, store: StoreId) -> bool {
+        let regions = || self.regions.count_on(store);
+        self.stores.get(&store).is_some_and(|record| record.is_low_space(regions, &self.config))
+    }
+
+    /// The store's `region_score`, rounded down.
+    pub fn region_score(&self, store: StoreId) -> u64 {
+        let Some(record) = self.stores.get(&store) else { return 0 };
+        f64::from_bits(record.region_score(self.regions.size_on(store), &self.config).0) as u64
+    }
+
+    /// Notes the space in a store heartbeat. Repairs may have waited for more of it.
+    pub(super) fn note_space(&mut self, now: Millis, store: StoreId, space: DiskSpace) {
+        let record = self.stores.get_mut(&store).expect("its heartbeat was accepted");
+        let was_short = record.space != space && record.is_low_space(|| FEW_REGIONS, &self.config);
+        record.space = space;
+        if was_short && !self.is_low_space(store) {
+            self.mark_all(now, None);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::pd::testing::store_table;
+
+    #[test]
+    fn the_logarithm_is_that_of_the_standard_library() {
+        for x in [1.0_f64, 1.25, 1.999, 2.0, 1_024.0, 4e9] {
+            assert!((ln(x) - x.ln()).abs() < 1e-12, "{x}");
+        }
+    }
+
+    #[test]
+    fn equal_disks_are_ordered_by_the_size_of_their_regions() {
+        let mut store = store_table(&[1], &[])[&StoreId(1)].clone();
+        store.space = DiskSpace::new(1_024 * GIB, 0, 0);
+        let score = |mib| store.region_score(mib, &ScheduleConfig::default());
+        assert!((0..1_100 * GIB).step_by(997).all(|mib| score(mib) < score(mib + 1)));
+    }
+}

@@ -1,0 +1,147 @@
+//! Why PD refuses a change of its configuration, in PD's words where it has some.
+
+use std::fmt;
+
+use crate::base::ids::StoreId;
+use crate::base::limits::MAX_CUSTOM_RULES;
+use crate::proto::refusal::Refusal;
+
+/// A refused change of settings, store labels, schedulers or placement rules.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ConfigFault {
+    /// This ratio is above 1.
+    RatioOutOfRange(&'static str),
+    /// `low-space-ratio` is not above `high-space-ratio`.
+    RatioOrder,
+    /// Labels for a store that PD has no record of.
+    InvalidStore(StoreId),
+    /// A state for a store that PD has no record of.
+    StoreNotFound(StoreId),
+    /// A Tombstone store cannot be Up again.
+    StoreRemoved(StoreId),
+    /// Neither can one that was deleted with `force`.
+    StoreDestroyed(StoreId),
+    /// A malformed key of a label.
+    LabelKey(String),
+    /// A malformed value of a label.
+    LabelValue(String),
+    /// The store does not have the label that is to be deleted.
+    NoSuchLabel(String),
+    /// The scheduler does not run.
+    SchedulerNotFound,
+    /// The `batch` of evict-leader is not between 1 and 10.
+    EvictBatch,
+    /// One rule is wrong by itself.
+    RuleContent(String),
+    /// The rules together leave some keys without a possible leader, or with two.
+    RuleList(String),
+    /// The rule `pd/default` is gone, or does not cover all keys.
+    NoDefaultRule,
+    /// The rule `pd/default` differs from the replication configuration.
+    DefaultRuleDiffers,
+    /// This release of PD does not have the route.
+    NoRoute,
+    /// This release does not have the command.
+    NotInRelease {
+        /// The command or option.
+        what: &'static str,
+        /// The first release that has it.
+        since: &'static str,
+    },
+    /// PD accepts this, but the simulation does not follow what comes of it.
+    NotSimulated(&'static str),
+    /// More than [`MAX_CUSTOM_RULES`].
+    TooManyRules,
+}
+
+impl ConfigFault {
+    /// The HTTP status of PD's answer.
+    pub fn status(&self) -> u16 {
+        match self {
+            Self::NoRoute | Self::StoreNotFound(_) => 404,
+            Self::StoreRemoved(_) => 410,
+            Self::InvalidStore(_)
+            | Self::NoSuchLabel(_)
+            | Self::SchedulerNotFound
+            | Self::RuleList(_) => 500,
+            Self::RatioOutOfRange(_)
+            | Self::RatioOrder
+            | Self::StoreDestroyed(_)
+            | Self::LabelKey(_)
+            | Self::LabelValue(_)
+            | Self::EvictBatch
+            | Self::RuleContent(_)
+            | Self::NoDefaultRule
+            | Self::DefaultRuleDiffers
+            | Self::NotInRelease { .. }
+            | Self::NotSimulated(_)
+            | Self::TooManyRules => 400,
+        }
+    }
+
+    /// Whether the text is PD's. The others must not be shown as an answer of PD.
+    pub fn is_from_pd(&self) -> bool {
+        !matches!(self, Self::NotInRelease { .. } | Self::NotSimulated(_) | Self::TooManyRules)
+    }
+}
+
+impl From<ConfigFault> for Refusal {
+    fn from(fault: ConfigFault) -> Refusal {
+        Refusal::Config(fault)
+    }
+}
+
+impl fmt::Display for ConfigFault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::RatioOutOfRange(name) => write!(f, "{name} should between 0 and 1"),
+            Self::RatioOrder => {
+                f.write_str("low-space-ratio should be larger than high-space-ratio")
+            }
+            Self::InvalidStore(store) => {
+                write!(f, "[PD:cluster:ErrInvalidStoreID]invalid store id {store}, not found")
+            }
+            Self::StoreNotFound(store) => {
+                write!(f, "[PD:core:ErrStoreNotFound]store {store} not found")
+            }
+            Self::StoreRemoved(store) => {
+                write!(f, "[PD:core:ErrStoreRemoved]store {store} has been removed")
+            }
+            Self::StoreDestroyed(store) => {
+                write!(f, "[PD:core:ErrStoreDestroyed]store {store} has been physically destroyed")
+            }
+            Self::LabelKey(key) => write!(
+                f,
+                "{key} does not match format \"^[$]?[A-Za-z0-9]([-A-Za-z0-9_./]*[A-Za-z0-9])?$\""
+            ),
+            Self::LabelValue(value) => {
+                write!(f, "{value} does not match format \"^[-A-Za-z0-9_./]*$\"")
+            }
+            Self::NoSuchLabel(key) => write!(f, "the label key {key} does not exist"),
+            Self::SchedulerNotFound => {
+                f.write_str("[PD:scheduler:ErrSchedulerNotFound]scheduler not found")
+            }
+            Self::EvictBatch => f.write_str("batch is invalid, it should be in [1, 10]"),
+            Self::RuleContent(why) => {
+                write!(f, "[PD:placement:ErrRuleContent]invalid rule content, {why}")
+            }
+            Self::RuleList(why) => {
+                write!(f, "[PD:placement:ErrBuildRuleList]build rule list failed, {why}")
+            }
+            Self::NoDefaultRule => f.write_str(
+                "cannot update MaxReplicas, LocationLabels or IsolationLevel when placement rules \
+                 feature is enabled and not only default rule exists, please update rule instead",
+            ),
+            Self::DefaultRuleDiffers => f.write_str(
+                "cannot to update replication config, the default rules do not consistent with \
+                 replication config, please update rule instead",
+            ),
+            Self::NoRoute => f.write_str("404 page not found"),
+            Self::NotInRelease { what, since } => write!(f, "`{what}` needs v{since} or later"),
+            Self::NotSimulated(what) => write!(f, "RegionScope does not simulate {what}"),
+            Self::TooManyRules => {
+                write!(f, "RegionScope simulates at most {MAX_CUSTOM_RULES} custom placement rules")
+            }
+        }
+    }
+}

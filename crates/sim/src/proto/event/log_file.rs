@@ -1,0 +1,27 @@
+//! The programs of a cluster that write a log.
+
+use std::fmt;
+
+use crate::base::ids::StoreId;
+
+/// The program in whose log a line is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LogFile {
+    /// A store's.
+    Store(StoreId),
+    /// PD's.
+    Pd,
+    /// TiDB's.
+    TiDb,
+}
+
+/// `store 6`, `pd`, `tidb`.
+impl fmt::Display for LogFile {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LogFile::Store(store) => write!(f, "store {store}"),
+            LogFile::Pd => f.write_str("pd"),
+            LogFile::TiDb => f.write_str("tidb"),
+        }
+    }
+}

@@ -1,0 +1,279 @@
+//! The commands of `tiup cluster`, and its errors. TiUP is modelled after v1.16.5.
+
+use std::fmt;
+
+use crate::base::release::Release;
+use crate::base::sorted::SortedMap;
+use crate::base::store::{Engine, TIFLASH_PORT};
+use crate::proto::command::Command;
+use crate::proto::refusal::Refusal;
+
+/// `tiup cluster …`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TiupCommand {
+    /// The subcommand.
+    pub action: TiupAction,
+    /// The nodes that it applies to.
+    pub nodes: Nodes,
+}
+
+impl From<TiupCommand> for Command {
+    fn from(command: TiupCommand) -> Command {
+        Command::Tiup(command)
+    }
+}
+
+impl Command {
+    /// `tiup cluster upgrade`, without flags.
+    pub fn upgrade(release: Release) -> Command {
+        TiupAction::Upgrade(release, Rolling::default()).on(Nodes::All)
+    }
+
+    /// The target release, if this is an upgrade.
+    pub fn upgraded_to(&self) -> Option<Release> {
+        let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(release, _), .. }) = self
+        else {
+            return None;
+        };
+        Some(*release)
+    }
+}
+
+/// A subcommand of `tiup cluster`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TiupAction {
+    /// Stops TiFlash, TiKV and PD, in this order.
+    Stop,
+    /// Starts them in the opposite order.
+    Start,
+    /// Stops all selected nodes, and then starts them. No leader is evicted.
+    Restart,
+    /// Restarts one node after the other.
+    Reload(Rolling),
+    /// The same, into another release.
+    Upgrade(Release, Rolling),
+    /// Asks PD to take stores offline.
+    ScaleIn {
+        /// Also destroys the nodes at once, whatever PD answers.
+        force: bool,
+    },
+    /// Deploys and starts nodes.
+    ScaleOut(Vec<NewNode>),
+    /// Destroys the scaled-in nodes that have become Tombstone.
+    Prune {
+        /// Goes on when a machine is unreachable.
+        force: bool,
+    },
+}
+
+impl TiupAction {
+    /// The command that applies it to these nodes.
+    pub fn on(self, nodes: Nodes) -> Command {
+        TiupCommand { action: self, nodes }.into()
+    }
+
+    /// The name of the subcommand.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Stop => "stop",
+            Self::Start => "start",
+            Self::Restart => "restart",
+            Self::Reload(_) => "reload",
+            Self::Upgrade(..) => "upgrade",
+            Self::ScaleIn { .. } => "scale-in",
+            Self::ScaleOut(_) => "scale-out",
+            Self::Prune { .. } => "prune",
+        }
+    }
+
+    /// Whether `--force` was given.
+    pub fn is_forced(&self) -> bool {
+        match self {
+            Self::Reload(rolling) | Self::Upgrade(_, rolling) => rolling.force,
+            Self::ScaleIn { force } | Self::Prune { force } => *force,
+            Self::Stop | Self::Start | Self::Restart | Self::ScaleOut(_) => false,
+        }
+    }
+}
+
+/// The flags of a rolling restart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Rolling {
+    /// `--force`: evicts no leaders, and goes on after errors.
+    pub force: bool,
+    /// `--transfer-timeout`: seconds after which a store is restarted with its leaders.
+    pub transfer_timeout_s: u64,
+    /// `reload --skip-restart` or `upgrade --offline`: only files are replaced.
+    pub skip_restart: bool,
+}
+
+impl Default for Rolling {
+    fn default() -> Rolling {
+        Rolling { force: false, transfer_timeout_s: 600, skip_restart: false }
+    }
+}
+
+/// An entry of a topology file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewNode {
+    /// TiKV or TiFlash.
+    pub engine: Engine,
+    /// The address that it registers with PD.
+    pub address: String,
+    /// `server.labels`.
+    pub labels: SortedMap<String, String>,
+}
+
+/// A component that TiUP manages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// PD.
+    Pd,
+    /// TiFlash.
+    Tiflash,
+    /// TiKV.
+    Tikv,
+}
+
+impl Role {
+    /// All of them.
+    pub const ALL: [Role; 3] = [Role::Pd, Role::Tiflash, Role::Tikv];
+
+    /// The role of a store.
+    pub fn of(engine: Engine) -> Role {
+        match engine {
+            Engine::TiKv => Role::Tikv,
+            Engine::TiFlash => Role::Tiflash,
+        }
+    }
+
+    /// TiUP's name.
+    pub fn name(self) -> &'static str {
+        match self {
+            Role::Pd => "pd",
+            Role::Tiflash => "tiflash",
+            Role::Tikv => "tikv",
+        }
+    }
+}
+
+/// A selection of nodes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Nodes {
+    /// The whole cluster.
+    All,
+    /// `-N 10.0.1.5:20160,…`.
+    At(Vec<String>),
+    /// `-R tikv,…`.
+    Roles(Vec<Role>),
+    /// Both flags: the nodes that match both.
+    Both(Vec<String>, Vec<Role>),
+}
+
+impl Nodes {
+    /// The values of `-N` and `-R`. An empty list selects everything.
+    pub fn filters(&self) -> (&[String], &[Role]) {
+        match self {
+            Nodes::All => (&[], &[]),
+            Nodes::At(ids) => (ids, &[]),
+            Nodes::Roles(roles) => (&[], roles),
+            Nodes::Both(ids, roles) => (ids, roles),
+        }
+    }
+
+    pub(crate) fn includes(&self, role: Role, has_id: impl Fn(&str) -> bool) -> bool {
+        let (ids, roles) = self.filters();
+        (roles.is_empty() || roles.contains(&role))
+            && (ids.is_empty() || ids.iter().any(|id| has_id(id)))
+    }
+
+    /// Whether PD is selected.
+    pub fn includes_pd(&self) -> bool {
+        self.includes(Role::Pd, is_pd)
+    }
+}
+
+/// Whether a node ID names PD. Its members are not modelled one by one, so any host will do.
+pub fn is_pd(id: &str) -> bool {
+    id.ends_with(":2379")
+}
+
+/// The host and the port of an address.
+pub fn host_and_port(address: &str) -> (&str, &str) {
+    address.rsplit_once(':').unwrap_or((address, ""))
+}
+
+/// TiUP's ID of the store at an address. TiFlash is named by its `tcp_port`, which PD does not
+/// know: it is taken to be as far from 9000 as the service port is from its default.
+/// TiUP: `pkg/cluster/spec/tiflash.go:GetMainPort`.
+pub fn node_id(engine: Engine, address: &str) -> String {
+    let (host, port) = host_and_port(address);
+    match (engine, port.parse::<u16>()) {
+        (Engine::TiFlash, Ok(port)) => format!("{host}:{}", port.wrapping_add(9000 - TIFLASH_PORT)),
+        (Engine::TiFlash, Err(_)) | (Engine::TiKv, _) => address.to_owned(),
+    }
+}
+
+/// An error of TiUP's own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TiupFault {
+    /// SSH does not reach this host.
+    Unreachable(String),
+    /// `scale-in` does not know this node ID.
+    NotInTopology(String),
+    /// `scale-in` would leave no TiKV node.
+    LastTikv,
+    /// `scale-out` names an address that a node has already.
+    PortConflict(Role, String),
+    /// The TiKV on this host serves no metrics, from which TiUP counts its leaders.
+    NoLeaderCount(String),
+    /// PD has no store at this address.
+    NoStore(String),
+    /// The node with this ID did not open its port.
+    StartTimeout(String),
+    /// `upgrade --offline` of a cluster that runs.
+    NotStopped,
+    /// Too many commands run at once for the simulation.
+    Busy,
+}
+
+impl From<TiupFault> for Refusal {
+    fn from(fault: TiupFault) -> Refusal {
+        Refusal::Tiup(fault)
+    }
+}
+
+impl fmt::Display for TiupFault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let error = match self {
+            Self::Unreachable(host) => {
+                format!("Failed to execute command over SSH for 'tidb@{host}:22'")
+            }
+            Self::NotInTopology(id) => {
+                format!("failed to scale in: cannot find node id '{id}' in topology")
+            }
+            Self::LastTikv => "failed to scale in: cannot delete all TiKV servers".to_owned(),
+            Self::PortConflict(role, address) => {
+                let (host, port) = host_and_port(address);
+                let field = if *role == Role::Tiflash { "flash_service_port" } else { "port" };
+                let place = format!("{}_servers:{host}.{field}", role.name());
+                format!("port conflict for '{port}' between '{place}' and '{place}'")
+            }
+            Self::NoLeaderCount(host) => format!(
+                "failed to get leader count {host}: metric \
+                 tikv_raftstore_region_count{{type=\"leader\"}} not found"
+            ),
+            Self::NoStore(address) => format!("no store matching address \"{address}\" found"),
+            Self::StartTimeout(id) => {
+                let (host, port) = host_and_port(id);
+                format!(
+                    "failed to start: {host}: timed out waiting for port {port} to be started \
+                     after 2m0s"
+                )
+            }
+            Self::NotStopped => "cluster is running and cannot be upgraded offline".to_owned(),
+            Self::Busy => return f.write_str("too many TiUP commands are running already"),
+        };
+        write!(f, "Error: {error}")
+    }
+}

@@ -1,0 +1,141 @@
+//! What TiKV does about full disks. A full store keeps running and serves reads. Its leaders refuse
+//! writes and move away, and its followers get new entries only if a quorum needs them.
+//! TiKV: `peer.rs:{check_normal_proposal_with_disk_full_opt, refill_disk_full_peers}`.
+
+use std::cmp::Reverse;
+
+use super::Store;
+use super::membership::has_quorum_without;
+use super::peer::{Outbox, PeerFsm};
+use crate::base::disk::{DiskSpace, DiskUsage};
+use crate::base::ids::{EventId, StoreId};
+use crate::base::region::{Peer, PeerRole};
+use crate::base::store::Engine;
+use crate::proto::event::EventKind;
+use crate::world::context::Context;
+use crate::world::disks::Disks;
+
+/// Unanswered appends that a leader allows a follower. TiKV: `raft-max-inflight-msgs`.
+pub(super) const MAX_INFLIGHT: usize = 256;
+
+impl Store {
+    /// The size of all its replicas.
+    pub(crate) fn used_mib(&self) -> u64 {
+        self.measured_mib.unwrap_or_else(|| {
+            let running = self.peers().filter(|peer| peer.is_initialized()).map(PeerFsm::size_mib);
+            running.chain(self.disk.values().map(|peer| peer.size_mib)).sum()
+        })
+    }
+
+    /// Measures the disk, and notes whether it is full. TiKV: `server.rs:init_storage_stats_task`.
+    pub(crate) fn check_disk(&mut self, cause: Option<EventId>, ctx: &mut Context) -> DiskSpace {
+        let store = self.id();
+        let space = ctx.disks.space(store, self.used_mib());
+        self.measured_mib = Some(space.used_mib);
+        let (from, to) = (ctx.disks.usage(store), space.usage());
+        if from != to && self.meta.engine == Engine::TiKv {
+            ctx.disks.set_usage(store, to);
+            ctx.emit(EventKind::DiskUsageChanged { store, from, space }, cause);
+        }
+        space
+    }
+}
+
+impl PeerFsm {
+    /// Whether the voters on stores with space are a quorum.
+    pub(crate) fn has_quorum_with_space(&self, disks: &Disks) -> bool {
+        let full: Vec<StoreId> = self.full_members(disks).map(|peer| peer.store).collect();
+        has_quorum_without(self.region(), &full)
+    }
+
+    fn full_members(&self, disks: &Disks) -> impl Iterator<Item = Peer> {
+        let members = self.region().peers.iter().copied();
+        members.filter(|peer| disks.usage(peer.store) != DiskUsage::Normal)
+    }
+
+    /// The stores of the full followers. A leader always counts on its own log.
+    fn full_followers(&self, disks: &Disks) -> Vec<StoreId> {
+        self.full_members(disks).filter(|peer| peer.id != self.id).map(|peer| peer.store).collect()
+    }
+
+    /// Whether a leader may propose a write. If only its own disk is in the way, it hands the
+    /// Region to a voter with space, where the client's next try can succeed.
+    pub(super) fn admit_write(&mut self, ctx: &mut Context, out: &mut Outbox) -> bool {
+        self.throttle_full_followers(&ctx.disks);
+        if !ctx.disks.is_any_full() {
+            return true;
+        }
+        if !has_quorum_without(self.region(), &self.full_followers(&ctx.disks)) {
+            return false;
+        }
+        let has_space = |store| ctx.disks.usage(store) == DiskUsage::Normal;
+        if has_space(self.store()) {
+            return true;
+        }
+        let successor = self.region().peers.iter().copied().find(|peer| {
+            peer.role != PeerRole::Learner && has_space(peer.store) && !self.down.contains(&peer.id)
+        });
+        if let Some(successor) = successor {
+            self.wake(ctx);
+            self.drive(ctx, |node| node.transfer_leader(successor.id.0));
+            self.handle_ready(ctx, out);
+        }
+        false
+    }
+
+    /// Whether a member refuses the leadership because of its disk.
+    /// TiKV: `peer.rs:maybe_reject_transfer_leader_msg`, `fsm/peer.rs:on_raft_message`.
+    pub(super) fn is_too_full_to_lead(&self, member: Peer, disks: &Disks) -> bool {
+        match disks.usage(member.store) {
+            DiskUsage::Normal => false,
+            DiskUsage::AlmostFull => disks.usage(self.store()) == DiskUsage::Normal,
+            DiskUsage::AlreadyFull => true,
+        }
+    }
+
+    /// Stops replication to full followers, and resumes it when they have space again.
+    #[inline]
+    pub(super) fn throttle_full_followers(&mut self, disks: &Disks) {
+        if (self.throttles || disks.is_any_full()) && self.is_leader() {
+            self.set_inflight_limits(disks);
+        }
+    }
+
+    fn set_inflight_limits(&mut self, disks: &Disks) {
+        let (region, full) = (self.region().clone(), self.full_followers(disks));
+        self.throttles = !full.is_empty();
+        let needed = self.needed_for_quorum(&full, disks);
+        for peer in &region.peers {
+            let limit = match full.contains(&peer.store) {
+                true => usize::from(needed.contains(&peer.store)),
+                false => MAX_INFLIGHT,
+            };
+            self.node.raft.adjust_max_inflight_msgs(peer.id.0, limit);
+        }
+    }
+
+    /// The full followers that still get entries, one message at a time. Without them no change of
+    /// members could commit, and PD could not move the Region to stores with space.
+    fn needed_for_quorum(&self, full: &[StoreId], disks: &Disks) -> Vec<StoreId> {
+        let region = self.region();
+        if has_quorum_without(region, full) {
+            return Vec::new();
+        }
+        let is_down = |peer: &&Peer| self.down.contains(&peer.id);
+        let down = region.peers.iter().filter(is_down).map(|peer| peer.store);
+        let mut left_out: Vec<StoreId> = down.chain(full.iter().copied()).collect();
+        let mut needed = Vec::new();
+        while !has_quorum_without(region, &left_out) {
+            let others =
+                region.peers.iter().filter(|peer| !is_down(peer) && left_out.contains(&peer.store));
+            let best = others.min_by_key(|peer| {
+                let next = self.node.raft.prs().get(peer.id.0).map(|progress| progress.next_idx);
+                (disks.usage(peer.store), Reverse(next))
+            });
+            let Some(best) = best else { return Vec::new() };
+            left_out.retain(|store| *store != best.store);
+            needed.push(best.store);
+        }
+        needed
+    }
+}
