@@ -84,10 +84,20 @@ fn every_verb_of_the_grammar_is_offered_somewhere() {
         "region topkeys",
         "region topconfver",
         "region topversion",
-        // They do what `stop store`, `start store` and `store delete` do.
-        "tiup cluster stop",
-        "tiup cluster start",
-        "tiup cluster scale-in",
+        "config placement-rules rule-bundle get",
+        // They need a file, or only shorten what is typed next.
+        "echo",
+        "USE",
+        "config placement-rules save",
+        "config placement-rules rule-bundle set",
+        "config placement-rules rule-bundle save",
+        // Guides have them, but they change little or nothing here.
+        "config placement-rules enable",
+        "config set enable-placement-rules true",
+        "config set high-space-ratio",
+        "config set hot-region-schedule-limit",
+        "config set max-pending-peer-count",
+        "config set max-snapshot-count",
     ];
     let missing = syntaxes().filter(|syntax| !is_offered(syntax)).map(|syntax| syntax.words);
     // Nor is there a menu for what only TiKV's own tests can do.

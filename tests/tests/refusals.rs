@@ -294,7 +294,9 @@ fn the_texts_below_refusals_only_name_commands_that_show_something() {
     for line in lines.filter(is_told) {
         for quoted in line.split('`').skip(1).step_by(2).filter(|quoted| !NAMES.contains(quoted)) {
             let request = parse(&quoted.replace('…', "1"));
-            assert!(matches!(request, Ok(Request::Query(_))), "{line}: {request:?}");
+            // Writing a file changes nothing in the cluster.
+            let writes_file = quoted.starts_with("echo ") && request.is_ok();
+            assert!(writes_file || matches!(request, Ok(Request::Query(_))), "{line}: {request:?}");
             queries += 1;
         }
     }
@@ -445,10 +447,16 @@ fn refusal(outcome: &Option<Outcome>) -> String {
 }
 
 fn assert_refused(cluster: &mut Cluster, command: &Command, answer: &str) {
-    let before = (cluster.fingerprint(), cluster.events().len());
+    let before = (cluster.fingerprint(), changes(cluster));
     let refused: Refusal = cluster.apply(command).expect_err("it is wrong");
     assert_eq!(refused.to_string(), answer);
-    assert_eq!((cluster.fingerprint(), cluster.events().len()), before);
+    assert_eq!((cluster.fingerprint(), changes(cluster)), before);
+}
+
+/// The number of events, without the log lines of stores that PD has refused.
+fn changes(cluster: &Cluster) -> usize {
+    let kinds = cluster.events().iter().map(|event| &event.kind);
+    kinds.filter(|kind| !matches!(kind, sim::EventKind::StoreStartFailed { .. })).count()
 }
 
 fn fingerprints(run: &Run) -> Vec<u64> {
@@ -459,6 +467,6 @@ fn fingerprints(run: &Run) -> Vec<u64> {
 fn assert_same(asked: &Run, plain: &Run, what: &str) {
     assert_eq!(fingerprints(asked), fingerprints(plain), "{what}: a world is not as before");
     for (a, b) in asked.worlds().iter().zip(plain.worlds()) {
-        assert_eq!(a.cluster.events().len(), b.cluster.events().len(), "{what}");
+        assert_eq!(changes(&a.cluster), changes(&b.cluster), "{what}");
     }
 }

@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 
 use sim::fault::MessageKind;
+use sim::setting::SchedulerKind;
 use sim::store::StoreState;
 use sim::{RegionId, StoreId};
 
@@ -50,7 +51,16 @@ pub struct Candidate {
 const MOST: usize = 50;
 
 /// Words in sketches that stand for something.
-const SLOTS: [&str; 22] = [
+const SLOTS: [&str; 31] = [
+    "FILE",
+    "ID",
+    "JSON",
+    "RATIO",
+    "ROLE",
+    "SCHEDULER",
+    "SIZE",
+    "TEXT",
+    "VERSION",
     "STORE",
     "REGION",
     "TABLE",
@@ -126,7 +136,7 @@ pub fn complete(line: &str, names: &Names) -> Completion {
 /// Takes `pd-ctl`, or `tiup ctl:VERSION pd`, off the words. Returns whether it was there.
 fn skip_tool(typed: &mut Vec<&str>) -> bool {
     let length = match typed.as_slice() {
-        ["pd-ctl" | "./pd-ctl", ..] => 1,
+        [path, ..] if path.rsplit('/').next() == Some("pd-ctl") => 1,
         ["tiup", _, "pd", ..] => 3,
         _ => return false,
     };
@@ -176,7 +186,8 @@ fn ahead(parts: &[Part], typed: &[&str], tool: Tool, next: &mut Vec<Part>) {
         Some((word, left)) if accepts(part, word, tool) => {
             ahead(rest, left, tool, next);
             let text = part.text();
-            if text.ends_with('…') && !text.ends_with(",…") {
+            // A file that is given in place has several words.
+            if text == "FILE" || text.ends_with('…') && !text.ends_with(",…") {
                 ahead(parts, left, tool, next);
             }
         }
@@ -217,7 +228,7 @@ fn slot(alternative: &'static str) -> Option<(&'static str, &'static str, &'stat
         let rest = &alternative[start..];
         let length = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
         let (name, after) = rest.split_at(length);
-        if SLOTS.contains(&name) {
+        if SLOTS.contains(&name) && alternative != "-N" {
             return Some((&alternative[..start], name, after));
         }
         from = start + length;
@@ -232,6 +243,9 @@ fn accepts(part: &Part, word: &str, tool: Tool) -> bool {
     }
     part.text().split('|').any(|alternative| {
         let Some((before, name, _)) = slot(alternative) else {
+            if let Some(path) = alternative.strip_prefix("http://…") {
+                return word.ends_with(path);
+            }
             return alternative == "…" || is_keyword(alternative, word, tool);
         };
         let rest = match before {
@@ -251,7 +265,7 @@ fn accepts(part: &Part, word: &str, tool: Tool) -> bool {
             "RATE%" => word.ends_with('%'),
             "RATE" => word.contains('/') || word == "off",
             "MSG" => word.starts_with("Msg"),
-            "TABLE" => word.contains('.') || word == "off",
+            "TABLE" => tool == Tool::Sql || word.contains('.') || word == "off",
             _ => true,
         }
     })
@@ -270,8 +284,9 @@ fn candidates(part: &Part, partial: &str, names: &Names, tell: &mut dyn FnMut(St
     }
     for alternative in part.text().split('|') {
         let Some((before, name, after)) = slot(alternative) else {
-            if alternative != "…" && begins(alternative) {
-                tell(alternative.to_owned());
+            let word = with_host(alternative);
+            if word != "…" && begins(&word) {
+                tell(word);
             }
             continue;
         };
@@ -281,7 +296,7 @@ fn candidates(part: &Part, partial: &str, names: &Names, tell: &mut dyn FnMut(St
             Some(comma) => &partial[..=comma],
             None => "",
         };
-        let before = before.replace("://…", "://127.0.0.1:2379");
+        let before = with_host(before);
         let before = before.trim_start_matches("[-]");
         let after = after.trim_end_matches(['…', ',']);
         let named: Vec<&str> = head.split(',').collect();
@@ -292,6 +307,10 @@ fn candidates(part: &Part, partial: &str, names: &Names, tell: &mut dyn FnMut(St
             }
         }
     }
+}
+
+fn with_host(sketch: &str) -> String {
+    sketch.replace("://…", "://127.0.0.1:2379")
 }
 
 /// What a slot can be. Of the many regions only those that begin as what is `typed`.
@@ -314,6 +333,10 @@ fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
         "SECONDS" => some(&["60", "600"]),
         "COUNT" => some(&["0", "1", "2", "3", "5"]),
         "N" => some(&["1", "10", "100"]),
+        "ROLE" => some(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
+        "SCHEDULER" => some(&SchedulerKind::ALL.map(SchedulerKind::name)),
+        "RATIO" => some(&["0.7", "0.8", "0.9"]),
+        "SIZE" => some(&["100GiB", "2TiB"]),
         "GROUP" => some(&["pd", "tiflash"]),
         "OPTION" => some(&[
             "label-key",

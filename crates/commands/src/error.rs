@@ -62,8 +62,8 @@ pub enum Problem {
         /// The statement from the offending word on.
         near: String,
     },
-    /// TiDB's ERROR 1046: a table without its database.
-    NoDatabase,
+    /// Malformed JSON, and what is wrong with it.
+    Json(String),
     /// TiDB's ERROR 1146: a table that cannot be read here.
     NoSuchTable(String),
     /// TiDB's ERROR 1105: not one value for the rows of a table that is to be split. What the value
@@ -220,7 +220,7 @@ impl Problem {
                  corresponds to your TiDB version for the right syntax to use line 1 column \
                  {column} near \"{near}\""
             ),
-            Self::NoDatabase => "ERROR 1046 (3D000): No database selected".to_owned(),
+            Self::Json(error) => text!(lang, "invalid-json", error),
             Self::NoSuchTable(table) => {
                 format!("ERROR 1146 (42S02): Table '{table}' doesn't exist")
             }

@@ -2,7 +2,7 @@
 
 use crate::error::Problem;
 use crate::request::{Query, Request};
-use crate::shell;
+use crate::{Grep, shell};
 
 const FLAG: &str = "--jq";
 
@@ -31,8 +31,25 @@ pub(crate) fn filtered(request: Request, filter: String) -> Result<Request, Prob
     }
 }
 
-/// The question whose answer a shell hands on to another program. Only jq is at hand.
+/// The text of a filtered question.
+pub(crate) fn line(query: &Query, filter: &str) -> String {
+    let how = if example(query).is_some() { "--jq=" } else { "| jq " };
+    format!("{} {how}{}", crate::queries::line(query), shell::quoted(filter))
+}
+
+/// The question whose answer a shell hands on to jq or grep.
 pub(crate) fn piped(request: Request, program: &str) -> Result<Request, Problem> {
+    if let Some((first, more)) = shell::split_at(program, '|') {
+        return piped(piped(request, first)?, more);
+    }
+    let unfiltered = Problem::NotModelled(request.to_string());
+    let Request::Query(query) = request else { return Err(unfiltered) };
+    if let Query::Jq { .. } | Query::Grep(..) = query {
+        return Err(unfiltered);
+    }
+    if let Some(grep) = Grep::read(program) {
+        return Ok(Request::Query(Query::Grep(Box::new(query), grep)));
+    }
     let mut rest = program;
     let mut words = std::iter::from_fn(|| {
         rest = rest.trim_start();
@@ -42,22 +59,14 @@ pub(crate) fn piped(request: Request, program: &str) -> Result<Request, Problem>
     });
     let is_jq = words.next().is_some_and(|program| program == "jq");
     let filter = words.find(|word| is_jq && !word.starts_with('-'));
-    let example = match &request {
-        Request::Query(query) => example(query),
-        Request::Command(_) | Request::Wait(_) => None,
-    };
-    let Some(example) = example else {
-        return Err(Problem::NotModelled(request.to_string()));
-    };
-    let Some(filter) = filter else {
-        let nearest = filtered(request, example.to_owned())?;
-        return Err(Problem::NotModelled(nearest.to_string()));
-    };
-    let answer = filtered(request, filter)?;
-    match shell::split_at(rest, '|') {
-        Some((_, program)) => piped(answer, program),
-        None => Ok(answer),
+    let is_json = query.asks_pd() && query != Query::PdMetrics;
+    if !is_jq || !is_json {
+        return Err(
+            example(&query).map_or(unfiltered, |filter| Problem::NotModelled(line(&query, filter)))
+        );
     }
+    let filter = filter.unwrap_or_else(|| ".".to_owned());
+    Ok(Request::Query(Query::Jq { query: Box::new(query), filter }))
 }
 
 /// A filter for the answer to a question to which pd-ctl has the flag: it prints stores or regions.

@@ -10,7 +10,12 @@
 
 // The families.
 mod clients;
+mod config_queries;
+mod curl;
+mod files;
+mod grep;
 mod jq;
+mod measure;
 mod network;
 mod operators;
 mod pd;
@@ -18,7 +23,10 @@ mod pd_config;
 mod queries;
 mod recovery;
 mod policies;
+mod rules;
+mod schedulers;
 mod select;
+mod store_config;
 mod stores;
 mod tables;
 mod tikv_ctl;
@@ -28,24 +36,33 @@ mod waits;
 
 mod complete;
 mod error;
+mod flags;
+mod json;
 pub mod menu;
 mod not_modelled;
 mod pasted;
 mod request;
+mod rule_json;
 mod shell;
 mod statement;
 mod syntax;
+mod topology;
 pub mod words;
+mod yaml;
 
 use menu::Offer;
 use text::Lang;
 use words::{Word, Words};
 
 pub use complete::{Candidate, Completion, Names, complete};
+pub use config_queries::ConfigQuery;
 pub use error::{Expected, ParseError, Problem};
+pub use grep::Grep;
+pub use measure::{Bound, Measure};
 pub use pasted::pasted;
 pub use queries::Top;
 pub use request::{Condition, DEFAULT_LIMIT_MS, Query, Request, Wait, sentence};
+pub use rule_json::{bundle_json, rule_json};
 pub use select::{Comparison, Select};
 pub use syntax::{Syntax, Tool};
 pub use tikv_ctl::Place;
@@ -55,14 +72,20 @@ pub use waits::condition;
 const SYNTAX: &[&[Syntax]] = &[
     stores::SYNTAX,
     tiup::SYNTAX,
+    files::SYNTAX,
     tikv_ctl::SYNTAX,
     network::SYNTAX,
     clients::SYNTAX,
     queries::SYNTAX,
+    config_queries::SYNTAX,
     pd::SYNTAX,
+    curl::SYNTAX,
+    schedulers::SYNTAX,
+    store_config::SYNTAX,
     operators::BY_IDS,
     operators::SYNTAX,
     pd_config::SYNTAX,
+    rules::SYNTAX,
     recovery::SYNTAX,
     tables::SYNTAX,
     policies::SYNTAX,
@@ -77,10 +100,14 @@ const OFFERS: &[&[Offer]] = &[
     network::OFFERS,
     clients::OFFERS,
     pd::OFFERS,
+    store_config::OFFERS,
     operators::OFFERS,
     pd_config::OFFERS,
     recovery::OFFERS,
     queries::OFFERS,
+    config_queries::OFFERS,
+    schedulers::OFFERS,
+    rules::OFFERS,
     tikv_ctl::OFFERS,
     tiup::OFFERS,
     tables::OFFERS,
@@ -124,7 +151,7 @@ pub fn reply(command: &sim::Command) -> &'static str {
     words.skip("pd-ctl");
     // Resources of PD's HTTP interface have the same fixed words, and each its path.
     let is_meant = |syntax: &&Syntax| match syntax.arguments.strip_prefix("http://…") {
-        Some(path) => path.rsplit_once('/').is_some_and(|(path, _)| line.contains(path)),
+        Some(path) => path.split(char::is_uppercase).take(1).all(|fixed| line.contains(fixed)),
         None => true,
     };
     syntax::longest(&words, all_syntaxes().filter(is_meant)).map_or("", |(_, syntax)| syntax.reply)
@@ -144,6 +171,16 @@ pub fn parse(line: &str) -> Result<Request, ParseError> {
 /// As [`parse`].
 pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
     Words::check(number, line)?;
+    let request = read(number, line)?;
+    // A document is printed with all its fields, and a saved run must be readable again.
+    if line.contains('{') || line.contains("_servers") {
+        Words::check(number, &request.to_string())
+            .map_err(|error| ParseError { column: 1, ..error })?;
+    }
+    Ok(request)
+}
+
+fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     let mut words = Words::of(number, line);
     if words.is_empty() {
         return Err(words.error_at_end(Problem::Empty));
@@ -155,12 +192,16 @@ pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
     let at = |column| move |problem| ParseError { line: number, column, problem };
     if let Some((command, program)) = shell::split_at(line, '|') {
         let column = command.chars().count() + 1;
+        if let Some(joined) = piped_into_pd_ctl(command, program) {
+            return read(number, &joined).map_err(|error| at(1)(error.problem));
+        }
         return jq::piped(parse_line(number, command)?, program).map_err(at(column));
     }
     if let Some((command, filter)) = jq::split(line) {
         return jq::filtered(parse_line(number, &command)?, filter).map_err(at(1));
     }
     words.unquote();
+    words.strip_path();
     let is_for_pd_ctl = skip_tool(&mut words)?;
     // What is left of `tiup ctl:VERSION tikv`.
     if words.skip("tikv") {
@@ -177,6 +218,17 @@ pub fn parse_line(number: usize, line: &str) -> Result<Request, ParseError> {
     syntax::read(&mut words, &known)
 }
 
+/// `echo 'store 1' | pd-ctl` as `pd-ctl store 1`: pd-ctl appends its input to its arguments.
+fn piped_into_pd_ctl(command: &str, program: &str) -> Option<String> {
+    let (mut echo, mut tool) = (Words::of(1, command), Words::of(1, program));
+    tool.strip_path();
+    (echo.skip("echo") && skip_tool(&mut tool) == Ok(true)).then(|| {
+        let input: Vec<String> = echo.arguments().into_iter().map(|word| word.text).collect();
+        let end = shell::split_at(program, '|').map_or(program.len(), |(first, _)| first.len());
+        format!("{} {} {}", &program[..end], input.join(" "), &program[end..])
+    })
+}
+
 /// Reads `pd-ctl`, or `tiup ctl:VERSION pd`, and the flags that say where PD is. Returns whether
 /// there was such a thing: what follows is then for pd-ctl alone.
 fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
@@ -188,17 +240,18 @@ fn skip_tool(words: &mut Words<'_>) -> Result<bool, ParseError> {
             return Ok(false);
         }
         words.demand("pd", "expect-tiup-pd")?;
-    } else if !words.skip("pd-ctl") && !words.skip("./pd-ctl") {
+    } else if !words.skip("pd-ctl") {
         return Ok(false);
     }
-    while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
-        words.next();
-        let text = flag.text;
-        if text == "-u" || text == "--pd" {
-            words.word("expect-pd-address")?;
-        } else if !text.starts_with("--pd=") && !text.starts_with("-u=") {
-            return Err(flag.error(Problem::UnknownFlag(text.to_owned())));
-        }
+    words.drop_flags(&["-u", "--pd"], "expect-pd-address")?;
+    words.drop_flags(&["--cacert", "--cert", "--key"], "expect-flag-value")?;
+    // These belong to pd-ctl itself, and none of its commands takes them.
+    let own = ["-i", "--interact", "-d", "--detach", "-h", "--help"];
+    if words.rest().all(|word| own.contains(&word.text)) {
+        while words.next().is_some() {}
     }
-    Ok(true)
+    match words.peek().filter(|word| word.text.starts_with('-')) {
+        Some(flag) => Err(flag.error(Problem::UnknownFlag(flag.text.to_owned()))),
+        None => Ok(true),
+    }
 }

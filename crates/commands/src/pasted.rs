@@ -2,7 +2,7 @@
 
 use std::iter;
 
-use crate::words::Words;
+use crate::words::{LONGEST_LINE, Words};
 use crate::{shell, tables};
 
 /// The commands of these lines, each as soon as its last line is there. A statement of SQL goes on
@@ -44,8 +44,14 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
     let mut lines = lines.into_iter();
     iter::from_fn(move || {
         let mut command = String::new();
-        for line in lines.by_ref() {
-            let line = typed(line.as_ref());
+        while let Some(line) = lines.next() {
+            let line =
+                if has_open_quote(&command) { line.as_ref().trim() } else { typed(line.as_ref()) };
+            if let Some((file, end)) = here_document(line) {
+                let body = lines.by_ref().map(|line| line.as_ref().trim_end().to_owned());
+                let body: Vec<String> = body.take_while(|line| line.trim() != end).collect();
+                return Some(format!("echo -e {} > {file}", shell::quoted(&body.join("\\n"))));
+            }
             if line.is_empty() {
                 continue;
             }
@@ -57,12 +63,26 @@ fn whole(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item = Str
             command += line;
             let is_sql = tables::is_sql(&Words::of(1, &command));
             let is_ended = [";", "\\G", "\\g"].iter().any(|end| command.ends_with(end));
-            if !goes_on && (!is_sql || is_ended) {
+            // The MySQL client needs no semicolon after `USE`.
+            let is_ended =
+                is_ended || command.get(..4).is_some_and(|s| s.eq_ignore_ascii_case("use "));
+            if !goes_on && !has_open_quote(&command) && (!is_sql || is_ended) {
                 break;
             }
         }
         (!command.is_empty()).then_some(command)
     })
+}
+
+/// Whether the body of a `curl` request goes on in the next line.
+fn has_open_quote(command: &str) -> bool {
+    command.starts_with("curl ") && command.len() < LONGEST_LINE && shell::is_open(command)
+}
+
+/// The file and the closing word of `cat > FILE <<EOF`.
+fn here_document(line: &str) -> Option<(String, String)> {
+    let after = |mark| Some(shell::word(line.strip_prefix("cat ")?.split_once(mark)?.1.trim()).0);
+    Some((after(">")?, after("<<")?))
 }
 
 /// A line without the prompt before it and the comment after it.

@@ -3,16 +3,17 @@
 //!
 //! Usages and messages are those of PD's `tools/pd-ctl/pdctl/command`.
 
-use sim::{Halt, PdCommand, Refusal, RegionId, Scheduler, StoreId};
+use sim::{Halt, PdCommand, Refusal, Scheduler, StoreId};
 use text::Lang;
 
+use crate::curl::API;
 use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, offer, when};
 use crate::pd_config::{self, line as set};
-use crate::request::{Query, Request, command};
+use crate::request::{Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
-use crate::words::{Word, Words, number};
-use crate::{operators, recovery};
+use crate::words::{Thousandths, Word, Words};
+use crate::{operators, recovery, rules, schedulers, store_config};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -31,16 +32,6 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("pd-recover", "--from-old-member", "command-pd-recover", pd_recover).replies(RECOVERED),
     other("pd-recover", "--cluster-id N --alloc-id N", "command-pd-rebuild", pd_recover)
         .replies(RECOVERED),
-    other("curl -X DELETE", "http://…/pd/api/v1/store/STORE?force", "command-destroy-store",
-        |words| curl(true, words))
-        .replies("\"The store is set as Offline.\""),
-    other("curl -X DELETE", "http://…/pd/api/v1/admin/storage/region/REGION",
-        "command-delete-region-storage", |words| curl(true, words))
-        .replies("\"The region is removed from server cache and region meta storage.\""),
-    other("curl -X DELETE", "http://…/pd/api/v1/admin/cache/region/REGION",
-        "command-delete-region-cache", |words| curl(true, words))
-        .replies("\"The region is removed from server cache.\""),
-    other("curl", STATUS_URL, "command-replication-status", |words| curl(false, words)),
     pd_ctl("member leader resign", "", "command-resign-pd-leader", |words| {
         no_more(words, "member leader resign [flags]")?;
         command(PdCommand::ResignPdLeader)
@@ -130,10 +121,14 @@ pub(crate) fn line(command: &PdCommand) -> String {
             format!("pd-recover --cluster-id {cluster_id} --alloc-id {alloc_id}")
         }
         PdCommand::DestroyStore(store) => {
-            format!("{DELETE}{STORE_PATH}{store}?force")
+            format!("curl -X DELETE {API}/store/{store}?force")
         }
-        PdCommand::DeleteRegionStorage(region) => format!("{DELETE}{STORAGE_PATH}{region}"),
-        PdCommand::DeleteRegionCache(region) => format!("{DELETE}{CACHE_PATH}{region}"),
+        PdCommand::DeleteRegionStorage(region) => {
+            format!("curl -X DELETE {API}/admin/storage/region/{region}")
+        }
+        PdCommand::DeleteRegionCache(region) => {
+            format!("curl -X DELETE {API}/admin/cache/region/{region}")
+        }
         PdCommand::ResignPdLeader => "pd-ctl member leader resign".to_owned(),
         PdCommand::DeleteStore(store) => format!("pd-ctl store delete {store}"),
         PdCommand::CancelDeleteStore(store) => format!("pd-ctl store cancel-delete {store}"),
@@ -147,10 +142,23 @@ pub(crate) fn line(command: &PdCommand) -> String {
             format!("pd-ctl operator add transfer-region {region}{stores}")
         }
         PdCommand::RemoveOperator(region) => format!("pd-ctl operator remove {region}"),
-        PdCommand::SetStoreLimit { store, per_minute, load } => {
+        PdCommand::UpStore(store) => format!("curl -X POST {API}/store/{store}/state?state=Up"),
+        PdCommand::SetStoreLabels { store, change } => store_config::label_line(*store, change),
+        PdCommand::SetStoreWeight { store, leader, region } => {
+            format!("pd-ctl store weight {store} {} {}", Thousandths(*leader), Thousandths(*region))
+        }
+        PdCommand::Rules(change) => rules::line(change),
+        PdCommand::RemoveEvictLeader => "pd-ctl scheduler remove evict-leader-scheduler".to_owned(),
+        PdCommand::PauseScheduler { kind, seconds } => schedulers::pause_line(*kind, *seconds),
+        PdCommand::SetEvictBatch(batch) => {
+            format!("pd-ctl scheduler config evict-leader-scheduler set batch {batch}")
+        }
+        PdCommand::SetStoreLimit { store, labels, per_minute, load } => {
+            let labels: String =
+                labels.iter().map(|(key, value)| format!(" {key} {value}")).collect();
             let whose = store.map_or("all".to_owned(), |store| store.to_string());
             let load = load.map_or(String::new(), |load| format!(" {}", load.name()));
-            format!("pd-ctl store limit {whose} {per_minute}{load}")
+            format!("pd-ctl store limit {whose}{labels} {per_minute}{load}")
         }
         PdCommand::AddScheduler(Scheduler::BalanceLeader) => {
             "pd-ctl scheduler add balance-leader-scheduler".to_owned()
@@ -213,14 +221,13 @@ fn remove_scheduler(words: &mut Words<'_>) -> Result<Request, ParseError> {
     if name.text == "balance-region-scheduler" {
         return command(PdCommand::RemoveScheduler(Scheduler::BalanceRegion));
     }
+    if name.text == "evict-leader-scheduler" {
+        return command(PdCommand::RemoveEvictLeader);
+    }
     let store = name.text.strip_prefix("evict-leader-scheduler-");
     let Some(text) = store else {
-        let nearest = match name.text {
-            "evict-leader-scheduler" => "pd-ctl scheduler remove evict-leader-scheduler-…",
-            _ => "pd-ctl scheduler show",
-        };
         return Err(name.error(match name.text.ends_with("-scheduler") {
-            true => Problem::NotModelled(nearest.to_owned()),
+            true => Problem::NotModelled("pd-ctl scheduler show".to_owned()),
             false => Problem::PdAnswer(Refusal::SchedulerNotFound.to_string()),
         }));
     };
@@ -268,75 +275,6 @@ fn flag<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>)
         }
         None if word.text.starts_with('-') => Ok((word.text, words.word("expect-flag-value")?)),
         Some(_) | None => Err(word.expected("expect-flag")),
-    }
-}
-
-/// Deletes a resource of PD, whose path follows.
-const DELETE: &str = "curl -X DELETE http://127.0.0.1:2379";
-/// PD's resource of one store.
-const STORE_PATH: &str = "/pd/api/v1/store/";
-/// Its record of a region in storage and cache, and that in its cache alone.
-const STORAGE_PATH: &str = "/pd/api/v1/admin/storage/region/";
-const CACHE_PATH: &str = "/pd/api/v1/admin/cache/region/";
-/// The state of DR Auto-Sync, for which pd-ctl has no command.
-pub(crate) const STATUS_URL: &str = "http://pd:2379/pd/api/v1/replication_mode/status";
-
-/// What PD's HTTP interface also answers, by the beginning of its path, and what pd-ctl does.
-const RESOURCES: &[(&str, &str)] = &[
-    ("store", "pd-ctl store"),
-    ("region", "pd-ctl region"),
-    ("operators", "pd-ctl operator show"),
-    ("schedulers", "pd-ctl scheduler show"),
-    ("config/rule", "pd-ctl config placement-rules show"),
-    ("config", "pd-ctl config show replication"),
-];
-
-/// An address in PD's HTTP interface, before or after `-X DELETE`.
-fn curl(mut is_delete: bool, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let what = "expect-curl";
-    let mut url = None;
-    while let Some(word) = words.next() {
-        match word.text {
-            "-X" => {
-                words.demand("DELETE", "expect-delete")?;
-                is_delete = true;
-            }
-            "-XDELETE" => is_delete = true,
-            // Silent, follow redirects.
-            "-s" | "-L" | "-sL" => {}
-            _ if url.is_none() => url = Some(word),
-            _ => return Err(word.expected("expect-end")),
-        }
-    }
-    let url = url.ok_or_else(|| words.expected(what))?;
-    let bare = url.text;
-    if !is_delete {
-        let Some((_, path)) = bare.split_once("/pd/api/v1/") else {
-            return Err(url.expected(what));
-        };
-        if path == "replication_mode/status" {
-            return Ok(Request::Query(Query::ReplicationStatus));
-        }
-        let nearest = RESOURCES.iter().find(|(beginning, _)| path.starts_with(beginning));
-        let nearest = nearest.map_or("tiup cluster display", |(_, nearest)| nearest);
-        return Err(url.error(Problem::NotModelled(nearest.to_owned())));
-    }
-    let region = |id| Ok(RegionId(number(url, id, what)?));
-    if let Some((_, id)) = bare.split_once(STORAGE_PATH) {
-        return command(PdCommand::DeleteRegionStorage(region(id)?));
-    }
-    if let Some((_, id)) = bare.split_once(CACHE_PATH) {
-        return command(PdCommand::DeleteRegionCache(region(id)?));
-    }
-    let Some((_, store)) = bare.split_once(STORE_PATH) else {
-        return Err(url.expected(what));
-    };
-    // Any presence of `force` counts, whatever its value.
-    let (id, query) = store.split_once('?').unwrap_or((store, ""));
-    let store = StoreId(number(url, id, what)?);
-    match query.split('&').any(|part| part.split('=').next() == Some("force")) {
-        true => command(PdCommand::DestroyStore(store)),
-        false => command(PdCommand::DeleteStore(store)),
     }
 }
 

@@ -11,7 +11,7 @@ use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
 use crate::pd::{argument, is_number, no_more};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, pd_ctl};
-use crate::words::{Span, Word, Words};
+use crate::words::{Span, Thousandths, Word, Words};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -48,6 +48,41 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let limit = number("ScheduleConfig.merge-schedule-limit", words)?;
         set(PdCommand::Set(Setting::MergeScheduleLimit(limit)), words)
     }),
+    pd_ctl("config set leader-schedule-limit", "COUNT", "set-leader-schedule-limit", |words| {
+        let value = number("ScheduleConfig.leader-schedule-limit", words)?;
+        set(PdCommand::Set(Setting::LeaderScheduleLimit(value)), words)
+    }),
+    pd_ctl("config set region-schedule-limit", "COUNT", "set-region-schedule-limit", |words| {
+        let value = number("ScheduleConfig.region-schedule-limit", words)?;
+        set(PdCommand::Set(Setting::RegionScheduleLimit(value)), words)
+    }),
+    pd_ctl("config set replica-schedule-limit", "COUNT", "set-replica-schedule-limit", |words| {
+        let value = number("ScheduleConfig.replica-schedule-limit", words)?;
+        set(PdCommand::Set(Setting::ReplicaScheduleLimit(value)), words)
+    }),
+    pd_ctl("config set hot-region-schedule-limit", "COUNT", "set-hot-region-schedule-limit",
+        |words| {
+        let value = number("ScheduleConfig.hot-region-schedule-limit", words)?;
+        set(PdCommand::Set(Setting::HotRegionScheduleLimit(value)), words)
+    }),
+    pd_ctl("config set max-pending-peer-count", "COUNT", "set-max-pending-peer-count", |words| {
+        let value = number("ScheduleConfig.max-pending-peer-count", words)?;
+        set(PdCommand::Set(Setting::MaxPendingPeerCount(value)), words)
+    }),
+    pd_ctl("config set max-snapshot-count", "COUNT", "set-max-snapshot-count", |words| {
+        let value = number("ScheduleConfig.max-snapshot-count", words)?;
+        set(PdCommand::Set(Setting::MaxSnapshotCount(value)), words)
+    }),
+    pd_ctl("config set low-space-ratio", "RATIO", "set-low-space-ratio", |words| {
+        let value = Thousandths::read(argument(words, USAGE)?)?;
+        set(PdCommand::Set(Setting::LowSpaceRatio(value)), words)
+    }),
+    pd_ctl("config set high-space-ratio", "RATIO", "set-high-space-ratio", |words| {
+        let value = Thousandths::read(argument(words, USAGE)?)?;
+        set(PdCommand::Set(Setting::HighSpaceRatio(value)), words)
+    }),
+    pd_ctl("config set enable-placement-rules true", "", "set-enable-rules",
+        |words| crate::ConfigQuery::EnableRules.ends(words)),
     pd_ctl("config set halt-scheduling", "true|false", "set-halt-scheduling", |words| {
         let value = argument(words, USAGE)?;
         let halt = match value.text {
@@ -85,6 +120,14 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| ask(PdCommand::Set(Setting::SplitMergeInterval(HOUR)))).edit(4),
     offer(&[Menu::Pd], Pd, "set-merge-schedule-limit", when::always,
         |_| ask(PdCommand::Set(Setting::MergeScheduleLimit(0)))).edit(4),
+    offer(&[Menu::Pd], Pd, "set-leader-schedule-limit", when::always,
+        |_| ask(PdCommand::Set(Setting::LeaderScheduleLimit(0)))).edit(4),
+    offer(&[Menu::Pd], Pd, "set-region-schedule-limit", when::always,
+        |_| ask(PdCommand::Set(Setting::RegionScheduleLimit(0)))).edit(4),
+    offer(&[Menu::Pd], Pd, "set-replica-schedule-limit", when::always,
+        |_| ask(PdCommand::Set(Setting::ReplicaScheduleLimit(0)))).edit(4),
+    offer(&[Menu::Pd], Pd, "set-low-space-ratio", when::always,
+        |_| ask(PdCommand::Set(Setting::LowSpaceRatio(900)))).edit(4),
     offer(&[Menu::Pd], Pd, "menu-halt-scheduling", when::always,
         |_| ask(PdCommand::SetHaltScheduling(Halt::Halted))),
     offer(&[Menu::Pd], Pd, "menu-resume-scheduling", when::always,
@@ -134,12 +177,8 @@ pub(crate) fn wrong_option(words: &Words<'_>) -> ParseError {
         return words.error_at_end(Problem::Usage { message: None, usage: USAGE.to_owned() });
     };
     let is_real = OTHERS.split(' ').any(|other| other == option.text);
-    let nearest = match option.text.ends_with("-schedule-limit") {
-        true => line("halt-scheduling", true),
-        false => "pd-ctl config show replication".to_owned(),
-    };
     match is_real {
-        true => option.error(Problem::NotModelled(nearest)),
+        true => option.error(Problem::NotModelled("pd-ctl config show".to_owned())),
         false => refused(option, format!("config item {} not found", option.text)),
     }
 }
@@ -149,14 +188,12 @@ const OTHERS: &str = "\
     affinity-schedule-limit enable-cross-table-merge enable-debug-metrics enable-diagnostic \
     enable-heartbeat-breakdown-metrics enable-heartbeat-concurrent-runner enable-joint-consensus \
     enable-location-replacement enable-make-up-replica enable-one-way-merge \
-    enable-placement-rules enable-placement-rules-cache enable-remove-down-replica \
-    enable-remove-extra-replica enable-replace-offline-replica enable-tikv-split-region \
-    enable-witness high-space-ratio hot-region-cache-hits-threshold hot-region-schedule-limit \
-    hot-regions-reserved-days hot-regions-write-interval leader-schedule-limit \
-    leader-schedule-policy low-space-ratio max-affinity-merge-region-size \
-    max-movable-hot-peer-size max-pending-peer-count max-snapshot-count max-store-preparing-time \
-    patrol-region-interval patrol-region-worker-count region-schedule-limit \
-    region-score-formula-version replica-schedule-limit scheduler-max-waiting-operator \
+    enable-placement-rules-cache enable-remove-down-replica enable-remove-extra-replica \
+    enable-replace-offline-replica enable-tikv-split-region enable-witness \
+    hot-region-cache-hits-threshold hot-regions-reserved-days hot-regions-write-interval \
+    leader-schedule-policy max-affinity-merge-region-size max-movable-hot-peer-size \
+    max-store-preparing-time patrol-region-interval patrol-region-worker-count \
+    region-score-formula-version scheduler-max-waiting-operator \
     slow-store-evicting-affected-store-ratio-threshold split-scatter-schedule-limit \
     store-limit-mode store-limit-version strictly-match-label switch-witness-interval \
     tolerant-size-ratio witness-schedule-limit";
@@ -207,6 +244,14 @@ pub(crate) fn setting_line(setting: Setting) -> String {
         Setting::MaxMergeRegionSize(mib) => line("max-merge-region-size", mib),
         Setting::MaxMergeRegionKeys(keys) => line("max-merge-region-keys", keys),
         Setting::SplitMergeInterval(ms) => line("split-merge-interval", Span(ms)),
+        Setting::LeaderScheduleLimit(value) => line("leader-schedule-limit", value),
+        Setting::RegionScheduleLimit(value) => line("region-schedule-limit", value),
+        Setting::ReplicaScheduleLimit(value) => line("replica-schedule-limit", value),
+        Setting::HotRegionScheduleLimit(value) => line("hot-region-schedule-limit", value),
+        Setting::MaxPendingPeerCount(value) => line("max-pending-peer-count", value),
+        Setting::MaxSnapshotCount(value) => line("max-snapshot-count", value),
+        Setting::LowSpaceRatio(value) => line("low-space-ratio", Thousandths(value)),
+        Setting::HighSpaceRatio(value) => line("high-space-ratio", Thousandths(value)),
         Setting::MergeScheduleLimit(limit) => line("merge-schedule-limit", limit),
     }
 }

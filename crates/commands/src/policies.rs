@@ -42,6 +42,7 @@ pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, P
     let next = |statement: &mut Statement<'_>| {
         PolicyOption::ALL.into_iter().find(|option| statement.keyword(option.name()))
     };
+    let mut needs_option = true;
     while let Some(option) = next(statement) {
         statement.keyword("=");
         let value = match option.is_number() {
@@ -49,8 +50,9 @@ pub(crate) fn policy(statement: &mut Statement<'_>) -> Result<PlacementPolicy, P
             false => statement.text()?,
         };
         options.push((option, value));
+        needs_option = statement.keyword(",");
     }
-    match options.is_empty() {
+    match needs_option {
         true => Err(statement.syntax_error()),
         false => Ok(PlacementPolicy { name, options }),
     }

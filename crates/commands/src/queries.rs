@@ -6,22 +6,26 @@ use sim::command::Load;
 use sim::pd::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
+use sim::tiup::Nodes;
 use sim::{PdCommand, RegionId, StoreId};
 
+use crate::curl::STATUS_URL;
 use crate::error::{ParseError, Problem};
+use crate::flags::plain;
 use crate::menu::{Group::Look, Menu, Offer, look, offer, when};
-use crate::pd::{STATUS_URL, argument, is_number, no_more, numbers, pd_number};
+use crate::pd::{argument, is_number, no_more, numbers, pd_number};
 use crate::request::{Request, command};
 use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, Place};
 use crate::words::{Word, Words, hex, number, table_name};
-use crate::{shell, tables};
+use crate::{ConfigQuery, Grep, jq, tables, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("store", "[STORE] [--state=STATE,…]", "command-store", |words| ask(store(words)?)),
-    pd_ctl("store limit", "", "command-store-limit", store_limit)
+    pd_ctl("store limit", "[STORE|all] [KEY VALUE] [N] [add-peer|remove-peer]",
+        "command-store-limit", store_limit)
         .replies("Success! The store's limit is updated."),
     pd_ctl("store check", "up|offline|tombstone|disconnected|down", "command-store-check",
         |words| ask(stores_shown(words)?)),
@@ -68,19 +72,9 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let [region] = numbers(words, "operator check [region_id] [flags]")?;
         ask(Query::Operator(RegionId(region)))
     }),
-    pd_ctl("scheduler show", "", "command-scheduler-show", |words| {
-        no_more(words, "scheduler show [flags]")?;
-        ask(Query::Schedulers)
-    }),
     pd_ctl("config show replication", "", "command-config-show", |words| {
         no_more(words, "config show replication [flags]")?;
         ask(Query::Replication)
-    }),
-    pd_ctl("config placement-rules show", "[--group=GROUP] [--region=REGION]",
-        "command-placement-rules", |words| ask(placement_rules(words)?)),
-    pd_ctl("config placement-rules rule-group show", "", "command-rule-groups", |words| {
-        no_more(words, "config placement-rules rule-group show [flags]")?;
-        ask(Query::RuleGroups)
     }),
     other("metrics pd", "", "command-metrics-pd", |words| {
         words.finish()?;
@@ -218,7 +212,13 @@ pub enum Query {
         vertical: bool,
     },
     /// `tiup cluster display`: every node and its state.
-    Nodes,
+    Nodes(Nodes),
+    /// `tiup cluster audit`: the output of TiUP's latest command.
+    TiupOutput,
+    /// PD's configuration.
+    Config(ConfigQuery),
+    /// `… | grep`: some lines of an answer.
+    Grep(Box<Query>, Grep),
     /// `tikv-ctl … raft region …`: what lies on a store's disk.
     RaftRegion {
         /// Whose.
@@ -272,13 +272,15 @@ impl Query {
             | Query::PlacementRules(_)
             | Query::RulesOfRegion(_)
             | Query::RuleGroups
+            | Query::Config(_)
             | Query::Schedulers
             | Query::PdMetrics
             | Query::ReplicationStatus => true,
-            Query::Jq { query, .. } => query.asks_pd(),
+            Query::Jq { query, .. } | Query::Grep(query, _) => query.asks_pd(),
             Query::Select(_)
             | Query::TableRegions { .. }
-            | Query::Nodes
+            | Query::Nodes(_)
+            | Query::TiupOutput
             | Query::RaftRegion { .. }
             | Query::CountRows { .. }
             | Query::Precheck(_)
@@ -323,12 +325,15 @@ pub(crate) fn line(query: &Query) -> String {
         Query::RegionsByKey => "pd-ctl region scan".to_owned(),
         Query::TopRegions(top, count) => format!("pd-ctl region {} {count}", top.name()),
         Query::StoreLimits => "pd-ctl store limit".to_owned(),
-        Query::Jq { query, filter } => format!("{} --jq={}", line(query), shell::quoted(filter)),
+        Query::Jq { query, filter } => jq::line(query, filter),
         Query::Select(select) => select.to_string(),
         Query::TableRegions { table, vertical } => {
             format!("SHOW TABLE {table} REGIONS{}", if *vertical { "\\G" } else { ";" })
         }
-        Query::Nodes => "tiup cluster display".to_owned(),
+        Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::filters(nodes)),
+        Query::TiupOutput => "tiup cluster audit".to_owned(),
+        Query::Config(query) => query.line(),
+        Query::Grep(query, grep) => format!("{} | {grep}", line(query)),
         Query::RaftRegion { at, region } => tikv_ctl::raft_region_line(at, *region),
         Query::CountRows { table, from } => tables::count_rows(table, *from),
         Query::Precheck(table) => format!("precheck {table}"),
@@ -380,7 +385,11 @@ fn top(by: Top, words: &mut Words<'_>) -> Result<Request, ParseError> {
 /// `store limit`: to look, alone or with `all`; to set, with a number.
 /// pd-ctl: `storeLimitCommandFunc`.
 fn store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let (Some(whose), Some(rate)) = (words.next(), words.next()) else {
+    let (whose, mut labels) = (words.next(), Vec::new());
+    while whose.is_some_and(|word| word.text == "all") && words.rest().nth(2).is_some() {
+        labels.push((plain(words.word("expect-label")?)?, plain(words.word("expect-label")?)?));
+    }
+    let (Some(whose), Some(rate)) = (whose, words.next()) else {
         return ask(Query::StoreLimits);
     };
     let per_minute = rate.text.parse().ok().filter(|rate| 0 < *rate && *rate <= MOST_PER_MINUTE);
@@ -398,7 +407,7 @@ fn store_limit(words: &mut Words<'_>) -> Result<Request, ParseError> {
         }
     };
     no_more(words, "store limit [all|<store_id>] <rate> [add-peer|remove-peer] [flags]")?;
-    command(PdCommand::SetStoreLimit { store, per_minute, load })
+    command(PdCommand::SetStoreLimit { store, labels, per_minute, load })
 }
 
 /// PD: `maxStoreLimit`.
@@ -482,33 +491,6 @@ fn operators(words: &mut Words<'_>) -> Result<Query, ParseError> {
     };
     no_more(words, "operator show [kind] [flags]")?;
     Ok(Query::Operators(Some(word.text.to_owned())))
-}
-
-/// What follows `config placement-rules show`.
-fn placement_rules(words: &mut Words<'_>) -> Result<Query, ParseError> {
-    if words.is_empty() {
-        return Ok(Query::PlacementRules(None));
-    }
-    let usage = "config placement-rules show [flags]";
-    let asks_for = |name: &str| {
-        let is_it = |word: &Word<'_>| word.text.split('=').next() == Some(name);
-        words.rest().find(is_it)
-    };
-    if let Some(flag) = ["--id", "--detail", "--out"].into_iter().find_map(asks_for) {
-        let nearest = "pd-ctl config placement-rules show".to_owned();
-        return Err(flag.error(Problem::NotModelled(nearest)));
-    }
-    if asks_for("--region").is_some() {
-        let region = flag(words, "--region", "expect-region")?;
-        no_more(words, usage)?;
-        let id = region.text.parse().ok().filter(|_| is_number(region.text));
-        let invalid = "[400] \"[PD:region:ErrRegionInvalidID]invalid region id\"";
-        let invalid = || region.error(Problem::PdAnswer(invalid.to_owned()));
-        return Ok(Query::RulesOfRegion(RegionId(id.ok_or_else(invalid)?)));
-    }
-    let group = flag(words, "--group", "expect-rule-group")?;
-    no_more(words, usage)?;
-    Ok(Query::PlacementRules(Some(group.text.to_owned())))
 }
 
 /// The value of the one flag that can stand here: `--name=value` or `--name value`.

@@ -66,7 +66,7 @@ fn line(command: &Command) -> String {
         Command::Table(command) => tables::line(command),
         Command::Pd(command) => pd::line(command),
         Command::Tiup(command) => tiup::line(command),
-        Command::Upgrade(release) => tiup::upgrade_line(*release),
+        Command::File(command) => crate::files::line(command),
         // Nobody types this: the page has a list for it, and a saved run its own line.
         Command::SetKnobs(_) => "# behavior".to_owned(),
         Command::TikvTest(action) => crate::tikv_test::line(action),
@@ -106,7 +106,7 @@ pub fn sentence(command: &Command, lang: Lang) -> String {
         Command::SetTiflashReplica { .. }
         | Command::Table(_)
         | Command::Tiup(_)
-        | Command::Upgrade(_) => ran(command, lang),
+        | Command::File(_) => ran(command, lang),
         Command::TikvTest(_) => ran(command, lang),
     }
 }

@@ -11,6 +11,9 @@ pub(crate) fn word(text: &str) -> (String, usize) {
             (None, '\'' | '"') => open = Some(character),
             (Some(quote), _) if quote == character => open = None,
             (None, _) if character.is_whitespace() || character == '|' => return (word, at),
+            (Some('"'), '\\') if !text[at + 1..].starts_with(['"', '\\', '$', '`']) => {
+                word.push('\\')
+            }
             (None | Some('"'), '\\') => word.extend(characters.next().map(|(_, next)| next)),
             _ => word.push(character),
         }
@@ -24,6 +27,17 @@ pub(crate) fn quoted(text: &str) -> String {
         return format!("'{text}'");
     }
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}
+
+/// The same, with quotation marks only where they are needed.
+pub(crate) fn argument(text: &str) -> String {
+    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "-_.,:/".contains(c));
+    if is_plain && !text.is_empty() { text.to_owned() } else { quoted(text) }
+}
+
+/// Whether a line ends inside quotation marks.
+pub(crate) fn is_open(line: &str) -> bool {
+    split_at(&format!("{line} \0"), '\0').is_none()
 }
 
 /// Splits a line at the first `mark` that begins a word, and is not in quotation marks. A pipe does

@@ -88,7 +88,7 @@ impl<'a> Statement<'a> {
         name(token.text).map(str::to_ascii_lowercase).ok_or_else(|| self.syntax_error_at(token))
     }
 
-    /// `db.table`, in lower case: TiDB compares names without case.
+    /// `db.table` or `table`, in lower case: TiDB compares names without case.
     pub(crate) fn table(&mut self) -> Result<String, ParseError> {
         let Some(token) = self.tokens.get(self.next).copied() else {
             return Err(self.syntax_error());
@@ -96,7 +96,7 @@ impl<'a> Statement<'a> {
         let parts: Option<Vec<&str>> = token.text.split('.').map(name).collect();
         let table = match parts.as_deref() {
             Some([schema, table]) => format!("{schema}.{table}").to_ascii_lowercase(),
-            Some([_]) => return Err(token.error(Problem::NoDatabase)),
+            Some([table]) => table.to_ascii_lowercase(),
             Some(_) | None => return Err(self.syntax_error()),
         };
         self.next += 1;

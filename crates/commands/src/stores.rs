@@ -12,7 +12,7 @@ use crate::menu::{Group::Process, Menu, MenuContext, Offer, ask, offer, when};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other};
 use crate::tikv_ctl;
-use crate::words::{List, Span, Words};
+use crate::words::{List, Size, Span, Words, number_up_to};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -26,6 +26,19 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| command(Command::AddStores(add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
         |words| command(Command::LoseDisk(store(words)?))),
+    other("fill disk of", "STORE [to RATE%]", "command-fill-disk", |words| {
+        let store = words.store()?;
+        let percent = if words.skip("to") { percent(words)? } else { 100 };
+        words.finish()?;
+        machine(MachineCommand::FillDisk { store, percent })
+    }),
+    other("resize disk of", "STORE to SIZE", "command-resize-disk", |words| {
+        let store = words.store()?;
+        words.keyword("to", "resize disk of 502 to 500GiB")?;
+        let mib = words.size()?;
+        words.finish()?;
+        machine(MachineCommand::ResizeDisk { store, mib })
+    }),
     other("pause store", "STORE,…", "command-pause-store",
         |words| machine(MachineCommand::Pause(stores(words)?))),
     other("resume store", "STORE,…", "command-resume-store",
@@ -74,6 +87,14 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store], Process, "command-skew-clock", when::running,
         |at| ask(Command::Machine(MachineCommand::SkewClock { store: at.store()?, by_ms: 30_000 })))
         .edit(5),
+    offer(&[Menu::Store], Process, "command-fill-disk", when::always,
+        |at| ask(Command::Machine(MachineCommand::FillDisk { store: at.store()?, percent: 100 })))
+        .edit(5),
+    offer(&[Menu::Store], Process, "menu-free-disk", when::always,
+        |at| ask(Command::Machine(MachineCommand::FillDisk { store: at.store()?, percent: 0 }))),
+    offer(&[Menu::Store], Process, "command-resize-disk", when::always,
+        |at| ask(Command::Machine(MachineCommand::ResizeDisk { store: at.store()?, mib: 2 << 20 })))
+        .edit(5),
     offer(&[Menu::Store], Process, "command-lose-disk", when::stopped,
         |at| ask(Command::LoseDisk(at.store()?))).dangerous(),
     offer(&[Menu::Cluster], Process, "menu-add-tikv-in-zone", when::always, |at| {
@@ -106,6 +127,12 @@ fn store(words: &mut Words<'_>) -> Result<StoreId, ParseError> {
     let store = words.store()?;
     words.finish()?;
     Ok(store)
+}
+
+fn percent(words: &mut Words<'_>) -> Result<u64, ParseError> {
+    let what = "expect-disk-percent";
+    let word = words.word(what)?;
+    number_up_to(100, word, word.text.strip_suffix('%').unwrap_or_default(), what)
 }
 
 fn add_stores(words: &mut Words<'_>) -> Result<Vec<StoreMeta>, ParseError> {
@@ -192,6 +219,20 @@ pub(crate) fn line(command: &MachineCommand) -> String {
             let sign = if *by_ms < 0 { "-" } else { "" };
             format!("skew clock of {store} by {sign}{}", Span(by_ms.unsigned_abs()))
         }
+        MachineCommand::FillDisk { store, percent } => {
+            format!("fill disk of {store} to {percent}%")
+        }
+        MachineCommand::ResizeDisk { store, mib } => {
+            format!("resize disk of {store} to {}", Size(*mib))
+        }
+        MachineCommand::RecreateRegion { store, region } => {
+            format!("tikv-ctl --data-dir /tikv/{store}/data recreate-region -p pd:2379 -r {region}")
+        }
+        MachineCommand::Tombstone { store, regions, force } => {
+            let (pd, force) = if *force { ("", " --force") } else { (" -p pd:2379", "") };
+            let regions = List(regions);
+            format!("tikv-ctl --data-dir /tikv/{store}/data tombstone{pd} -r {regions}{force}")
+        }
         MachineCommand::RemoveFailStores(asked) => tikv_ctl::line(asked),
     }
 }
@@ -216,8 +257,15 @@ pub(crate) fn sentence(command: &MachineCommand, lang: Lang) -> String {
                 false => text!(lang, "clock-ahead", store, span),
             }
         }
-        MachineCommand::RemoveFailStores(asked) => {
-            text!(lang, "command-ran", command = tikv_ctl::line(asked))
+        MachineCommand::FillDisk { store, percent: 0 } => text!(lang, "disk-freed", store),
+        MachineCommand::FillDisk { store, percent } => text!(lang, "disk-filled", store, percent),
+        MachineCommand::ResizeDisk { store, mib } => {
+            text!(lang, "disk-resized", store, size = Size(*mib))
+        }
+        MachineCommand::RemoveFailStores(_)
+        | MachineCommand::RecreateRegion { .. }
+        | MachineCommand::Tombstone { .. } => {
+            text!(lang, "command-ran", command = line(command))
         }
     }
 }

@@ -92,15 +92,11 @@ impl Syntax {
         self.usage().replace("STORE,…", "502").replace("STORE", "502").replace("REGION", "52973")
     }
 
-    /// How many fixed words it has, if `words` go on with all of them. Programs may have a path.
+    /// How many fixed words it has, if `words` go on with all of them.
     fn begins(&self, words: &Words<'_>) -> Option<usize> {
         let fixed = self.words.split(' ');
         let count = fixed.clone().count();
-        let typed = words.rest().map(|word| match word.text.rsplit_once('/') {
-            Some(("." | "./bin", program)) => program,
-            Some(_) | None => word.text,
-        });
-        typed.take(count).eq(fixed).then_some(count)
+        words.rest().map(|word| word.text).take(count).eq(fixed).then_some(count)
     }
 }
 

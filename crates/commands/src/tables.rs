@@ -2,6 +2,7 @@
 //! final `;` is optional, names may be in back-quotes.
 
 use sim::clients::ReadFrom;
+use sim::tidb::SYSTEM_SCHEMAS;
 use sim::tidb::infoschema::InfoTable;
 use sim::{Command, SplitPoints, TableCommand};
 
@@ -18,6 +19,7 @@ use crate::words::Words;
 pub(crate) const SYNTAX: &[Syntax] = &[
     sql("ALTER TABLE", "TABLE SET TIFLASH REPLICA COUNT;", "command-tiflash-replica"),
     sql("CREATE DATABASE", "[IF NOT EXISTS] NAME;", "command-create-database"),
+    sql("USE", "NAME;", "command-use"),
     sql("CREATE TABLE", "[IF NOT EXISTS] NAME;", "command-create-table"),
     sql("DROP TABLE", "[IF EXISTS] TABLE;", "command-drop-table"),
     sql("SPLIT TABLE", "TABLE BETWEEN (N) AND (N) REGIONS COUNT;", "command-split-table-evenly"),
@@ -66,7 +68,7 @@ pub(crate) fn is_sql(words: &Words<'_>) -> bool {
     let mut words = words.rest();
     let mut next = || words.next().map_or("", |word| word.text.trim_end_matches(';'));
     let (first, second) = (next(), next());
-    let verbs = ["alter", "create", "select", "show", "split"];
+    let verbs = ["alter", "create", "select", "show", "split", "use"];
     verbs.iter().any(|verb| first.eq_ignore_ascii_case(verb))
         || first.eq_ignore_ascii_case("drop")
             && ["table", "placement"].iter().any(|what| second.eq_ignore_ascii_case(what))
@@ -81,6 +83,8 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         create(&mut statement)?
     } else if statement.keyword("drop") {
         drop(&mut statement)?
+    } else if statement.keyword("use") {
+        command(TableCommand::Use(statement.name()?))?
     } else if statement.keyword("split") {
         split(&mut statement)?
     } else if statement.keyword("show") {
@@ -178,6 +182,7 @@ fn split(statement: &mut Statement<'_>) -> Result<Request, ParseError> {
 /// The text of a statement about a table.
 pub(crate) fn line(command: &TableCommand) -> String {
     match command {
+        TableCommand::Use(name) => format!("USE {name};"),
         TableCommand::Create { table, if_not_exists } => {
             format!("CREATE TABLE {}{table};", unless(*if_not_exists))
         }
@@ -274,9 +279,10 @@ fn count_from_tiflash(statement: &mut Statement<'_>) -> Result<Query, ParseError
     }
     let table = count(statement)?;
     let is_it = table
-        .split_once('.')
+        .rsplit('.')
+        .next()
         .zip(name(hinted.text))
-        .is_some_and(|((_, bare), hinted)| bare.eq_ignore_ascii_case(hinted));
+        .is_some_and(|(bare, hinted)| bare.eq_ignore_ascii_case(hinted));
     match is_it {
         true => Ok(Query::CountRows { table, from: ReadFrom::TiFlash }),
         false => Err(hinted.expected("expect-hinted-table")),
@@ -301,15 +307,10 @@ fn not_modelled(source: &str, table: Option<InfoTable>) -> Problem {
     if let Some(table) = table {
         return Problem::NotModelled(Select::all(table).to_string());
     }
-    if !source.contains('.') {
-        return Problem::NoDatabase;
-    }
-    let is_data = !SYSTEM.iter().any(|schema| source.starts_with(schema));
+    let is_data =
+        source.split_once('.').is_none_or(|(schema, _)| !SYSTEM_SCHEMAS.contains(&schema));
     Problem::NotModelled(match is_data {
         true => format!("SELECT COUNT(*) FROM {source};"),
         false => "SELECT * FROM information_schema.tikv_store_status;".to_owned(),
     })
 }
-
-const SYSTEM: [&str; 4] =
-    ["information_schema.", "mysql.", "metrics_schema.", "performance_schema."];

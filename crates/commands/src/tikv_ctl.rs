@@ -7,7 +7,11 @@ use sim::command::{MachineCommand, RemoveFailStores};
 use sim::{Command, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::menu::{Group::Look, Menu, Offer, look, offer, when};
+use crate::flags::{self, Flags};
+use crate::menu::{
+    Group::{Look, Replicas},
+    Menu, Offer, ask, look, offer, when,
+};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
@@ -18,6 +22,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         "command-raft-region", read),
     other("tikv-ctl", "--data-dir /tikv/STORE/data unsafe-recover remove-fail-stores -s STORE,… \
         --all-regions", "command-remove-fail-stores", read).replies("success"),
+    other("tikv-ctl", "--data-dir /tikv/STORE/data recreate-region -p HOST:PORT -r REGION",
+        "command-recreate-region", read).replies("success"),
+    other("tikv-ctl", "--data-dir /tikv/STORE/data tombstone [-p HOST:PORT] -r REGION,… [--force]",
+        "command-tombstone-peer", read).replies("success"),
 ];
 
 #[rustfmt::skip]
@@ -25,6 +33,14 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Peer], Look, "command-raft-region", when::always, |at| {
         look(Query::RaftRegion { at: Place::Store(at.store()?), region: at.region() })
     }),
+    offer(&[Menu::Peer], Replicas, "command-recreate-region", when::stopped, |at| {
+        let (store, region) = (at.store()?, at.region()?);
+        ask(Command::Machine(MachineCommand::RecreateRegion { store, region }))
+    }).dangerous(),
+    offer(&[Menu::Peer], Replicas, "command-tombstone-peer", when::stopped, |at| {
+        let (store, regions) = (at.peer()?.store, vec![at.region()?]);
+        ask(Command::Machine(MachineCommand::Tombstone { store, regions, force: true }))
+    }).dangerous(),
 ];
 
 /// Whose disk `tikv-ctl` looks at.
@@ -36,7 +52,7 @@ pub enum Place {
     Host(String),
 }
 
-/// Reads the flags that say where, and one of the two commands.
+/// Reads the flags that say where, and a command.
 pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     let mut place = None;
     while let Some(word) = words.peek().filter(|word| word.text.starts_with('-')) {
@@ -45,7 +61,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         match flag {
             "--data-dir" | "--db" => place = Some(Place::Store(store_in(value)?)),
             "--host" => place = Some(Place::Host(value.text.to_owned())),
-            "--config" | "--pd" | "--log-level" => {}
+            "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
     }
@@ -56,11 +72,42 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
     if words.skip("unsafe-recover") && words.skip("remove-fail-stores") {
         return remove_fail_stores(place, words);
     }
+    if words.skip("recreate-region") {
+        let (store, flags) = (local(&place, words)?, Flags::read(words, "-p= -r=")?);
+        flags.value("-p").ok_or_else(|| words.expected("expect-pd-flag"))?;
+        let [region] = regions(&flags, words)?[..] else {
+            return Err(words.expected("expect-region-flag"));
+        };
+        return command(Command::Machine(MachineCommand::RecreateRegion { store, region }));
+    }
+    if words.skip("tombstone") {
+        let (store, flags) = (local(&place, words)?, Flags::read(words, "-p= -r= --force")?);
+        // With `-p`, tikv-ctl asks PD in spite of `--force`. TiKV: `cmd/tikv-ctl/src/main.rs`.
+        let (force, regions) = (flags.value("-p").is_none(), regions(&flags, words)?);
+        if force && !flags.has("--force") {
+            return Err(words.expected("expect-pd-flag"));
+        }
+        return command(Command::Machine(MachineCommand::Tombstone { store, regions, force }));
+    }
     let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
         None => Err(words.expected("expect-tikv-ctl")),
     }
+}
+
+/// The store whose disk is to be changed, which tikv-ctl cannot do remotely.
+fn local(at: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
+    match at {
+        Place::Store(store) => Ok(*store),
+        Place::Host(_) => Err(words.expected("expect-data-dir")),
+    }
+}
+
+fn regions(flags: &Flags, words: &Words<'_>) -> Result<Vec<RegionId>, ParseError> {
+    flags.at_most(0)?;
+    flags.value("-r").ok_or_else(|| words.expected("expect-region-flag"))?;
+    flags.list("-r").iter().map(|at| id(*at, at.text, "expect-region").map(RegionId)).collect()
 }
 
 fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -83,8 +130,7 @@ fn raft_region(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> 
 }
 
 fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    // The real tool cannot do it from afar either.
-    let Place::Store(store) = at else { return Err(words.expected("expect-data-dir")) };
+    let store = local(&at, words)?;
     let (mut failed, mut regions, mut all) = (Vec::new(), Vec::new(), false);
     let mut promote_learner = false;
     while let Some(word) = words.next() {
@@ -120,9 +166,11 @@ fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, Parse
 
 /// A flag with its value, in one word or two.
 fn value<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>), ParseError> {
-    match word.text.split_once('=') {
-        Some((flag, text)) => Ok((flag, Word { text, ..word })),
-        None if word.text.starts_with('-') => Ok((word.text, words.word("expect-flag-value")?)),
+    match flags::split(word.text) {
+        Some((flag, "")) => Ok((flag, words.word("expect-flag-value")?)),
+        Some((flag, joined)) => {
+            Ok((flag, Word { text: joined.trim_start_matches('='), ..word }.unquoted()))
+        }
         None => Err(word.expected("expect-flag")),
     }
 }

@@ -1,142 +1,208 @@
-//! `tiup cluster …`: stores by their addresses, as they are stopped, started and drained in a real
-//! deployment. The cluster's name is read, and makes no difference.
+//! `tiup cluster …`. The cluster's name is read, and makes no difference. The flags are those of
+//! TiUP's `components/cluster/command`.
 
-use sim::command::{Nodes, TiupAction, TiupCommand};
+use sim::file::{Document, FileReader};
+use sim::limits::MAX_COUNT;
 use sim::store::Engine;
+use sim::tiup::{NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, is_pd, node_id};
 use sim::{Command, PdCommand, Release};
 
 use crate::error::{ParseError, Problem};
+use crate::files;
+use crate::flags::Flags;
 use crate::menu::{
     Group::{Look, Process},
-    Menu, Offer, look, offer, when,
+    Menu, MenuContext, Offer, ask, look, offer, when,
 };
 use crate::request::{Query, Request, command};
+use crate::shell;
 use crate::syntax::{Syntax, other};
-use crate::words::{Word, Words};
+use crate::words::{Word, Words, number_up_to};
+
+const SELECTION: &str = "NAME [-N HOST:PORT,…] [-R ROLE,…]";
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    other("tiup cluster display", "[NAME]", "command-tiup-display", |words| {
-        while let Some(word) = words.next() {
-            if word.text.starts_with('-') {
-                return Err(word.error(Problem::UnknownFlag(word.text.to_owned())));
-            }
-        }
-        Ok(Request::Query(Query::Nodes))
+    other("tiup cluster display", "[NAME] [-R ROLE,…]", "command-tiup-display", |words| {
+        let flags = flags(words, &format!("{FILTERS} --status-timeout="))?;
+        Ok(Request::Query(Query::Nodes(nodes(&flags)?)))
     }),
-    other("tiup cluster stop", "NAME -N HOST:PORT,…", "command-tiup-stop",
-        |words| on_nodes(TiupAction::Stop, words))
-        .replies("Stopped cluster successfully"),
-    other("tiup cluster start", "NAME -N HOST:PORT,…", "command-tiup-start",
-        |words| on_nodes(TiupAction::Start, words))
-        .replies("Started cluster successfully"),
-    other("tiup cluster scale-in", "NAME -N HOST:PORT", "command-tiup-scale-in",
-        |words| on_nodes(TiupAction::ScaleIn, words))
-        .replies("Scaled cluster in successfully"),
-    other("tiup cluster upgrade", "NAME VERSION", "command-tiup-upgrade", upgrade)
+    other("tiup cluster stop", SELECTION, "command-tiup-stop",
+        |words| on_processes(TiupAction::Stop, words)).replies("Stopped cluster successfully"),
+    other("tiup cluster start", SELECTION, "command-tiup-start",
+        |words| on_processes(TiupAction::Start, words)).replies("Started cluster successfully"),
+    other("tiup cluster restart", SELECTION, "command-tiup-restart",
+        |words| on_processes(TiupAction::Restart, words))
+        .replies("Restarted cluster successfully"),
+    other("tiup cluster reload", "NAME [-N HOST:PORT,…] [-R ROLE,…] [--force]",
+        "command-tiup-reload", |words| {
+            let flags = named(words, &format!("{FILTERS} {ROLLING} --skip-restart"), 1)?;
+            command(TiupAction::Reload(rolling(&flags)?).on(nodes(&flags)?))
+        }).replies("Reloaded cluster successfully"),
+    other("tiup cluster upgrade", "NAME VERSION [--force]", "command-tiup-upgrade", upgrade)
         .replies("Upgraded cluster successfully"),
+    other("tiup cluster scale-out", "NAME FILE", "command-tiup-scale-out", |words| {
+        let known = "--user|-u= --identity_file|-i= --password|-p --skip-create-user --no-labels";
+        let flags = named(words, known, 2)?;
+        let file = flags.positional.get(1).ok_or_else(|| words.expected("expect-topology-file"))?;
+        files::read(FileReader::ScaleOut, file.word())
+    }).replies("Scaled cluster out successfully"),
+    other("tiup cluster scale-in", "NAME -N HOST:PORT,… [--force]", "command-tiup-scale-in",
+        scale_in).replies("Scaled cluster in successfully"),
+    other("tiup cluster prune", "NAME [--force]", "command-tiup-prune", |words| {
+        let force = named(words, "--force", 1)?.has("--force");
+        command(TiupAction::Prune { force }.on(Nodes::All))
+    }).replies("Destroy success"),
+    other("tiup cluster audit", "", "command-tiup-audit", |words| {
+        words.finish()?;
+        Ok(Request::Query(Query::TiupOutput))
+    }),
 ];
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Cluster], Look, "command-tiup-display", when::always, |_| look(Query::Nodes)),
+    offer(&[Menu::Cluster], Look, "command-tiup-display", when::always,
+        |_| look(Query::Nodes(Nodes::All))),
+    offer(&[Menu::Cluster], Look, "command-tiup-audit", when::always, |_| look(Query::TiupOutput)),
     offer(&[Menu::Cluster], Process, "command-tiup-upgrade", when::always,
-        |_| command(Command::Upgrade(Release::V8_5_8)).ok()).edit(4),
+        |_| ask(Command::upgrade(Release::V8_5_8))).edit(4),
     offer(&[Menu::Cluster], Process, "command-tiup-stop", when::always,
-        |_| command(all_tikv(TiupAction::Stop)).ok()).edit(5),
+        |_| all_tikv(TiupAction::Stop)).edit(5),
     offer(&[Menu::Cluster], Process, "command-tiup-start", when::always,
-        |_| command(all_tikv(TiupAction::Start)).ok()).edit(5),
+        |_| all_tikv(TiupAction::Start)).edit(5),
+    offer(&[Menu::Cluster], Process, "command-tiup-restart", when::always,
+        |_| all_tikv(TiupAction::Restart)).edit(5),
+    offer(&[Menu::Cluster], Process, "command-tiup-reload", when::always,
+        |_| all_tikv(TiupAction::Reload(Rolling::default()))).edit(5),
+    offer(&[Menu::Cluster], Process, "menu-scale-out", when::always, |at| {
+        let (engine, address) = (Engine::TiKv, at.cluster.new_address(Engine::TiKv));
+        let node = NewNode { engine, address, labels: Default::default() };
+        ask(TiupAction::ScaleOut(vec![node]).on(Nodes::All))
+    }).edit(8),
+    offer(&[Menu::Store], Process, "menu-reload-node", when::running,
+        |at| on_store(TiupAction::Reload(Rolling::default()), at)),
+    offer(&[Menu::Store], Process, "menu-scale-in", when::not_tombstone,
+        |at| on_store(TiupAction::ScaleIn { force: false }, at)),
+    offer(&[Menu::Store], Process, "menu-scale-in-force", when::always,
+        |at| on_store(TiupAction::ScaleIn { force: true }, at)).dangerous(),
+    offer(&[Menu::Cluster, Menu::Store], Process, "command-tiup-prune", when::some_tombstone,
+        |_| ask(TiupAction::Prune { force: false }.on(Nodes::All))).dangerous(),
 ];
 
-fn all_tikv(action: TiupAction) -> Command {
-    Command::Tiup(TiupCommand { action, nodes: Nodes::Role(Engine::TiKv) })
+fn all_tikv(action: TiupAction) -> Option<Request> {
+    ask(action.on(Nodes::Roles(vec![Role::Tikv])))
 }
 
-/// PD's port for clients.
-const PD_PORT: &str = ":2379";
+fn on_store(action: TiupAction, at: &MenuContext<'_>) -> Option<Request> {
+    ask(action.on(Nodes::At(vec![node_id(at.store?.engine, at.store?.address)])))
+}
 
-/// What follows: the cluster's name, `-N` with addresses or `-R` with a role, `-y`.
-fn on_nodes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
-    let (mut nodes, mut has_name) = (None, false);
-    while let Some(word) = words.next() {
-        let (flag, value) = match word.text.split_once('=') {
-            Some((flag, value)) => (flag, Some(Word { text: value, ..word })),
-            None => (word.text, None),
-        };
-        match flag {
-            "-N" | "--node" => {
-                let value = value.map_or_else(|| words.word("expect-node-addresses"), Ok)?;
-                nodes = Some(Nodes::At(value.text.split(',').map(str::to_owned).collect()));
-            }
-            "-R" | "--role" => {
-                let value = value.map_or_else(|| words.word("expect-role"), Ok)?;
-                nodes = Some(match value.text {
-                    "tikv" => Nodes::Role(Engine::TiKv),
-                    "tiflash" => Nodes::Role(Engine::TiFlash),
-                    "pd" => Nodes::At(vec![format!("pd{PD_PORT}")]),
-                    _ => return Err(value.expected("expect-role")),
-                });
-            }
-            "-y" | "--yes" => {}
-            // tiup destroys the store's data with it, and leaves PD to find out.
-            "--force" => return Err(word.error(not_modelled(action))),
-            _ if flag.starts_with('-') => {
-                return Err(word.error(Problem::UnknownFlag(flag.to_owned())));
-            }
-            _ => has_name = true,
+const FILTERS: &str = "--node|-N= --role|-R=";
+const ROLLING: &str = "--force --transfer-timeout= --ignore-config-check";
+/// Flags of every subcommand, which have no effect here.
+const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurrency|-c=";
+const NOT_MODELLED: &str = "--evict-leaders --restore-leaders --init --stage1 --stage2 --uptime \
+                            --dashboard --version --versions --labels --process --format";
+
+fn flags(words: &mut Words<'_>, own: &str) -> Result<Flags, ParseError> {
+    Flags::read(words, &format!("{own} {GLOBAL}")).map_err(|mut error| {
+        if let Problem::UnknownFlag(flag) = &error.problem
+            && NOT_MODELLED.split(' ').any(|known| known == flag)
+        {
+            error.problem = Problem::NotModelled("tiup cluster display".to_owned());
         }
+        error
+    })
+}
+
+/// The flags of a command with `count` arguments, of which the cluster's name is the first.
+fn named(words: &mut Words<'_>, own: &str, count: usize) -> Result<Flags, ParseError> {
+    let flags = flags(words, own)?;
+    flags.at_most(count)?;
+    // Saved scenarios may leave the name out where they select nodes.
+    match flags.positional.is_empty() && nodes(&flags)? == Nodes::All {
+        true => Err(words.expected("expect-cluster-name")),
+        false => Ok(flags),
     }
-    let nodes = match nodes {
-        Some(nodes) => nodes,
-        // The whole cluster is too much.
-        None if has_name => return Err(words.error_at_end(not_modelled(action))),
-        None => return Err(words.expected("expect-node-addresses")),
+}
+
+fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
+    let role = |word: Word<'_>| {
+        let known = Role::ALL.into_iter().find(|role| role.name() == word.text);
+        known.ok_or_else(|| word.expected("expect-role"))
     };
-    let is_pd = matches!(&nodes, Nodes::At(all) if all.iter().all(|at| at.ends_with(PD_PORT)));
-    match (is_pd, action) {
+    let roles: Vec<Role> = flags.list("--role").into_iter().map(role).collect::<Result<_, _>>()?;
+    let ids: Vec<String> = flags.list("--node").iter().map(|id| id.text.to_owned()).collect();
+    Ok(match (ids.is_empty(), roles.is_empty()) {
+        (true, true) => Nodes::All,
+        (false, true) => Nodes::At(ids),
+        (true, false) => Nodes::Roles(roles),
+        (false, false) => Nodes::Both(ids, roles),
+    })
+}
+
+fn on_processes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let nodes = nodes(&named(words, FILTERS, 1)?)?;
+    let is_only_pd = match nodes.filters() {
+        ([], roles) => roles == [Role::Pd],
+        (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_pd(id)),
+    };
+    match (is_only_pd, action) {
         (true, TiupAction::Stop) => command(PdCommand::StopPd),
         (true, TiupAction::Start) => command(PdCommand::StartPd),
-        (_, TiupAction::ScaleIn) if !matches!(&nodes, Nodes::At(all) if all.len() == 1) => {
-            Err(words.expected("expect-one-node"))
-        }
-        _ => command(Command::Tiup(TiupCommand { action, nodes })),
+        (_, action) => command(action.on(nodes)),
     }
 }
 
-/// What follows: the cluster's name, and a version such as `v8.5.8`.
-fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
-    words.word("expect-cluster-name")?;
-    let what = "expect-listed-release";
-    let version = words.word(what)?;
-    let release = Release::from_name(version.text).ok_or_else(|| version.expected(what))?;
-    while words.skip("-y") || words.skip("--yes") {}
-    command(Command::Upgrade(release))
-}
-
-/// The text of an upgrade.
-pub(crate) fn upgrade_line(release: Release) -> String {
-    format!("tiup cluster upgrade regionscope v{}", release.name())
-}
-
-/// The answer to an action that can only be taken on nodes that are named.
-fn not_modelled(action: TiupAction) -> Problem {
-    Problem::NotModelled(format!("tiup cluster {} … -N …", name(action)))
-}
-
-fn name(action: TiupAction) -> &'static str {
-    match action {
-        TiupAction::Stop => "stop",
-        TiupAction::Start => "start",
-        TiupAction::ScaleIn => "scale-in",
-    }
-}
-
-/// The text of a command of tiup.
-pub(crate) fn line(command: &TiupCommand) -> String {
-    let action = name(command.action);
-    let nodes = match &command.nodes {
-        Nodes::At(addresses) => format!("-N {}", addresses.join(",")),
-        Nodes::Role(engine) => format!("-R {}", engine.name().to_ascii_lowercase()),
+fn rolling(flags: &Flags) -> Result<Rolling, ParseError> {
+    let transfer_timeout_s = match flags.value("--transfer-timeout") {
+        Some(word) => number_up_to(MAX_COUNT, word, word.text, "expect-number")?,
+        None => Rolling::default().transfer_timeout_s,
     };
-    format!("tiup cluster {action} regionscope {nodes}")
+    let skip_restart = flags.has("--skip-restart") || flags.has("--offline");
+    Ok(Rolling { force: flags.has("--force"), transfer_timeout_s, skip_restart })
+}
+
+fn upgrade(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = named(words, &format!("{ROLLING} --offline --ignore-version-check"), 2)?;
+    let what = "expect-listed-release";
+    let version = flags.positional.get(1).ok_or_else(|| words.expected(what))?.word();
+    let release = Release::from_name(version.text).ok_or_else(|| version.expected(what))?;
+    command(TiupAction::Upgrade(release, rolling(&flags)?).on(Nodes::All))
+}
+
+fn scale_in(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = named(words, "--node|-N= --force --transfer-timeout=", 1)?;
+    flags.value("--node").ok_or_else(|| words.expected("expect-node-addresses"))?;
+    command(TiupAction::ScaleIn { force: flags.has("--force") }.on(nodes(&flags)?))
+}
+
+/// The flags that select these nodes, each after a space.
+pub(crate) fn filters(nodes: &Nodes) -> String {
+    let (ids, roles) = nodes.filters();
+    let roles: Vec<&str> = roles.iter().map(|role| role.name()).collect();
+    let ids = (!ids.is_empty()).then(|| format!(" -N {}", shell::argument(&ids.join(","))));
+    let roles = (!roles.is_empty()).then(|| format!(" -R {}", roles.join(",")));
+    ids.into_iter().chain(roles).collect()
+}
+
+/// The text of a command of TiUP.
+pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
+    if let TiupAction::ScaleOut(new) = action {
+        return files::inline(FileReader::ScaleOut, &Document::Topology(new.clone()));
+    }
+    let mut line = format!("tiup cluster {} regionscope{}", action.name(), filters(nodes));
+    let mut skip_restart = " --skip-restart";
+    if let TiupAction::Upgrade(release, _) = action {
+        line += &format!(" v{}", release.name());
+        skip_restart = " --offline";
+    }
+    line += if action.is_forced() { " --force" } else { "" };
+    if let TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) = action {
+        line += if rolling.skip_restart { skip_restart } else { "" };
+        if rolling.transfer_timeout_s != Rolling::default().transfer_timeout_s {
+            line += &format!(" --transfer-timeout {}", rolling.transfer_timeout_s);
+        }
+    }
+    line
 }

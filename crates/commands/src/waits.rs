@@ -7,6 +7,7 @@ use sim::ids::MINUTE;
 use sim::store::StoreState;
 
 use crate::error::ParseError;
+use crate::measure::{Bound, Measure};
 use crate::menu::{Group, Menu, Offer, offer, until, when};
 use crate::request::Request;
 use crate::syntax::{Syntax, other};
@@ -27,6 +28,20 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "until dead peers at least N [for at most SPAN]", "wait-dead-peers", read),
     other("wait", "until failed resolves at least N [for at most SPAN]", "wait-resolves", read),
     other("wait", "until orphaned resolve loops at least N [for at most SPAN]", "wait-loops", read),
+    other("wait", "until running STORE,… [for at most SPAN]", "wait-running", read),
+    other("wait", "until down STORE,… [for at most SPAN]", "wait-down", read),
+    other("wait", "until writable TABLE [for at most SPAN]", "wait-writable", read),
+    other("wait", "until split brain [for at most SPAN]", "wait-split-brain", read),
+    other("wait", "until tiup finished [for at most SPAN]", "wait-tiup", read),
+    other("wait", "until leaders on STORE at least|most N [for at most SPAN]",
+        "wait-leaders", read),
+    other("wait", "until regions on STORE at least|most N [for at most SPAN]",
+        "wait-regions", read),
+    other("wait", "until progress TABLE at least|most N [for at most SPAN]", "wait-progress", read),
+    other("wait", "until disk of STORE at least|most N [for at most SPAN]", "wait-disk", read),
+    other("wait", "until failed writes at least|most N [for at most SPAN]",
+        "wait-failed-writes", read),
+    other("wait", "until lost writes at least|most N [for at most SPAN]", "wait-lost-writes", read),
 ];
 
 #[rustfmt::skip]
@@ -50,6 +65,8 @@ pub(crate) const OFFERS: &[Offer] = &[
     }).edit(5),
     offer(&[Menu::Store], Group::Wait, "wait-blacklisted", when::always,
         |at| until(Condition::Blacklisted { by: at.other()?, store: at.store()? })).edit(2),
+    offer(&[Menu::Cluster], Group::Wait, "wait-tiup", when::always,
+        |_| until(Condition::TiupFinished)),
     offer(&[Menu::Cluster], Group::Wait, "wait-led", when::always,
         |_| until(Condition::AllLed)),
     offer(&[Menu::Cluster], Group::Wait, "wait-dead-peers", when::always,
@@ -91,7 +108,7 @@ pub enum Condition {
     Disconnected(Vec<StoreId>),
     /// Unsafe recovery has reached its stage Failed.
     RecoveryFailed,
-    /// Every region that some running store holds has a leader.
+    /// Every Region has a leader, whether PD knows the Region or not.
     AllLed,
     /// PD's record of the store says so.
     StoreIs {
@@ -124,6 +141,18 @@ pub enum Condition {
         /// How many pairs of asker and asked for.
         at_least: u64,
     },
+    /// These stores run, and no longer wait for PD.
+    Running(Vec<StoreId>),
+    /// PD has not heard from these stores for more than `max-store-down-time`.
+    Down(Vec<StoreId>),
+    /// Every row of the table has a leader that clients find and that accepts writes.
+    Writable(String),
+    /// The keys of some Region have had two leaders, each with its own majority.
+    SplitBrain,
+    /// No command of TiUP is under way.
+    TiupFinished,
+    /// A number of the cluster is within a bound.
+    Within(Measure, Bound),
 }
 
 fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
@@ -183,6 +212,29 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
             words.keyword("peers", "dead peers at least 1")?;
             Ok(Condition::DeadPeers { at_least: at_least(words)? })
         }
+        "running" => Ok(Condition::Running(words.stores()?)),
+        "down" => Ok(Condition::Down(words.stores()?)),
+        "writable" => Ok(Condition::Writable(table_name(words.word(TABLE)?)?)),
+        "split" => words.keyword("brain", "split brain").map(|()| Condition::SplitBrain),
+        "tiup" => words.keyword("finished", "tiup finished").map(|()| Condition::TiupFinished),
+        "leaders" => {
+            words.keyword("on", "leaders on 1 at most 0")?;
+            within(Measure::Leaders(words.store()?), words)
+        }
+        "regions" => {
+            words.keyword("on", "regions on 1 at most 0")?;
+            within(Measure::Regions(words.store()?), words)
+        }
+        "disk" => {
+            words.keyword("of", "disk of 1 at most 80")?;
+            within(Measure::Disk(words.store()?), words)
+        }
+        "progress" => within(Measure::Progress(table_name(words.word(TABLE)?)?), words),
+        "lost" => {
+            words.keyword("writes", "lost writes at least 1")?;
+            within(Measure::LostWrites, words)
+        }
+        "failed" if words.skip("writes") => within(Measure::FailedWrites, words),
         "failed" => {
             words.keyword("resolves", "failed resolves at least 100")?;
             Ok(Condition::FailedResolves { at_least: at_least(words)? })
@@ -193,6 +245,10 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         }
         _ => Err(word.expected(what)),
     }
+}
+
+fn within(measure: Measure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
+    Ok(Condition::Within(measure, Bound::read(words)?))
 }
 
 fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
@@ -259,6 +315,12 @@ impl fmt::Display for Condition {
             Condition::FailedResolves { at_least } => {
                 write!(f, "failed resolves at least {at_least}")
             }
+            Condition::Running(stores) => write!(f, "running {}", List(stores)),
+            Condition::Down(stores) => write!(f, "down {}", List(stores)),
+            Condition::Writable(table) => write!(f, "writable {table}"),
+            Condition::SplitBrain => f.write_str("split brain"),
+            Condition::TiupFinished => f.write_str("tiup finished"),
+            Condition::Within(measure, bound) => write!(f, "{measure} {bound}"),
             Condition::Healthy(table) => write!(f, "healthy {table}"),
             Condition::OrphanedResolveLoops { at_least } => {
                 write!(f, "orphaned resolve loops at least {at_least}")

@@ -2,15 +2,19 @@
 
 use std::fmt;
 
+use sim::disk::{GIB, TIB};
 use sim::fault::Node;
 use sim::ids::{DAY, HOUR, MINUTE, RegionId, SECOND, StoreId};
 use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
+use sim::setting::ONE;
 
 use crate::error::{Expected, ParseError, Problem};
+use crate::flags::{self, Argument};
+use crate::{files, shell};
 
 /// The longest line, in characters.
-const LONGEST_LINE: usize = 20_000;
+pub(crate) const LONGEST_LINE: usize = 20_000;
 
 /// Whether a character has no shape, or changes how its neighbours are laid out: a name with such a
 /// thing in it is not what it looks like.
@@ -70,6 +74,8 @@ impl Word<'_> {
 pub struct Words<'a> {
     words: Vec<Word<'a>>,
     next: usize,
+    /// The first line, with its quotation marks.
+    text: &'a str,
     /// Where the text ends: line, and the column after its last character.
     end: (usize, usize),
 }
@@ -92,7 +98,7 @@ impl<'a> Words<'a> {
 
     /// The words of one line, which is number `line`.
     pub fn of(line: usize, text: &'a str) -> Words<'a> {
-        let mut words = Words { words: Vec::new(), next: 0, end: (line, 1) };
+        let mut words = Words { words: Vec::new(), next: 0, text, end: (line, 1) };
         words.extend(line, text);
         words
     }
@@ -100,6 +106,54 @@ impl<'a> Words<'a> {
     /// Takes the quotation marks around words away, as a shell does.
     pub fn unquote(&mut self) {
         self.words.iter_mut().for_each(|word| *word = word.unquoted());
+    }
+
+    /// Leaves only the program's name of `sudo /usr/local/bin/pd-ctl`.
+    pub(crate) fn strip_path(&mut self) {
+        if self.rest().nth(1).is_some_and(|word| !word.text.starts_with('-')) {
+            self.skip("sudo");
+        }
+        if let Some(word) = self.words.get_mut(self.next) {
+            word.text = word.text.rsplit('/').find(|name| !name.is_empty()).unwrap_or(word.text);
+        }
+    }
+
+    /// Removes these flags and their values, wherever they stand.
+    pub(crate) fn drop_flags(
+        &mut self,
+        names: &[&str],
+        what: &'static str,
+    ) -> Result<(), ParseError> {
+        let mut kept = Vec::new();
+        while let Some(word) = self.next() {
+            match flags::split(word.text).filter(|(name, _)| names.contains(name)) {
+                Some((_, "")) => _ = self.word(what)?,
+                Some(_) => {}
+                None => kept.push(word),
+            }
+        }
+        (self.words, self.next) = (kept, 0);
+        Ok(())
+    }
+
+    /// Reads all remaining words as a shell groups them: by quotation marks, and `<(echo …)`.
+    pub(crate) fn arguments(&mut self) -> Vec<Argument> {
+        let left: Vec<usize> = self.rest().map(|word| word.column).collect();
+        self.next = self.words.len();
+        let (mut arguments, mut rest, mut column) = (Vec::<Argument>::new(), self.text, 1);
+        while let Some(next) = rest.chars().next() {
+            let (text, length) = shell::word(rest);
+            // An unquoted word begins one column later.
+            if 0 < length && [column, column + 1].iter().any(|at| left.binary_search(at).is_ok()) {
+                match arguments.last_mut().filter(|last| last.text.ends_with(files::INLINE)) {
+                    Some(last) => last.text += &format!(" {text}"),
+                    None => arguments.push(Argument { text, line: self.end.0, column }),
+                }
+            }
+            let (read, more) = rest.split_at(length.max(next.len_utf8()));
+            (rest, column) = (more, column + read.chars().count());
+        }
+        arguments
     }
 
     /// Goes on with the words of another line.
@@ -268,6 +322,16 @@ impl<'a> Words<'a> {
         span_of(word, word.text)
     }
 
+    /// `512MiB`, `100GiB` or `2TiB`; in MiB.
+    pub fn size(&mut self) -> Result<u64, ParseError> {
+        let what = "expect-disk-size";
+        let word = self.word(what)?;
+        let found =
+            SIZE_UNITS.iter().find_map(|(name, mib)| Some((word.text.strip_suffix(name)?, mib)));
+        let (amount, unit) = found.ok_or_else(|| word.expected(what))?;
+        Ok(number_up_to(MAX_COUNT / unit, word, amount, what)? * unit)
+    }
+
     /// The same, with `-` in front for what is below zero.
     pub fn signed_span(&mut self) -> Result<i64, ParseError> {
         let word = self.word(SPAN)?;
@@ -382,6 +446,41 @@ impl<T: fmt::Display> fmt::Display for List<'_, T> {
             write!(f, "{comma}{id}")?;
         }
         Ok(())
+    }
+}
+
+const SIZE_UNITS: [(&str, u64); 3] = [("TiB", TIB), ("GiB", GIB), ("MiB", 1)];
+
+/// A number of MiB in the largest unit that divides it.
+pub struct Size(pub u64);
+
+impl fmt::Display for Size {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let unit = SIZE_UNITS.into_iter().find(|(_, mib)| self.0.is_multiple_of(*mib));
+        let (name, mib) = unit.expect("1 divides every number");
+        write!(f, "{}{name}", self.0 / mib)
+    }
+}
+
+/// A ratio or a weight in thousandths, written as a decimal number.
+pub struct Thousandths(pub u64);
+
+impl Thousandths {
+    pub(crate) fn read(word: Word<'_>) -> Result<u64, ParseError> {
+        let what = "expect-decimal";
+        let (whole, fraction) = word.text.split_once('.').unwrap_or((word.text, ""));
+        let fraction = format!("{:0<3}", fraction.trim_end_matches('0'));
+        if 3 < fraction.len() {
+            return Err(word.expected(what));
+        }
+        Ok(number_up_to(1_000_000, word, whole, what)? * ONE + number(word, &fraction, what)?)
+    }
+}
+
+impl fmt::Display for Thousandths {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = format!("{}.{:03}", self.0 / ONE, self.0 % ONE);
+        f.write_str(text.trim_end_matches('0').trim_end_matches('.'))
     }
 }
 

@@ -146,7 +146,10 @@ fn commands_of_an_incident_are_understood_as_recorded() {
         let commands: Vec<String> = pasted(&typed).collect();
         let [command] = commands.as_slice() else { panic!("{commands:?} are several") };
         let answer = match parse(command) {
-            Ok(request) => request.to_string(),
+            Ok(request) => {
+                assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
+                request.to_string()
+            }
             Err(error) => {
                 // pd-ctl itself cannot read a list with spaces in it.
                 let is_right =
@@ -172,11 +175,11 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
         "quit",
         "hot write",
         "operator history",
-        "config show schedule",
+        "config show label-property",
         "ADMIN CHECK TABLE tpcc.stock;",
         "SELECT * FROM information_schema.cluster_info;",
         "SELECT * FROM tpcc.stock LIMIT 1;",
-        "tiup cluster restart prod",
+        "tiup cluster edit-config prod",
         "tikv-ctl --data-dir /tikv/5/data bad-regions",
     ];
     for line in real {

@@ -353,7 +353,8 @@ fn typed(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     let tiup = |action, stores: &[StoreId]| {
         let metas = scenario.setup.stores.iter().map(|store| &store.meta);
         let named = metas.filter(|meta| stores.contains(&meta.id));
-        let nodes = Nodes::At(named.map(|meta| meta.address.clone()).collect());
+        let ids = named.map(|meta| sim::tiup::node_id(meta.engine, &meta.address));
+        let nodes = Nodes::At(ids.collect());
         Request::Command(Command::Tiup(TiupCommand { action, nodes })).to_string()
     };
     let text = match request {

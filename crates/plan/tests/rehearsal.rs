@@ -291,7 +291,7 @@ impl SimulatedRecovery {
             cluster.apply(&command).map(drop).expect("the command is right");
         };
         let (store, per_minute, load) = (None, 10_000, None);
-        let limit = PdCommand::SetStoreLimit { store, per_minute, load };
+        let limit = PdCommand::SetStoreLimit { store, labels: Vec::new(), per_minute, load };
         carry_out(&mut cluster, limit.into());
         cluster.advance(Millis(40 * SECOND));
         let recovery = PdCommand::RemoveFailedStores {

@@ -1,6 +1,9 @@
 //! One of every request there is.
 
-use commands::{Comparison, Condition, DEFAULT_LIMIT_MS, Place, Query, Request, Select, Top, Wait};
+use commands::{
+    Bound, Comparison, Condition, DEFAULT_LIMIT_MS, Measure, Place, Query, Request, Select, Top,
+    Wait,
+};
 use sim::clients::ReadFrom;
 use sim::command::{
     Load, MachineCommand, Nodes, RemoveFailStores, ReplicationMode, ReplicationOption, SplitPolicy,
@@ -75,15 +78,20 @@ fn faults() -> Vec<Command> {
         }),
         Command::Tiup(TiupCommand {
             action: TiupAction::Start,
-            nodes: Nodes::Role(Engine::TiFlash),
+            nodes: Nodes::Roles(vec![sim::tiup::Role::Tiflash]),
         }),
         Command::Tiup(TiupCommand {
-            action: TiupAction::ScaleIn,
+            action: TiupAction::ScaleIn { force: true },
             nodes: Nodes::At(vec!["10.0.2.5:20160".into()]),
         }),
-        PdCommand::SetStoreLimit { store: None, per_minute: 60, load: None }.into(),
-        PdCommand::SetStoreLimit { store: Some(store), per_minute: 5, load: Some(Load::Remove) }
-            .into(),
+        PdCommand::SetStoreLimit { store: None, labels: vec![], per_minute: 60, load: None }.into(),
+        PdCommand::SetStoreLimit {
+            store: Some(store),
+            labels: vec![],
+            per_minute: 5,
+            load: Some(Load::Remove),
+        }
+        .into(),
         Command::Cut(both_ways()),
         Command::Cut(one_way()),
         Command::Cut(Links { to: vec![Node::Pd], ..both_ways() }),
@@ -385,7 +393,7 @@ fn queries() -> Vec<Query> {
         Query::Siblings(RegionId(52973)),
         Query::TopRegions(Top::Size, 10),
         Query::TopRegions(Top::Version, 16),
-        Query::Nodes,
+        Query::Nodes(Nodes::All),
         Query::RaftRegion { at: Place::Store(StoreId(5)), region: None },
         Query::RaftRegion { at: Place::Host("10.0.2.5:20160".into()), region: Some(RegionId(7)) },
         Query::Jq { query: Box::new(Query::Regions), filter: ".regions[].id".into() },
@@ -420,6 +428,17 @@ pub(crate) fn requests() -> Vec<Request> {
         Condition::Disconnected(stores(&[1, 2])),
         Condition::RecoveryFailed,
         Condition::AllLed,
+        Condition::Running(stores(&[1, 2])),
+        Condition::Down(stores(&[1])),
+        Condition::Writable("tpcc.stock".into()),
+        Condition::SplitBrain,
+        Condition::TiupFinished,
+        Condition::Within(Measure::Leaders(StoreId(5)), Bound::AtMost(0)),
+        Condition::Within(Measure::Regions(StoreId(5)), Bound::AtLeast(3)),
+        Condition::Within(Measure::Disk(StoreId(5)), Bound::AtMost(80)),
+        Condition::Within(Measure::Progress("tpcc.stock".into()), Bound::AtLeast(50)),
+        Condition::Within(Measure::FailedWrites, Bound::AtLeast(1)),
+        Condition::Within(Measure::LostWrites, Bound::AtMost(0)),
         Condition::StoreIs { store: StoreId(502), state: Some(StoreState::Tombstone) },
         Condition::StoreIs { store: StoreId(502), state: None },
         Condition::Blacklisted { by: StoreId(5), store: StoreId(502) },

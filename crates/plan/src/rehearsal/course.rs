@@ -94,7 +94,9 @@ impl Course {
         // How many members PD replaces a minute changes nothing about which. Where it balances
         // Regions, a replica that is in the way may be moved, by luck.
         let (store, per_minute, load) = (None, u64::from(u32::MAX), None);
-        stage.carry_out(PdCommand::SetStoreLimit { store, per_minute, load }).ok()?;
+        stage
+            .carry_out(PdCommand::SetStoreLimit { store, labels: Vec::new(), per_minute, load })
+            .ok()?;
         stage.carry_out(PdCommand::RemoveScheduler(Scheduler::BalanceRegion)).ok()?;
         stage.wait(SETTLED_MS);
         if !stage.cluster.stores().any(|store| store.is_running()) {

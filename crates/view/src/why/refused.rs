@@ -1,10 +1,12 @@
 //! Why a command was refused: the question that finds the event that led to it, and what to know
 //! about it.
 
+use sim::config_fault::ConfigFault;
 use sim::fault::FaultRefusal;
 use sim::health::Scope;
 use sim::refusal::TableFault;
 use sim::refusal::{BuildFault, DiskFault, PdFault, StartFault, StoreFault};
+use sim::tiup::TiupFault;
 use sim::{Event, Refusal};
 
 use super::Question;
@@ -46,6 +48,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             FaultRefusal::SameNodeOnBothSides(_)
             | FaultRefusal::NoRaftWithPd
             | FaultRefusal::RateTooHigh { .. }
+            | FaultRefusal::DiskOverfull(_)
             | FaultRefusal::ApplyPaused(_)
             | FaultRefusal::ApplyNotPaused(_) => return None,
         },
@@ -56,7 +59,6 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             StartFault::Exists(store) | StartFault::DuplicatedAddress { by: store, .. } => {
                 Question::Record(*store)
             }
-            StartFault::WaitsForPd(_) => Question::Pd,
             StartFault::ClusterIdMismatch { .. }
             | StartFault::WouldBootstrap(_)
             | StartFault::NoVoter { .. } => return None,
@@ -97,7 +99,11 @@ fn asked(refusal: &Refusal) -> Option<Question> {
         | R::MaxReplicasZero
         | R::IsolationLevel
         | R::TooManyTiflashReplicas { .. }
-        | R::Disk { fault: DiskFault::IsFailed | DiskFault::NoRegion(_), .. }
+        | R::Disk { .. }
+        | R::Tiup(_)
+        | R::NoFile(_)
+        | R::WrongFile(_)
+        | R::Config(_)
         | R::UnknownAddress(_)
         | R::Limit(_)
         | R::VoterOnTiflash(_) => return None,
@@ -125,10 +131,19 @@ pub fn right(refusal: &Refusal) -> &'static str {
         | R::FailedStoreUnknown(_)
         | R::StoreNotInPd(_)
         | R::NoStoreToLimit(_) => "instead-list-stores",
+        R::Tiup(fault) => of_tiup(fault),
+        R::NoFile(_) | R::WrongFile(_) => "instead-write-file",
+        R::Config(fault) => of_config(fault),
         R::UnknownAddress(_) => "instead-list-stores",
         R::Disk { fault: DiskFault::InUse, .. } => "instead-only-stopped",
         R::Disk { fault: DiskFault::IsFailed, .. } => "instead-not-itself",
-        R::Disk { fault: DiskFault::NoRegion(_), .. } => "instead-members",
+        R::Disk { fault: DiskFault::StillExists(_) | DiskFault::Overlap(_), .. } => {
+            "instead-store-without-keys"
+        }
+        R::Disk { fault: DiskFault::SameMembers(_) | DiskFault::StillMember(_), .. } => {
+            "instead-remove-peer-first"
+        }
+        R::Disk { .. } => "instead-members",
         R::StoreNotRunning(_) | R::StoreRunning(_) | R::DiskInUse(_) => "instead-see-processes",
         R::StoreBuried(_) => "instead-tombstone-stays",
         R::Fault(fault) => of_fault(fault),
@@ -174,6 +189,42 @@ pub fn right(refusal: &Refusal) -> &'static str {
     }
 }
 
+fn of_tiup(fault: &TiupFault) -> &'static str {
+    match fault {
+        TiupFault::Unreachable(_) => "instead-tiup-unreachable",
+        TiupFault::NotInTopology(_) | TiupFault::LastTikv | TiupFault::PortConflict(..) => {
+            "instead-tiup-topology"
+        }
+        TiupFault::NoStore(_) => "instead-tiup-no-record",
+        TiupFault::NoLeaderCount(_) | TiupFault::StartTimeout(_) | TiupFault::NotStopped => {
+            "instead-see-processes"
+        }
+        TiupFault::Busy => "tiup-running",
+    }
+}
+
+fn of_config(fault: &ConfigFault) -> &'static str {
+    use ConfigFault as F;
+    match fault {
+        F::RatioOutOfRange(_) | F::RatioOrder => "instead-show-config",
+        F::InvalidStore(_)
+        | F::StoreNotFound(_)
+        | F::StoreDestroyed(_)
+        | F::NoSuchLabel(_)
+        | F::LabelKey(_)
+        | F::LabelValue(_) => "instead-list-stores",
+        F::StoreRemoved(_) => "instead-tombstone-stays",
+        F::SchedulerNotFound | F::EvictBatch => "instead-list-schedulers",
+        F::RuleContent(_)
+        | F::RuleList(_)
+        | F::NoDefaultRule
+        | F::DefaultRuleDiffers
+        | F::TooManyRules => "instead-show-rules",
+        F::NoRoute | F::NotInRelease { .. } => "instead-other-release",
+        F::NotSimulated(_) => "instead-not-simulated",
+    }
+}
+
 fn of_table(fault: &TableFault) -> &'static str {
     match fault {
         TableFault::Exists(_)
@@ -183,6 +234,7 @@ fn of_table(fault: &TableFault) -> &'static str {
         TableFault::PolicyExists(_) | TableFault::UnknownPolicy(_) | TableFault::PolicyInUse(_) => {
             "instead-list-rules"
         }
+        TableFault::NoDatabase => "instead-use",
         TableFault::Policy(_) => "instead-policy-options",
         TableFault::NotAscending { .. }
         | TableFault::TooNarrow { .. }
@@ -195,7 +247,7 @@ fn of_fault(fault: &FaultRefusal) -> &'static str {
     match fault {
         FaultRefusal::SameNodeOnBothSides(_) => "instead-two-groups",
         FaultRefusal::NoRaftWithPd => "instead-link-of-pd",
-        FaultRefusal::RateTooHigh { .. } => "instead-at-most-all",
+        FaultRefusal::RateTooHigh { .. } | FaultRefusal::DiskOverfull(_) => "instead-at-most-all",
         FaultRefusal::StorePaused(_)
         | FaultRefusal::StoreNotPaused(_)
         | FaultRefusal::ApplyPaused(_)
@@ -206,7 +258,6 @@ fn of_fault(fault: &FaultRefusal) -> &'static str {
 fn of_start(fault: &StartFault) -> &'static str {
     match fault {
         StartFault::NoVoter { .. } => "instead-voter-needed",
-        StartFault::WaitsForPd(_) => "instead-pd-leader",
         StartFault::DuplicatedAddress { .. } | StartFault::AddressInUse { .. } => {
             "instead-other-address"
         }

@@ -2,23 +2,26 @@
 //!
 //! Names and order of fields are the real ones, so that what reads the tools' output reads this.
 //! What has no meaning here is left out where the tools leave it out too (a version, a hash), and
-//! 0 elsewhere (flows, weights' effect). Every disk holds 1 TiB.
+//! 0 elsewhere (flows).
 
 mod advice;
+mod config;
 mod faults;
-mod nodes;
 mod pd;
 mod precheck;
 mod refused;
 mod region;
 mod sql;
 mod store;
+mod tikv_ctl;
+mod tiup;
 
 #[cfg(test)]
 pub(crate) mod test_clusters;
 
 use commands::Query;
 use sim::release::AnswerWords;
+use sim::setting::LabelChange;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
 
 use crate::Lang;
@@ -26,7 +29,6 @@ use crate::tools::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
 pub use faults::faults;
-pub use nodes::{nodes, raft_region};
 pub(crate) use pd::stage_json;
 pub use pd::{
     metrics, operator, operators, placement_rules, recovery, recovery_json, replication,
@@ -40,12 +42,27 @@ pub use region::{
 };
 pub use sql::{count_rows, select, table_regions};
 pub use store::{store, store_limits, stores, stores_shown};
+pub use tikv_ctl::raft_region;
 
 /// What the real tool prints about `command`, which `cluster` has carried out.
 ///
 /// # Errors
 /// PD's refusal, where it carries out a part and then refuses the rest.
 pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<String, Refusal> {
+    let command = &*cluster.resolve(command)?;
+    if let Command::Tiup(_) = command {
+        return tiup::accepted(cluster, lang);
+    }
+    if let Command::Machine(command) = command
+        && let Some(answer) = tikv_ctl::accepted(cluster, command)
+    {
+        return Ok(answer);
+    }
+    if let Command::Pd(PdCommand::SetStoreLabels { store, change: LabelChange::Delete(key) }) =
+        command
+    {
+        return Ok(format!("Success! \"The label {key} is deleted for store {store}.\""));
+    }
     if let Command::Table(command) = command {
         return Ok(sql::table_command(cluster, command));
     }
@@ -86,6 +103,7 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
     if let Some(silence) = without_pd(cluster).filter(|_| asked.asks_pd()) {
         return Err(silence);
     }
+    let qualified = |table| cluster.tidb().qualified(table).map_err(|fault| fault.to_string());
     Ok(match asked {
         Query::Stores(states) => stores(cluster, states),
         Query::StoresShown(status) => stores_shown(cluster, status)?,
@@ -111,10 +129,15 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::Schedulers => schedulers(cluster),
         Query::RuleGroups => rule_groups(cluster),
         Query::Select(asked) => select(cluster, asked)?,
-        Query::TableRegions { table, vertical } => table_regions(cluster, table, *vertical)?,
-        Query::Nodes => nodes(cluster),
+        Query::TableRegions { table, vertical } => {
+            table_regions(cluster, &qualified(table)?, *vertical)?
+        }
+        Query::Nodes(nodes) => tiup::display(cluster, nodes),
+        Query::TiupOutput => tiup::output(cluster, lang),
+        Query::Config(asked) => config::answer(cluster, asked)?,
+        Query::Grep(of, grep) => grep.filter(&query(cluster, of, lang)?),
         Query::RaftRegion { at, region } => raft_region(cluster, at, *region, lang)?,
-        Query::CountRows { table, from } => count_rows(cluster, table, *from)?,
+        Query::CountRows { table, from } => count_rows(cluster, &qualified(table)?, *from)?,
         Query::Precheck(table) => precheck(cluster, table, lang)?,
         Query::PdMetrics => metrics(cluster),
         Query::ReplicationStatus => replication_status(cluster),

@@ -2,11 +2,12 @@
 
 use std::fmt::Write as _;
 
+use commands::rule_json;
 use serde_json::{Value, json};
 use sim::event::{OperatorEnd, StageOutput};
 use sim::pd::operator::{Operator, OperatorKind};
 use sim::pd::region_check::RegionCheck;
-use sim::placement::{LabelConstraint, Rule, RuleGroup};
+use sim::placement::RuleGroup;
 use sim::replication::DrState;
 use sim::sorted::SortedMap;
 use sim::store::StoreStatus;
@@ -113,15 +114,19 @@ pub(crate) fn stage_json(stage: &StageOutput) -> Value {
 
 /// `pd-ctl config show replication`. PD: `ReplicationConfig`.
 pub fn replication(cluster: &Cluster) -> String {
+    pretty(&replication_json(cluster))
+}
+
+pub(super) fn replication_json(cluster: &Cluster) -> Value {
     let rule = cluster.pd().default_rule();
-    pretty(&json!({
+    json!({
         "max-replicas": rule.count,
         "location-labels": rule.location_labels.join(","),
         "strictly-match-label": "false",
         "enable-placement-rules": "true",
         "enable-placement-rules-cache": "false",
         "isolation-level": rule.isolation_level,
-    }))
+    })
 }
 
 /// `pd-ctl config placement-rules show [--group=tiflash]`.
@@ -150,47 +155,18 @@ pub fn rules_of_region(cluster: &Cluster, region: RegionId) -> Result<String, St
     Ok(rules.unwrap_or_else(|| Value::Null.to_string()))
 }
 
-/// `pd-ctl config placement-rules rule-group show`: PD's own group, those of tables with a
-/// placement policy, and the one that TiDB makes when it starts.
+/// `pd-ctl config placement-rules rule-group show`.
 pub fn rule_groups(cluster: &Cluster) -> String {
-    let rules = cluster.pd().rules().iter();
-    let mut groups: Vec<_> = rules.map(|rule| &rule.group).filter(|g| g.overrides).collect();
-    groups.dedup();
-    let policy =
-        |group: &RuleGroup| json!({"id": group.id, "index": group.index, "override": true});
-    let (pd, tiflash) = (json!({"id": "pd"}), json!({"id": "tiflash", "index": 120}));
-    pretty(&[pd].into_iter().chain(groups.into_iter().map(policy)).chain([tiflash]).collect())
+    pretty(&cluster.pd().rule_groups().iter().map(group_json).collect())
 }
 
-fn rule_json(rule: &Rule) -> Value {
-    let mut fields = json!({"group_id": rule.group.id, "id": rule.id});
-    if rule.index != 0 {
-        fields["index"] = json!(rule.index);
+pub(super) fn group_json(group: &RuleGroup) -> Value {
+    let mut fields = json!({"id": group.id});
+    if group.index != 0 {
+        fields["index"] = json!(group.index);
     }
-    if rule.overrides {
+    if group.overrides {
         fields["override"] = json!(true);
-    }
-    fields["start_key"] = json!(rule.start.to_string());
-    fields["end_key"] = json!(rule.end.to_string());
-    fields["role"] = json!(rule.role.name());
-    fields["is_witness"] = json!(false);
-    fields["count"] = json!(rule.count);
-    let constraint = |asked: &LabelConstraint| {
-        let mut fields = json!({"key": asked.key, "op": asked.op.name()});
-        if !asked.values.is_empty() {
-            fields["values"] = json!(asked.values);
-        }
-        fields
-    };
-    if !rule.constraints.is_empty() {
-        let constraints = rule.constraints.iter().map(constraint);
-        fields["label_constraints"] = constraints.collect();
-    }
-    if !rule.location_labels.is_empty() {
-        fields["location_labels"] = json!(rule.location_labels);
-    }
-    if !rule.isolation_level.is_empty() {
-        fields["isolation_level"] = json!(rule.isolation_level);
     }
     fields
 }

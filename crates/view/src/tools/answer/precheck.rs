@@ -119,6 +119,7 @@ fn kind(issue: &HealthIssue) -> &'static str {
         HealthIssue::PeerDown { .. } => "peer_down",
         HealthIssue::PeerPending { .. } => "peer_pending",
         HealthIssue::HeartbeatStale { .. } => "heartbeat_stale",
+        HealthIssue::DiskFull(_) => "disk_full",
         HealthIssue::RecoveryRuns(_) => "recovery_runs",
         HealthIssue::OperatorUnderWay { .. } => "operator_under_way",
     }
@@ -162,6 +163,7 @@ pub(crate) fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
         HealthIssue::HeartbeatStale { store, silent_ms: None } => {
             text!(lang, "issue-heartbeat-never", store)
         }
+        HealthIssue::DiskFull(store) => text!(lang, "issue-disk-full", store),
         HealthIssue::RecoveryRuns(running) => {
             text!(lang, "issue-recovery", stage = stage(*running, lang))
         }

@@ -2,8 +2,10 @@
 //! the reader's language where this program itself has to say something.
 
 use commands::Problem;
+use sim::config_fault::ConfigFault;
 use sim::fault::{FaultRefusal, Node};
 use sim::refusal::{PdFault, StartFault};
+use sim::tiup::TiupFault;
 use sim::{Cluster, Refusal};
 use text::text;
 
@@ -11,7 +13,35 @@ use crate::Lang;
 
 /// A refusal as the real tool would word it.
 pub fn refused(cluster: &Cluster, refusal: &Refusal, lang: Lang) -> String {
+    if let Refusal::Config(fault) = refusal
+        && fault.is_from_pd()
+    {
+        return of_config(fault);
+    }
     own_words(refusal, lang).unwrap_or_else(|| refusal.text(cluster.knobs().answer_words))
+}
+
+/// PD's error in the frame of the tool that has asked.
+fn of_config(fault: &ConfigFault) -> String {
+    use ConfigFault as F;
+    let (status, body) = (fault.status(), serde_json::Value::from(fault.to_string()));
+    match fault {
+        F::NoRoute => fault.to_string(),
+        F::RatioOutOfRange(_) | F::RatioOrder | F::NoDefaultRule | F::DefaultRuleDiffers => {
+            format!("Failed to set config: [{status}] {body}")
+        }
+        F::RuleContent(_) | F::RuleList(_) | F::StoreRemoved(_) | F::StoreDestroyed(_) => {
+            body.to_string()
+        }
+        F::InvalidStore(_)
+        | F::StoreNotFound(_)
+        | F::LabelKey(_)
+        | F::LabelValue(_)
+        | F::NoSuchLabel(_)
+        | F::SchedulerNotFound
+        | F::EvictBatch => format!("Failed! [{status}] {body}"),
+        F::NotInRelease { .. } | F::NotSimulated(_) | F::TooManyRules => fault.to_string(),
+    }
 }
 
 /// What no tool says, since it is about this simulation. `None` for the words of a real tool.
@@ -29,6 +59,15 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Limit(limit) => {
             text!(lang, "refused-limit", excess = Problem::ClusterLimit(*limit).text(lang))
         }
+        R::Tiup(TiupFault::Busy) => lang.text("refused-tiup-busy").to_owned(),
+        R::WrongFile(file) => text!(lang, "refused-wrong-file", file),
+        R::Config(ConfigFault::NotInRelease { what, since }) => {
+            text!(lang, "refused-not-in-release", what, since)
+        }
+        R::Config(ConfigFault::NotSimulated(what)) => text!(lang, "refused-not-simulated", what),
+        R::Config(ConfigFault::TooManyRules) => {
+            text!(lang, "refused-too-many-rules", most = sim::limits::MAX_CUSTOM_RULES)
+        }
         R::Fault(fault) => of_fault(fault, lang),
         R::Start(fault) => return of_start(fault, lang),
         R::Pd(PdFault::Running) => lang.text("refused-pd-running").to_owned(),
@@ -43,6 +82,9 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
             | PdFault::AlreadyBootstrapped,
         )
         | R::UnknownTable(_)
+        | R::Tiup(_)
+        | R::NoFile(_)
+        | R::Config(_)
         | R::Table(_)
         | R::LoadTooHigh { .. }
         | R::NoStoreSpecified
@@ -92,6 +134,7 @@ fn of_fault(fault: &FaultRefusal, lang: Lang) -> String {
         FaultRefusal::SameNodeOnBothSides(Node::Pd) => lang.text("refused-pd-twice").to_owned(),
         FaultRefusal::NoRaftWithPd => lang.text("refused-raft-with-pd").to_owned(),
         FaultRefusal::RateTooHigh { percent } => text!(lang, "refused-rate", percent),
+        FaultRefusal::DiskOverfull(store) => text!(lang, "refused-overfull", store),
         FaultRefusal::StorePaused(store) => text!(lang, "refused-paused", store),
         FaultRefusal::StoreNotPaused(store) => text!(lang, "refused-not-paused", store),
         FaultRefusal::ApplyPaused(store) => text!(lang, "refused-apply-paused", store),
@@ -102,7 +145,6 @@ fn of_fault(fault: &FaultRefusal, lang: Lang) -> String {
 fn of_start(fault: &StartFault, lang: Lang) -> Option<String> {
     Some(match fault {
         StartFault::NoVoter { store, region } => text!(lang, "refused-no-voter", store, region),
-        StartFault::WaitsForPd(store) => text!(lang, "refused-waits-for-pd", store),
         StartFault::WouldBootstrap(store) => text!(lang, "refused-bootstrap", store),
         StartFault::AddressInUse { address, by } => text!(lang, "refused-address", address, by),
         StartFault::Exists(store) => text!(lang, "refused-exists", store),
@@ -140,7 +182,6 @@ mod tests {
             FaultRefusal::StoreNotPaused(store).into(),
             FaultRefusal::ApplyPaused(store).into(),
             FaultRefusal::ApplyNotPaused(store).into(),
-            StartFault::WaitsForPd(store).into(),
             StartFault::WouldBootstrap(store).into(),
             StartFault::AddressInUse { address: address(), by }.into(),
             StartFault::Exists(store).into(),

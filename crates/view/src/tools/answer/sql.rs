@@ -16,7 +16,7 @@ use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId};
 
 use super::pd::without_pd;
 use super::precheck::precheck;
-use super::store::{Figures, disk, labels};
+use super::store::{Figures, bytes, labels, scores};
 use crate::Lang;
 use crate::words::clock::WallClock;
 
@@ -193,6 +193,7 @@ const DONE: &str = "Query OK, 0 rows affected";
 
 fn note(command: &TableCommand) -> String {
     let note = match command {
+        TableCommand::Use(_) => return "Database changed".to_owned(),
         TableCommand::Create { table, .. } => format!("1050: Table '{table}' already exists"),
         TableCommand::Drop { table, .. } => format!("1051: Unknown table '{table}'"),
         TableCommand::Split { .. }
@@ -390,29 +391,23 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
     listed
         .map(|record| {
             let id = record.meta.id;
-            let load = figures.load(id);
-            let (capacity, available) = disk(load);
-            vec![
+            let mut row = vec![
                 id.to_string(),
                 record.meta.address.clone(),
                 u64::from(record.state == StoreState::Offline).to_string(),
                 record.status(figures.now).name().to_owned(),
                 label_column(labels(record)),
                 String::new(),
-                capacity,
-                available,
-                load.leaders.to_string(),
-                "1".into(),
-                load.leaders.to_string(),
-                load.leader_mib.to_string(),
-                load.regions.to_string(),
-                "1".into(),
-                load.region_mib.to_string(),
-                load.region_mib.to_string(),
+                bytes(record.space.capacity_mib),
+                bytes(record.space.available_mib),
+            ];
+            row.extend(scores(record, figures.load(id)).map(|(_, value)| value.to_string()));
+            row.extend([
                 date(figures.started(id)),
                 record.last_heartbeat.map_or(NULL.to_owned(), date),
                 figures.uptime(record).unwrap_or_default(),
-            ]
+            ]);
+            row
         })
         .collect()
 }

@@ -5,19 +5,19 @@ use sim::sorted::SortedMap;
 use serde_json::{Value, json};
 use sim::command;
 use sim::ids::WALL_CLOCK_START_MS;
+use sim::pd::store_load::StoreCounts;
 use sim::pd::stores::StoreRecord;
 use sim::refusal::StoreFault;
 use sim::region::PeerRole;
 use sim::release::AnswerWords;
+use sim::setting::ONE;
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
 
+use super::config::ratio;
 use super::pretty;
 use crate::words::clock::WallClock;
 use crate::words::knob;
-
-/// What a disk holds, in MiB.
-const DISK_MIB: u64 = 1 << 20;
 
 /// `pd-ctl store [--state=…]`: the stores in these states; Up and Offline if none is given.
 pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
@@ -35,7 +35,11 @@ pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
 pub fn stores_shown(cluster: &Cluster, name: &str) -> Result<String, String> {
     let known =
         StoreStatus::ALL.into_iter().find(|status| status.name().eq_ignore_ascii_case(name));
-    let Some(status) = known else {
+    // The pd-ctl of these releases knows only the states that PD records.
+    let is_old = cluster.knobs().answer_words == AnswerWords::Bare;
+    let is_new =
+        |status: &StoreStatus| [StoreStatus::Disconnected, StoreStatus::Down].contains(status);
+    let Some(status) = known.filter(|status| !(is_old && is_new(status))) else {
         let (first, rest) = name.split_at(name.chars().next().map_or(0, char::len_utf8));
         let state = first.to_ascii_uppercase() + rest;
         return Err(match cluster.knobs().answer_words {
@@ -95,10 +99,8 @@ pub fn store_limits(cluster: &Cluster) -> String {
 /// What PD's cache of regions says of a store.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Load {
-    pub(super) leaders: u64,
-    pub(super) leader_mib: u64,
-    pub(super) regions: u64,
-    pub(super) region_mib: u64,
+    pub(super) counts: StoreCounts,
+    pub(super) region_score: u64,
     pub(super) learners: u64,
     pub(super) pending: u64,
 }
@@ -118,15 +120,14 @@ impl Figures {
         for info in cluster.pd().regions() {
             for peer in &info.region.peers {
                 let load = loads.entry(peer.store).or_default();
-                load.regions += 1;
-                load.region_mib += info.approximate_size_mib;
                 load.learners += u64::from(peer.role == PeerRole::Learner);
                 load.pending += u64::from(info.is_pending(peer.id));
-                if info.is_leader(peer.id) {
-                    load.leaders += 1;
-                    load.leader_mib += info.approximate_size_mib;
-                }
             }
+        }
+        for id in cluster.pd().stores().keys() {
+            let load = loads.entry(*id).or_default();
+            load.counts = cluster.pd().store_counts(*id);
+            load.region_score = cluster.pd().region_score(*id);
         }
         let starts = cluster.events().iter().filter_map(|event| {
             let EventKind::StoreStarted(store) = event.kind else { return None };
@@ -222,18 +223,13 @@ pub(super) fn status_address(meta: &StoreMeta) -> String {
 fn status(record: &StoreRecord, figures: &Figures) -> Value {
     let load = figures.load(record.meta.id);
     let mut fields = json!({
-        "capacity": bytes(DISK_MIB),
-        "available": bytes(available(load)),
-        "used_size": bytes(load.region_mib),
-        "leader_count": load.leaders,
-        "leader_weight": 1,
-        "leader_score": load.leaders,
-        "leader_size": load.leader_mib,
-        "region_count": load.regions,
-        "region_weight": 1,
-        "region_score": load.region_mib,
-        "region_size": load.region_mib,
+        "capacity": bytes(record.space.capacity_mib),
+        "available": bytes(record.space.available_mib),
+        "used_size": bytes(record.space.used_mib),
     });
+    for (name, value) in scores(record, load) {
+        fields[name] = value;
+    }
     let counts = [("learner_count", load.learners), ("pending_peer_count", load.pending)];
     for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
         fields[name] = json!(count);
@@ -250,19 +246,27 @@ fn status(record: &StoreRecord, figures: &Figures) -> Value {
     fields
 }
 
-/// What a store's disk still holds, in MiB.
-fn available(load: Load) -> u64 {
-    DISK_MIB.saturating_sub(load.region_mib)
-}
-
-/// A store's capacity and what of it is left, as PD prints them.
-pub(super) fn disk(load: Load) -> (String, String) {
-    (bytes(DISK_MIB), bytes(available(load)))
+/// The figures by which PD balances leaders and Regions, in the order of pd-ctl and of TiDB.
+pub(super) fn scores(record: &StoreRecord, load: Load) -> [(&'static str, Value); 8] {
+    let (counts, weights) = (load.counts, &record.weights);
+    // PD divides by a millionth where the weight is 0. PD: `pkg/core/store.go:LeaderScore`.
+    let scaled = counts.leaders * ONE * ONE;
+    let leader_score = scaled.checked_div(weights.leader).unwrap_or(scaled * ONE);
+    [
+        ("leader_count", json!(counts.leaders)),
+        ("leader_weight", ratio(weights.leader)),
+        ("leader_score", ratio(leader_score)),
+        ("leader_size", json!(counts.leader_mib)),
+        ("region_count", json!(counts.regions)),
+        ("region_weight", ratio(weights.region)),
+        ("region_score", json!(load.region_score)),
+        ("region_size", json!(counts.region_mib)),
+    ]
 }
 
 /// Mebibytes as PD prints sizes: four digits that count, in the largest unit, e.g. `1.5GiB`.
 /// go-units: `BytesSize`.
-fn bytes(mib: u64) -> String {
+pub(super) fn bytes(mib: u64) -> String {
     const UNITS: [&str; 3] = ["MiB", "GiB", "TiB"];
     if mib == 0 {
         return "0B".to_owned();
@@ -287,8 +291,8 @@ fn bytes(mib: u64) -> String {
 }
 
 /// Milliseconds as Go prints a duration, e.g. `2h0m0.1s`.
-fn go_duration(ms: u64) -> String {
-    if ms < 1_000 {
+pub(super) fn go_duration(ms: u64) -> String {
+    if (1..1_000).contains(&ms) {
         return format!("{ms}ms");
     }
     let (hours, minutes) = (ms / 3_600_000, ms / 60_000 % 60);

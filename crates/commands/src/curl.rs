@@ -1,0 +1,286 @@
+//! PD's HTTP API through `curl`. A request that pd-ctl can make, too, is read as that command.
+//! PD: `server/api/router.go`.
+
+use serde_json::Value;
+use sim::file::FileReader;
+use sim::placement::RuleChange;
+use sim::{PdCommand, RegionId, StoreId};
+
+use crate::error::{ParseError, Problem};
+use crate::files;
+use crate::flags::{Flags, plain};
+use crate::json::{self, Field};
+use crate::request::{Query, Request, command};
+use crate::rule_json::{read_bundle, read_group, read_rule};
+use crate::syntax::{Syntax, other};
+use crate::words::{Word, Words, number};
+
+#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+pub(crate) const SYNTAX: &[Syntax] = &[
+    other("curl -X DELETE", "http://…/pd/api/v1/store/STORE?force", "command-destroy-store", delete)
+        .replies("\"The store is set as Offline.\""),
+    other("curl -X DELETE", "http://…/pd/api/v1/admin/storage/region/REGION",
+        "command-delete-region-storage", delete)
+        .replies("\"The region is removed from server cache and region meta storage.\""),
+    other("curl -X DELETE", "http://…/pd/api/v1/admin/cache/region/REGION",
+        "command-delete-region-cache", delete)
+        .replies("\"The region is removed from server cache.\""),
+    other("curl -X DELETE", "http://…/pd/api/v1/config/rule/GROUP/ID", "command-delete-rule",
+        delete).replies("\"Delete rule successfully.\""),
+    other("curl -X DELETE", "http://…/pd/api/v1/config/rule_group/GROUP",
+        "command-reset-rule-group", delete).replies("\"Delete rule group successfully.\""),
+    other("curl -X POST", "http://…/pd/api/v1/config/rule -d JSON", "command-set-rule",
+        |words| read(Some("POST"), words)).replies("\"Update rule successfully.\""),
+    other("curl -X POST", "http://…/pd/api/v1/store/STORE/state?state=Up", "command-up-store",
+        |words| read(Some("POST"), words)).replies("\"The store's state is updated.\""),
+    other("curl", STATUS_URL, "command-replication-status", |words| read(None, words)),
+];
+
+/// Where printed commands find the API.
+pub(crate) const API: &str = "http://127.0.0.1:2379/pd/api/v1";
+/// The state of DR Auto-Sync, for which pd-ctl has no command.
+pub(crate) const STATUS_URL: &str = "http://pd:2379/pd/api/v1/replication_mode/status";
+
+const FLAGS: &str = "--request|-X= --data|-d|--data-raw|--data-binary|--json= --header|-H= \
+                     --cacert= --cert|-E= --key= --max-time|-m= --silent|-s --show-error|-S \
+                     --location|-L --verbose|-v --insecure|-k --include|-i --fail|-f";
+
+/// Requests, and pd-ctl's command for each. `*` is a part of the path, `$name` a field of the
+/// body, and `$name?` one that may be absent.
+#[rustfmt::skip]
+const ROUTES: &[(&str, &str)] = &[
+    ("GET cluster", "cluster"),
+    ("GET labels", "label"),
+    ("GET stores", "store"),
+    ("GET stores/limit", "store limit"),
+    ("GET store/*", "store *"),
+    ("GET regions", "region"),
+    ("GET region/id/*", "region *"),
+    ("GET regions/store/*", "region store *"),
+    ("GET regions/check/*", "region check *"),
+    ("GET regions/sibling/*", "region sibling *"),
+    ("GET operators", "operator show"),
+    ("GET operators/*", "operator check *"),
+    ("GET schedulers", "scheduler show"),
+    ("GET schedulers?status=paused", "scheduler show --status paused"),
+    ("GET scheduler-config/*/list", "scheduler config *"),
+    ("GET config", "config show"),
+    ("GET config/schedule", "config show schedule"),
+    ("GET config/replicate", "config show replication"),
+    ("GET config/cluster-version", "config show cluster-version"),
+    ("GET config/rules", "config placement-rules show"),
+    ("GET config/rules/group/*", "config placement-rules show --group *"),
+    ("GET config/rules/region/*", "config placement-rules show --region *"),
+    ("GET config/rule/*/*", "config placement-rules show --group * --id *"),
+    ("GET config/rule_groups", "config placement-rules rule-group show"),
+    ("GET config/rule_group/*", "config placement-rules rule-group show *"),
+    ("GET config/placement-rule", "config placement-rules rule-bundle load --out /dev/stdout"),
+    ("GET config/placement-rule/*", "config placement-rules rule-bundle get *"),
+    ("GET admin/unsafe/remove-failed-stores/show", "unsafe remove-failed-stores show"),
+    ("DELETE stores/remove-tombstone", "store remove-tombstone"),
+    ("DELETE operators/*", "operator remove *"),
+    ("DELETE schedulers/*", "scheduler remove *"),
+    ("DELETE config/placement-rule/*", "config placement-rules rule-bundle delete *"),
+    ("POST leader/resign", "member leader resign"),
+    ("POST store/*/state?state=Offline", "store delete *"),
+    ("POST store/*/weight", "store weight * $leader $region"),
+    ("POST store/*/limit", "store limit * $rate $type?"),
+    ("POST schedulers", "scheduler add $name $store_id?"),
+    ("POST schedulers/*", "scheduler pause * $delay"),
+    ("POST operators", "operator add $name $region_id? $store_id? $from_store_id? $to_store_id? \
+        $source_region_id? $target_region_id?"),
+];
+
+fn delete(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    read(Some("DELETE"), words)
+}
+
+fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::read(words, FLAGS)?;
+    flags.at_most(1)?;
+    let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
+    let (_, target) =
+        url.text.split_once("/pd/api/v1/").ok_or_else(|| url.expected("expect-curl"))?;
+    let data = flags.value("--data");
+    if let Some(file) = data.filter(|data| data.text.starts_with('@')) {
+        return Err(file.error(Problem::NotModelled("curl -X POST … -d '{…}'".to_owned())));
+    }
+    let method = flags.value("--request").map(|word| word.text).or(method);
+    let method = method.unwrap_or(if data.is_some() { "POST" } else { "GET" });
+    let value = &data.map_or(Ok(Value::Null), json::parse)?;
+    // TiDB's guides put some URLs in angle brackets.
+    let target = target.trim_end_matches(['/', '>']);
+    Call { method, target, url, body: Field { value, at: data.unwrap_or(url) } }.request()
+}
+
+struct Call<'a> {
+    method: &'a str,
+    /// The path and the query, after `/pd/api/v1/`.
+    target: &'a str,
+    url: Word<'a>,
+    body: Field<'a>,
+}
+
+impl Call<'_> {
+    fn request(&self) -> Result<Request, ParseError> {
+        let (path, query) = self.target.split_once('?').unwrap_or((self.target, ""));
+        // PD looks only at the presence of these parameters, not at their values.
+        let has = |name| query.split('&').any(|part| part.split('=').next() == Some(name));
+        let id = |text| number(self.url, text, "expect-curl");
+        let rules = |change| command(PdCommand::Rules(change));
+        let body = self.body;
+        match (self.method, &path.split('/').collect::<Vec<_>>()[..]) {
+            ("GET", ["replication_mode", "status"]) => Ok(Request::Query(Query::ReplicationStatus)),
+            ("GET", ["stores"]) if !query.is_empty() => self.stores_in(query),
+            ("DELETE", ["store", store]) if has("force") => {
+                command(PdCommand::DestroyStore(StoreId(id(store)?)))
+            }
+            ("DELETE", ["store", store]) => command(PdCommand::DeleteStore(StoreId(id(store)?))),
+            ("DELETE", ["store", store, "label"]) => {
+                self.pd_ctl(&format!("store label {} {} --delete", id(store)?, body.name()?))
+            }
+            ("DELETE", ["admin", "storage", "region", region]) => {
+                command(PdCommand::DeleteRegionStorage(RegionId(id(region)?)))
+            }
+            ("DELETE", ["admin", "cache", "region", region]) => {
+                command(PdCommand::DeleteRegionCache(RegionId(id(region)?)))
+            }
+            ("DELETE", ["config", "rule", group, id]) => {
+                rules(RuleChange::Delete { group: self.name(group)?, id: self.name(id)? })
+            }
+            ("DELETE", ["config", "rule_group", id]) => {
+                rules(RuleChange::DeleteGroup(self.name(id)?))
+            }
+            ("POST", ["store", store, "state"]) if query == "state=Up" => {
+                command(PdCommand::UpStore(StoreId(id(store)?)))
+            }
+            ("POST", ["config", "rule"]) => rules(RuleChange::Set(Box::new(read_rule(body, "")?))),
+            ("POST", ["config", "rules"]) => self.rule_batch(|_| false),
+            ("POST", ["config", "rules", "batch"]) => {
+                self.rule_batch(|rule| rule["action"] == "del")
+            }
+            ("POST", ["config", "rule_group"]) => {
+                rules(RuleChange::SetGroup(read_group(body, "")?))
+            }
+            ("POST", ["config", "placement-rule"]) => {
+                let file = Word { text: &format!("{} {})", files::INLINE, body.value), ..body.at };
+                files::read(FileReader::SaveBundles { partial: has("partial") }, file)
+            }
+            ("POST", ["config", "placement-rule", group]) if body.value["group_id"] == *group => {
+                rules(RuleChange::SetBundles { bundles: vec![read_bundle(body)?], partial: true })
+            }
+            ("POST", ["config"] | ["config", "schedule" | "replicate"]) if query.is_empty() => {
+                self.set_config()
+            }
+            ("POST", ["store", store, "label"]) => {
+                let force = if has("force") { "--force" } else { "" };
+                self.pd_ctl(&format!("store label {} {} {force}", id(store)?, pairs(body)?))
+            }
+            ("POST", ["stores", "limit"]) if query.is_empty() => {
+                let (rate, kind) = (body.get("rate").name()?, body.get("type").name_or_empty()?);
+                self.pd_ctl(&format!(
+                    "store limit all {} {rate} {kind}",
+                    pairs(body.get("labels"))?
+                ))
+            }
+            ("POST", ["admin", "unsafe", "remove-failed-stores"]) => self.recover(),
+            _ => self.by_route(),
+        }
+    }
+
+    fn name(&self, text: &str) -> Result<String, ParseError> {
+        plain(Word { text, ..self.url })
+    }
+
+    fn not_modelled(&self, nearest: &str) -> ParseError {
+        self.url.error(Problem::NotModelled(nearest.to_owned()))
+    }
+
+    fn pd_ctl(&self, line: &str) -> Result<Request, ParseError> {
+        crate::parse(&format!("pd-ctl {line}")).map_err(|error| self.url.error(error.problem))
+    }
+
+    fn by_route(&self) -> Result<Request, ParseError> {
+        let asked = format!("{} {}", self.method, self.target);
+        let parts = |route: &'static str| route.split('/').zip(asked.split('/'));
+        let found = ROUTES.iter().find(|(route, _)| {
+            route.split('/').count() == asked.split('/').count()
+                && parts(route).all(|(known, part)| known == part || known == "*")
+        });
+        let Some((route, template)) = found else {
+            let family = ["store", "region", "operator", "scheduler", "config"];
+            return Err(match family.into_iter().find(|name| self.target.starts_with(name)) {
+                Some(name @ ("store" | "region")) => self.not_modelled(&format!("pd-ctl {name}")),
+                Some(name) => self.not_modelled(&format!("pd-ctl {name} show")),
+                None => self.not_modelled("tiup cluster display"),
+            });
+        };
+        // A field that the command has no place for must not be dropped silently.
+        if self.body.entries()?.iter().any(|(key, _)| !template.contains(&format!("${key}"))) {
+            return Err(self.not_modelled("help"));
+        }
+        let mut named = parts(route).filter(|(known, _)| *known == "*").map(|(_, part)| part);
+        let words = template.split(' ').map(|word| match word.strip_prefix('$') {
+            Some(field) => match field.strip_suffix('?') {
+                Some(optional) => self.body.get(optional).name_or_empty(),
+                None => self.body.get(field).name(),
+            },
+            None if word == "*" => self.name(named.next().unwrap_or_default()),
+            None => Ok(word.to_owned()),
+        });
+        self.pd_ctl(&words.collect::<Result<Vec<_>, _>>()?.join(" "))
+    }
+
+    fn stores_in(&self, query: &str) -> Result<Request, ParseError> {
+        let states = query.split('&').map(|part| match part {
+            "state=0" => Ok("Up"),
+            "state=1" => Ok("Offline"),
+            "state=2" => Ok("Tombstone"),
+            _ => Err(self.not_modelled("pd-ctl store")),
+        });
+        self.pd_ctl(&format!("store --state {}", states.collect::<Result<Vec<_>, _>>()?.join(",")))
+    }
+
+    fn rule_batch(&self, is_deleted: fn(&Value) -> bool) -> Result<Request, ParseError> {
+        let rules = self.body.list(|field| {
+            let mut rule = read_rule(field, "")?;
+            if is_deleted(field.value) {
+                rule.count = 0;
+            } else if rule.count == 0 {
+                // Only pd-ctl takes this count for a deletion.
+                let answer =
+                    "\"[PD:placement:ErrRuleContent]invalid rule content, invalid count 0\"";
+                return Err(field.at.error(Problem::PdCtl(answer)));
+            }
+            Ok(rule)
+        })?;
+        command(PdCommand::Rules(RuleChange::Batch(rules)))
+    }
+
+    fn set_config(&self) -> Result<Request, ParseError> {
+        let [(key, value)] = &self.body.entries()?[..] else {
+            return Err(self.not_modelled("pd-ctl config set … …"));
+        };
+        let key = key.trim_start_matches("schedule.").trim_start_matches("replication.");
+        self.pd_ctl(&format!("config set {key} {}", value.value))
+    }
+
+    fn recover(&self) -> Result<Request, ParseError> {
+        let stores = match self.body.get("auto-detect").is_true()? {
+            true => "--auto-detect".to_owned(),
+            false => self.body.get("stores").list(|id| Ok(id.value.to_string()))?.join(","),
+        };
+        let timeout = match self.body.get("timeout").name_or_empty()?.as_str() {
+            "" => String::new(),
+            // pd-ctl cannot send this value, which it takes for PD's default.
+            "300" => return Err(self.not_modelled("curl … -d '{…, \"timeout\": 301}'")),
+            seconds => format!("--timeout {seconds}"),
+        };
+        self.pd_ctl(&format!("unsafe remove-failed-stores {stores} {timeout}"))
+    }
+}
+
+/// Labels as pd-ctl takes them: keys and values in turn.
+fn pairs(labels: Field<'_>) -> Result<String, ParseError> {
+    labels.entries()?.iter().map(|(key, value)| Ok(format!("{key} {} ", value.name()?))).collect()
+}

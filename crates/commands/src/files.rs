@@ -1,0 +1,104 @@
+//! Files that commands read. They live in the simulation: `echo '…' > FILE` writes one, and
+//! `<(echo '…')` stands for one, as in Bash.
+
+use serde_json::Value;
+use sim::Command;
+use sim::file::{Document, FileCommand, FileReader};
+
+use crate::error::{ParseError, Problem};
+use crate::flags::{Flags, plain};
+use crate::json::{self, Field};
+use crate::request::{Request, command};
+use crate::rule_json::{bundle_json, read_bundle, read_rule, rule_json};
+use crate::syntax::{Syntax, other};
+use crate::words::{Word, Words};
+use crate::{shell, topology, yaml};
+
+pub(crate) const SYNTAX: &[Syntax] = &[other("echo", "TEXT… > FILE", "command-write-file", write)];
+
+/// Begins a file that is given in place.
+pub(crate) const INLINE: &str = "<(echo";
+
+fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::read(words, "-e -n")?;
+    let (content, name) = match flags.positional.as_slice() {
+        [content, mark, name] if mark.text == ">" => (content, name.word()),
+        [content, name] if name.text.starts_with('>') => {
+            (content, Word { text: &name.text[1..], ..name.word() })
+        }
+        _ => return Err(words.error_at_end(Problem::NotModelled("echo '…' > …".to_owned()))),
+    };
+    let text =
+        if flags.has("-e") { content.text.replace("\\n", "\n") } else { content.text.clone() };
+    let document = document(Word { text: &text, ..content.word() })?;
+    command(Command::File(FileCommand::Write(file_name(name)?, Box::new(document))))
+}
+
+/// There are no directories.
+fn file_name(path: Word<'_>) -> Result<String, ParseError> {
+    plain(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
+}
+
+/// The command of a program that is given this file.
+pub(crate) fn read(reader: FileReader, file: Word<'_>) -> Result<Request, ParseError> {
+    let Some(text) = file.text.strip_prefix(INLINE).and_then(|rest| rest.strip_suffix(')')) else {
+        return command(Command::File(FileCommand::Read(file_name(file)?, reader)));
+    };
+    let what = if reader == FileReader::ScaleOut { "expect-topology" } else { "expect-rules" };
+    let document = document(Word { text: text.trim(), ..file })?;
+    command(reader.command(document).ok_or_else(|| file.expected(what))?)
+}
+
+/// Tells the kind of a file by its content.
+fn document(at: Word<'_>) -> Result<Document, ParseError> {
+    let is_json = at.text.trim_start().starts_with(['[', '{']) && !at.text.contains("_servers:");
+    let value = &match json::parse(at) {
+        Err(_) if !is_json => {
+            let value = yaml::read(at.text).filter(Value::is_object);
+            value.ok_or_else(|| at.expected("expect-topology"))?
+        }
+        read => read?,
+    };
+    let field = Field { value, at };
+    let is_bundle = |value: &Value| value.get("rules").is_some();
+    Ok(match value.as_array() {
+        Some(list) if list.iter().any(is_bundle) => Document::Bundles(field.list(read_bundle)?),
+        Some(_) => Document::Rules(field.list(|rule| read_rule(rule, ""))?),
+        None if is_bundle(value) => Document::Bundle(read_bundle(field)?),
+        None if value.get("group_id").is_some() => return Err(field.expected("expect-rules")),
+        None => Document::Topology(topology::read(field)?),
+    })
+}
+
+fn content(document: &Document) -> String {
+    shell::quoted(&match document {
+        Document::Topology(nodes) => topology::text(nodes),
+        Document::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
+        Document::Bundle(bundle) => bundle_json(bundle).to_string(),
+        Document::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),
+    })
+}
+
+/// The text of a command with its file in place.
+pub(crate) fn inline(reader: FileReader, document: &Document) -> String {
+    reader_line(reader, &format!("{INLINE} {})", content(document)))
+}
+
+fn reader_line(reader: FileReader, file: &str) -> String {
+    let subcommand = match reader {
+        FileReader::ScaleOut => return format!("tiup cluster scale-out regionscope {file}"),
+        FileReader::SaveRules => "save",
+        FileReader::SetBundle => "rule-bundle set",
+        FileReader::SaveBundles { partial: false } => "rule-bundle save",
+        FileReader::SaveBundles { partial: true } => "rule-bundle save --partial",
+    };
+    format!("pd-ctl config placement-rules {subcommand} --in {file}")
+}
+
+/// The text of a command that names a file.
+pub(crate) fn line(command: &FileCommand) -> String {
+    match command {
+        FileCommand::Write(name, document) => format!("echo {} > {name}", content(document)),
+        FileCommand::Read(name, reader) => reader_line(*reader, name),
+    }
+}

@@ -1,0 +1,84 @@
+//! The fields of a JSON or YAML document in a command, with errors at the argument that holds it.
+
+use serde_json::Value;
+use sim::limits::MAX_COUNT;
+
+use crate::error::{ParseError, Problem};
+use crate::flags::plain;
+use crate::words::{Word, number_up_to};
+
+/// Reads an argument as JSON.
+pub(crate) fn parse(at: Word<'_>) -> Result<Value, ParseError> {
+    serde_json::from_str(at.text).map_err(|error| at.error(Problem::Json(error.to_string())))
+}
+
+/// A part of a document. As in Go, one that is absent has its type's zero value.
+#[derive(Clone, Copy)]
+pub(crate) struct Field<'a> {
+    pub(crate) value: &'a Value,
+    pub(crate) at: Word<'a>,
+}
+
+impl<'a> Field<'a> {
+    pub(crate) fn get(self, key: &str) -> Field<'a> {
+        Field { value: &self.value[key], ..self }
+    }
+
+    pub(crate) fn is_absent(self) -> bool {
+        self.value.is_null()
+    }
+
+    fn text(self) -> String {
+        self.value.as_str().map_or_else(|| self.value.to_string(), str::to_owned)
+    }
+
+    pub(crate) fn expected(self, what: &'static str) -> ParseError {
+        Word { text: &self.value.to_string(), ..self.at }.expected(what)
+    }
+
+    /// A [`plain`] name.
+    pub(crate) fn name(self) -> Result<String, ParseError> {
+        let name = plain(Word { text: &self.text(), ..self.at }).ok();
+        name.filter(|_| !self.is_absent()).ok_or_else(|| self.expected("expect-plain-name"))
+    }
+
+    pub(crate) fn name_or_empty(self) -> Result<String, ParseError> {
+        if self.is_absent() || self.value == "" { Ok(String::new()) } else { self.name() }
+    }
+
+    pub(crate) fn number_or(self, default: u64) -> Result<u64, ParseError> {
+        if self.is_absent() {
+            return Ok(default);
+        }
+        let shown = Word { text: &self.value.to_string(), ..self.at };
+        number_up_to(MAX_COUNT, shown, &self.text(), "expect-number")
+    }
+
+    pub(crate) fn is_true(self) -> Result<bool, ParseError> {
+        let absent = self.is_absent().then_some(false);
+        absent.or(self.value.as_bool()).ok_or_else(|| self.expected("expect-boolean"))
+    }
+
+    pub(crate) fn list<T>(
+        self,
+        read: impl Fn(Field<'a>) -> Result<T, ParseError>,
+    ) -> Result<Vec<T>, ParseError> {
+        match self.value.as_array() {
+            Some(items) => items.iter().map(|value| read(Field { value, ..self })).collect(),
+            None if self.is_absent() => Ok(Vec::new()),
+            None => Err(self.expected("expect-json-list")),
+        }
+    }
+
+    pub(crate) fn entries(self) -> Result<Vec<(String, Field<'a>)>, ParseError> {
+        let entry = |(key, value): (&String, &'a Value)| {
+            let key = Field { value: &key.as_str().into(), at: self.at }.name()?;
+            Ok((key, Field { value, ..self }))
+        };
+        match self.value.as_object() {
+            Some(map) => map.iter().map(entry).collect(),
+            None if self.is_absent() => Ok(Vec::new()),
+            None => Err(self.expected("expect-json-object")),
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! Numbers of a cluster that a condition compares, as in `leaders on 3 at most 0`.
+
+use std::fmt;
+
+use sim::StoreId;
+
+use crate::error::ParseError;
+use crate::words::Words;
+
+/// A number that can be read from a cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Measure {
+    /// The Regions that a store leads.
+    Leaders(StoreId),
+    /// The Regions that have a member on a store, whatever PD counts.
+    Regions(StoreId),
+    /// The PROGRESS of a table's TiFlash replicas, in percent.
+    Progress(String),
+    /// The used part of a store's disk, in percent.
+    Disk(StoreId),
+    /// Writes that clients have given up after all their retries.
+    FailedWrites,
+    /// Writes that were acknowledged and then lost.
+    LostWrites,
+}
+
+/// The values that a condition accepts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bound {
+    /// `at least N`
+    AtLeast(u64),
+    /// `at most N`
+    AtMost(u64),
+    /// `exactly N`
+    Exactly(u64),
+}
+
+impl Bound {
+    /// Whether it accepts this value.
+    pub fn contains(self, value: u64) -> bool {
+        match self {
+            Bound::AtLeast(least) => least <= value,
+            Bound::AtMost(most) => value <= most,
+            Bound::Exactly(wanted) => value == wanted,
+        }
+    }
+
+    pub(crate) fn read(words: &mut Words<'_>) -> Result<Bound, ParseError> {
+        let what = "expect-bound";
+        if words.skip("exactly") {
+            return words.count("expect-number").map(Bound::Exactly);
+        }
+        words.demand("at", what)?;
+        let word = words.word(what)?;
+        let bound = match word.text {
+            "least" => Bound::AtLeast,
+            "most" => Bound::AtMost,
+            _ => return Err(word.expected(what)),
+        };
+        words.count("expect-number").map(bound)
+    }
+}
+
+impl fmt::Display for Measure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Measure::Leaders(store) => write!(f, "leaders on {store}"),
+            Measure::Regions(store) => write!(f, "regions on {store}"),
+            Measure::Progress(table) => write!(f, "progress {table}"),
+            Measure::Disk(store) => write!(f, "disk of {store}"),
+            Measure::FailedWrites => f.write_str("failed writes"),
+            Measure::LostWrites => f.write_str("lost writes"),
+        }
+    }
+}
+
+impl fmt::Display for Bound {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Bound::AtLeast(least) => write!(f, "at least {least}"),
+            Bound::AtMost(most) => write!(f, "at most {most}"),
+            Bound::Exactly(wanted) => write!(f, "exactly {wanted}"),
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Placement rules in PD's JSON, read and written. PD: `pkg/schedule/placement/rule.go`.
+
+use serde_json::{Value, json};
+use sim::placement::{LabelConstraint, LabelOp, Rule, RuleBundle, RuleGroup, RuleRole};
+
+use crate::error::{ParseError, Problem};
+use crate::json::Field;
+use crate::words::hex;
+
+/// `group` is that of the bundle in which the rule stands, or empty.
+pub(crate) fn read_rule(field: Field<'_>, group: &str) -> Result<Rule, ParseError> {
+    if !field.value.is_object() {
+        return Err(field.expected("expect-json-object"));
+    }
+    if field.get("is_witness").is_true()? || field.get("delete_by_id_prefix").is_true()? {
+        let nearest = "pd-ctl config placement-rules show".to_owned();
+        return Err(field.at.error(Problem::NotModelled(nearest)));
+    }
+    let key =
+        |key: Field<'_>| hex(&key.name_or_empty()?).ok_or_else(|| key.expected("expect-hex-key"));
+    let (count, role) = (field.get("count").number_or(0)?, field.get("role"));
+    let known = RuleRole::ALL.into_iter().find(|known| role.value == known.name());
+    // A rule that is being deleted needs only its name.
+    let known = known.or((count == 0).then_some(RuleRole::Voter));
+    let id = Some(field.get("group_id").name_or_empty()?).filter(|id| !id.is_empty());
+    Ok(Rule {
+        group: RuleGroup::named(id.as_deref().unwrap_or(group)),
+        id: field.get("id").name_or_empty()?,
+        index: field.get("index").number_or(0)?,
+        overrides: field.get("override").is_true()?,
+        start: key(field.get("start_key"))?,
+        end: key(field.get("end_key"))?,
+        role: known.ok_or_else(|| role.expected("expect-rule-role"))?,
+        constraints: field.get("label_constraints").list(read_constraint)?,
+        location_labels: field.get("location_labels").list(Field::name)?,
+        isolation_level: field.get("isolation_level").name_or_empty()?,
+        ..Rule::default_of(count)
+    })
+}
+
+fn read_constraint(field: Field<'_>) -> Result<LabelConstraint, ParseError> {
+    let op = LabelOp::ALL.into_iter().find(|op| field.get("op").value == op.name());
+    Ok(LabelConstraint {
+        key: field.get("key").name()?,
+        op: op.ok_or_else(|| field.get("op").expected("expect-label-op"))?,
+        values: field.get("values").list(Field::name)?,
+    })
+}
+
+/// In a bundle, the names of the fields have a prefix.
+pub(crate) fn read_group(field: Field<'_>, prefix: &str) -> Result<RuleGroup, ParseError> {
+    let [id, index, overrides] =
+        ["id", "index", "override"].map(|name| field.get(&format!("{prefix}{name}")));
+    Ok(RuleGroup { id: id.name()?, index: index.number_or(0)?, overrides: overrides.is_true()? })
+}
+
+pub(crate) fn read_bundle(field: Field<'_>) -> Result<RuleBundle, ParseError> {
+    let group = read_group(field, "group_")?;
+    Ok(RuleBundle { rules: field.get("rules").list(|rule| read_rule(rule, &group.id))?, group })
+}
+
+/// A group with its rules, as PD prints it.
+pub fn bundle_json(RuleBundle { group, rules }: &RuleBundle) -> Value {
+    json!({
+        "group_id": group.id,
+        "group_index": group.index,
+        "group_override": group.overrides,
+        "rules": if rules.is_empty() { Value::Null } else { rules.iter().map(rule_json).collect() },
+    })
+}
+
+/// A rule as PD prints it.
+pub fn rule_json(rule: &Rule) -> Value {
+    let mut fields = json!({"group_id": rule.group.id, "id": rule.id});
+    if rule.index != 0 {
+        fields["index"] = json!(rule.index);
+    }
+    if rule.overrides {
+        fields["override"] = json!(true);
+    }
+    fields["start_key"] = json!(rule.start.to_string());
+    fields["end_key"] = json!(rule.end.to_string());
+    fields["role"] = json!(rule.role.name());
+    fields["is_witness"] = json!(false);
+    fields["count"] = json!(rule.count);
+    let constraint = |asked: &LabelConstraint| {
+        let mut fields = json!({"key": asked.key, "op": asked.op.name()});
+        if !asked.values.is_empty() {
+            fields["values"] = json!(asked.values);
+        }
+        fields
+    };
+    if !rule.constraints.is_empty() {
+        let constraints = rule.constraints.iter().map(constraint);
+        fields["label_constraints"] = constraints.collect();
+    }
+    if !rule.location_labels.is_empty() {
+        fields["location_labels"] = json!(rule.location_labels);
+    }
+    if !rule.isolation_level.is_empty() {
+        fields["isolation_level"] = json!(rule.isolation_level);
+    }
+    fields
+}

@@ -1,0 +1,160 @@
+//! `pd-ctl config placement-rules …`. PD: `tools/pd-ctl/pdctl/command/config_command.go`.
+
+use sim::file::{Document, FileReader};
+use sim::placement::{Rule, RuleChange, RuleGroup};
+use sim::{PdCommand, RegionId};
+
+use crate::config_queries::ConfigQuery;
+use crate::curl::API;
+use crate::error::{ParseError, Problem};
+use crate::flags::{Flags, plain};
+use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pd::{argument, no_more, pd_number};
+use crate::request::{Query, Request, command};
+use crate::rule_json::rule_json;
+use crate::syntax::{Syntax, pd_ctl};
+use crate::words::{Word, Words, number_up_to};
+use crate::{files, shell};
+
+#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+pub(crate) const SYNTAX: &[Syntax] = &[
+    pd_ctl("config placement-rules show", "[--group=GROUP] [--id=ID] [--region=REGION]",
+        "command-placement-rules", |words| show(words).map(Request::Query)),
+    pd_ctl("config placement-rules enable", "", "command-enable-rules",
+        |words| ConfigQuery::EnableRules.ends(words)),
+    pd_ctl("config placement-rules save", "--in FILE", "command-save-rules",
+        |words| save(FileReader::SaveRules, &Flags::read(words, "--in=")?)),
+    pd_ctl("config placement-rules rule-group show", "[GROUP]", "command-rule-groups", |words| {
+        match words.next() {
+            Some(group) => ConfigQuery::RuleGroup(plain(group)?).ends(words),
+            None => Ok(Request::Query(Query::RuleGroups)),
+        }
+    }),
+    pd_ctl("config placement-rules rule-group set", "GROUP N true|false", "command-set-rule-group",
+        set_group).replies("Success! Update rule group successfully."),
+    pd_ctl("config placement-rules rule-bundle get", "GROUP", "command-get-bundle", |words| {
+        let group = argument(words, "config placement-rules rule-bundle get <id> [flags]")?;
+        to_screen(ConfigQuery::Bundle(plain(group)?), STDOUT, words)
+    }),
+    pd_ctl("config placement-rules rule-bundle load", "--out=/dev/stdout", "command-load-bundles",
+        |words| to_screen(ConfigQuery::Bundles, "rules.json", words)),
+    pd_ctl("config placement-rules rule-bundle set", "--in FILE", "command-set-bundle",
+        |words| save(FileReader::SetBundle, &Flags::read(words, "--in=")?))
+        .replies("\"Update group and rules successfully.\""),
+    pd_ctl("config placement-rules rule-bundle save", "[--partial] --in FILE",
+        "command-save-bundles", |words| {
+            let flags = Flags::read(words, "--in= --partial")?;
+            save(FileReader::SaveBundles { partial: flags.has("--partial") }, &flags)
+        }).replies("\"Update rules and groups successfully.\""),
+    pd_ctl("config placement-rules rule-bundle delete", "GROUP", "command-delete-bundle", |words| {
+        let usage = "config placement-rules rule-bundle delete <id> [flags]";
+        let group = plain(argument(words, usage)?)?;
+        no_more(words, usage)?;
+        command(PdCommand::Rules(RuleChange::DeleteBundle(group)))
+    }).replies("\"Delete group and rules successfully.\""),
+];
+
+#[rustfmt::skip]
+pub(crate) const OFFERS: &[Offer] = &[
+    offer(&[Menu::Pd], Group::Pd, "command-set-rule", when::always,
+        |_| ask(PdCommand::Rules(RuleChange::Set(Box::new(Rule::default_of(3)))))).edit(5),
+    offer(&[Menu::Pd], Group::Pd, "command-set-rule-group", when::always,
+        |_| ask(PdCommand::Rules(RuleChange::SetGroup(RuleGroup::named("pd"))))).edit(6),
+    offer(&[Menu::Pd], Group::Pd, "command-delete-bundle", when::always,
+        |_| ask(PdCommand::Rules(RuleChange::DeleteBundle("tiflash".to_owned()))))
+        .edit(5).dangerous(),
+    offer(&[Menu::Table], Group::Replicas, "menu-delete-tiflash-rule", when::replica, |at| {
+        let rule = Rule::tiflash(at.table?.id, 0, None);
+        ask(PdCommand::Rules(RuleChange::Delete { group: rule.group.id, id: rule.id }))
+    }),
+    offer(&[Menu::Pd], Group::Look, "command-load-bundles", when::always,
+        |_| look(Query::Config(ConfigQuery::Bundles))),
+];
+
+const STDOUT: &str = "/dev/stdout";
+
+fn show(words: &mut Words<'_>) -> Result<Query, ParseError> {
+    let flags = Flags::read(words, "--group= --id= --region= --detail")?;
+    flags.at_most(0)?;
+    if let Some(flag) = flags.value("--detail") {
+        return Err(
+            flag.error(Problem::NotModelled(crate::queries::line(&Query::PlacementRules(None))))
+        );
+    }
+    let refuse = |word: Word<'_>, answer| Err(word.error(Problem::PdCtl(answer)));
+    match ["--region", "--group", "--id"].map(|name| flags.value(name)) {
+        [None, group, None] => Ok(Query::PlacementRules(group.map(plain).transpose()?)),
+        [None, Some(group), Some(id)] => {
+            Ok(Query::Config(ConfigQuery::Rule { group: plain(group)?, id: plain(id)? }))
+        }
+        [None, None, Some(id)] => refuse(id, "\"id\" should be specified along with \"group\""),
+        [Some(region), None, None] => {
+            let invalid = "[400] \"[PD:region:ErrRegionInvalidID]invalid region id\"";
+            Ok(Query::RulesOfRegion(RegionId(pd_number(region, invalid)?)))
+        }
+        [Some(region), ..] => refuse(
+            region,
+            "\"region\" should not be specified with \"group\" or \"id\" at the same time",
+        ),
+    }
+}
+
+/// There is no editor for a file that pd-ctl would write, so it can only print.
+fn to_screen(
+    query: ConfigQuery,
+    default: &str,
+    words: &mut Words<'_>,
+) -> Result<Request, ParseError> {
+    let flags = Flags::read(words, "--out=")?;
+    flags.at_most(0)?;
+    match flags.value("--out").map_or(default, |file| file.text) {
+        STDOUT => query.ends(words),
+        _ => Err(words.error_at_end(Problem::NotModelled(query.line()))),
+    }
+}
+
+fn save(reader: FileReader, flags: &Flags) -> Result<Request, ParseError> {
+    flags.at_most(0)?;
+    let text = if reader == FileReader::SetBundle { "group.json" } else { "rules.json" };
+    files::read(reader, flags.value("--in").unwrap_or(Word { text, line: 1, column: 1 }))
+}
+
+fn set_group(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let usage = "config placement-rules rule-group set <id> <index> <override> [flags]";
+    let (id, index, word) =
+        (argument(words, usage)?, argument(words, usage)?, argument(words, usage)?);
+    no_more(words, usage)?;
+    let index = number_up_to(sim::limits::MAX_COUNT, index, index.text, "expect-number")?;
+    let overrides =
+        word.text.to_lowercase().parse().map_err(|_| word.expected("expect-boolean"))?;
+    command(PdCommand::Rules(RuleChange::SetGroup(RuleGroup { id: plain(id)?, index, overrides })))
+}
+
+/// The text of a change of the rules.
+pub(crate) fn line(change: &RuleChange) -> String {
+    match change {
+        RuleChange::Set(rule) => {
+            let body = shell::quoted(&rule_json(rule).to_string());
+            format!("curl -X POST {API}/config/rule -d {body}")
+        }
+        RuleChange::Delete { group, id } => {
+            format!("curl -X DELETE {API}/config/rule/{group}/{id}")
+        }
+        RuleChange::DeleteGroup(id) => format!("curl -X DELETE {API}/config/rule_group/{id}"),
+        RuleChange::SetGroup(RuleGroup { id, index, overrides }) => {
+            format!("pd-ctl config placement-rules rule-group set {id} {index} {overrides}")
+        }
+        RuleChange::DeleteBundle(id) => {
+            format!("pd-ctl config placement-rules rule-bundle delete {id}")
+        }
+        RuleChange::Batch(rules) => {
+            files::inline(FileReader::SaveRules, &Document::Rules(rules.clone()))
+        }
+        RuleChange::SetBundles { bundles, partial } => match (bundles.as_slice(), *partial) {
+            ([one], true) => files::inline(FileReader::SetBundle, &Document::Bundle(one.clone())),
+            (all, partial) => {
+                files::inline(FileReader::SaveBundles { partial }, &Document::Bundles(all.to_vec()))
+            }
+        },
+    }
+}

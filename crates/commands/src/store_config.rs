@@ -1,0 +1,90 @@
+//! The labels and weights of a store. PD: `tools/pd-ctl/pdctl/command/store_command.go`.
+
+use sim::setting::LabelChange;
+use sim::{PdCommand, StoreId};
+
+use crate::error::{ParseError, Problem};
+use crate::flags::{Argument, Flags, plain};
+use crate::menu::{Group::Pd, Menu, Offer, ask, offer, when};
+use crate::pd::{argument, no_more, pd_number};
+use crate::request::{Request, command};
+use crate::syntax::{Syntax, pd_ctl};
+use crate::words::{Thousandths, Word, Words};
+
+#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+pub(crate) const SYNTAX: &[Syntax] = &[
+    pd_ctl("store label", "STORE KEY=VALUE… [--rewrite|--delete]", "command-store-label", label)
+        .replies("Success! The store's label is updated."),
+    pd_ctl("store weight", "STORE N N", "command-store-weight", |words| {
+        let usage = "store weight <store_id> <leader_weight> <region_weight> [flags]";
+        let store = store(argument(words, usage)?)?;
+        let leader = Thousandths::read(argument(words, usage)?)?;
+        let region = Thousandths::read(argument(words, usage)?)?;
+        no_more(words, usage)?;
+        command(PdCommand::SetStoreWeight { store, leader, region })
+    }).replies("Success! The store's weight is updated."),
+];
+
+#[rustfmt::skip]
+pub(crate) const OFFERS: &[Offer] = &[
+    offer(&[Menu::Store], Pd, "command-store-label", when::known, |at| {
+        let change = LabelChange::Merge(vec![("zone".to_owned(), "z1".to_owned())]);
+        ask(PdCommand::SetStoreLabels { store: at.store()?, change })
+    }).edit(4),
+    offer(&[Menu::Store], Pd, "command-store-weight", when::known,
+        |at| ask(PdCommand::SetStoreWeight { store: at.store()?, leader: 2_000, region: 1_000 }))
+        .edit(4),
+];
+
+fn store(word: Word<'_>) -> Result<StoreId, ParseError> {
+    pd_number(word, "store_id should be a number").map(StoreId)
+}
+
+fn label(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = Flags::read(words, "--rewrite|-r|--force|-f --delete|-d")?;
+    let arguments: Vec<Word<'_>> = flags.positional.iter().map(Argument::word).collect();
+    let [id, labels @ ..] = &arguments[..] else { return Err(usage(words)) };
+    let change = match (labels, flags.has("--delete")) {
+        ([], _) => return Err(usage(words)),
+        ([key], true) => LabelChange::Delete(plain(*key)?),
+        ([_, more, ..], true) => {
+            let answer = "Failed: not allow to delete multiple labels at a time";
+            return Err(more.error(Problem::PdCtl(answer)));
+        }
+        (_, false) if flags.has("--rewrite") => LabelChange::Rewrite(pairs(labels)?),
+        (_, false) => LabelChange::Merge(pairs(labels)?),
+    };
+    command(PdCommand::SetStoreLabels { store: store(*id)?, change })
+}
+
+fn usage(words: &Words<'_>) -> ParseError {
+    let usage = "store label <store_id> <key>=<value> [<key>=<value>] [flags]".to_owned();
+    words.error_at_end(Problem::Usage { message: None, usage })
+}
+
+/// `zone=z1 host=h1`, or the older `zone z1 host h1`.
+fn pairs(words: &[Word<'_>]) -> Result<Vec<(String, String)>, ParseError> {
+    let (size, wrong) = match words.first().is_some_and(|word| word.text.contains('=')) {
+        true => (1, "Failed: invalid arguments, expect <key>=<value>"),
+        false => (2, "Failed: invalid arguments, expect <key> <value> [key value]..."),
+    };
+    let read = |pair: &[Word<'_>]| {
+        let at = pair[0];
+        let texts = pair.get(1).map(|value| (at.text, value.text)).or(at.text.split_once('='));
+        let (key, value) = texts.ok_or_else(|| at.error(Problem::PdCtl(wrong)))?;
+        let name = |text| plain(Word { text, ..at });
+        Ok((name(key)?, if value.is_empty() { String::new() } else { name(value)? }))
+    };
+    words.chunks(size).map(read).collect()
+}
+
+/// The text of `store label`. Every release knows `--rewrite` by its older name.
+pub(crate) fn label_line(store: StoreId, change: &LabelChange) -> String {
+    let (labels, flag) = match change {
+        LabelChange::Merge(labels) => (labels, ""),
+        LabelChange::Rewrite(labels) => (labels, " --force"),
+        LabelChange::Delete(key) => return format!("pd-ctl store label {store} {key} --delete"),
+    };
+    let labels: String = labels.iter().map(|(key, value)| format!(" {key}={value}")).collect();
+    format!("pd-ctl store label {store}{labels}{flag}")
+}

@@ -1,0 +1,74 @@
+//! The topology file of `tiup cluster scale-out`. Hosts, ports and labels count; directories and
+//! other settings are ignored. TiUP: `pkg/cluster/spec/{tikv,tiflash}.go`.
+
+use sim::store::Engine;
+use sim::tiup::{NewNode, host_and_port};
+
+use crate::error::{ParseError, Problem};
+use crate::json::Field;
+
+/// The names in the file of an engine's list, port and configuration, and the default port.
+const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
+    (Engine::TiKv, "tikv_servers", "port", "config", 20_160),
+    (Engine::TiFlash, "tiflash_servers", "flash_service_port", "learner_config", 3_930),
+];
+
+pub(crate) fn read(file: Field<'_>) -> Result<Vec<NewNode>, ParseError> {
+    let is_other = |key: &str| key.ends_with("_servers") && SECTIONS.iter().all(|s| s.1 != key);
+    if file.entries()?.iter().any(|(key, _)| is_other(key)) {
+        let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
+        return Err(file.at.error(Problem::NotModelled(nearest)));
+    }
+    let mut nodes = Vec::new();
+    for (engine, section, port, config, default_port) in SECTIONS {
+        nodes.extend(file.get(section).list(|node| {
+            let (host, config) = (node.get("host"), node.get(config));
+            if host.is_absent() {
+                return Err(node.expected("expect-topology"));
+            }
+            let address = format!("{}:{}", host.name()?, node.get(port).number_or(default_port)?);
+            let mut labels = config.get("server.labels").entries()?;
+            labels.extend(config.get("server").get("labels").entries()?);
+            labels.extend(config.entries()?.into_iter().filter_map(|(key, value)| {
+                let key = key.strip_prefix("server.labels.")?;
+                key.starts_with(char::is_alphanumeric).then(|| (key.to_owned(), value))
+            }));
+            let labels = labels.into_iter().map(|(key, value)| Ok((key, value.name()?)));
+            Ok(NewNode { engine, address, labels: labels.collect::<Result<_, ParseError>>()? })
+        })?);
+    }
+    if nodes.is_empty() { Err(file.expected("expect-topology")) } else { Ok(nodes) }
+}
+
+/// The file in one line.
+pub(crate) fn text(nodes: &[NewNode]) -> String {
+    let scalar = |text: &str| match text.contains(['[', ']', ':']) {
+        true => format!("\"{text}\""),
+        false => text.to_owned(),
+    };
+    let mut sections = Vec::new();
+    for (engine, section, port_name, config, default_port) in SECTIONS {
+        let entry = |node: &NewNode| {
+            let (host, port) = host_and_port(&node.address);
+            let mut fields = format!("host: {}", scalar(host));
+            if port != default_port.to_string() {
+                fields += &format!(", {port_name}: {port}");
+            }
+            let labels = node.labels.iter().map(|(k, v)| format!("{}: {}", scalar(k), scalar(v)));
+            let labels = labels.collect::<Vec<_>>().join(", ");
+            if !labels.is_empty() {
+                fields += &format!(", {config}: {{ server.labels: {{ {labels} }} }}");
+            }
+            format!("{{ {fields} }}")
+        };
+        let entries: Vec<_> =
+            nodes.iter().filter(|node| node.engine == engine).map(entry).collect();
+        if !entries.is_empty() {
+            sections.push(format!("{section}: [{}]", entries.join(", ")));
+        }
+    }
+    match sections.as_slice() {
+        [only] => only.clone(),
+        both => format!("{{{}}}", both.join(", ")),
+    }
+}

@@ -1,0 +1,98 @@
+//! The part of YAML that topology files use: maps and lists, indented or in brackets. Every scalar
+//! is read as a string.
+
+use serde_json::{Map, Value};
+
+use crate::shell;
+
+const MAX_DEPTH: usize = 16;
+
+/// Reads a document; `None` if it is not understood.
+pub(crate) fn read(text: &str) -> Option<Value> {
+    let lines = text.lines().map(|line| shell::split_at(line, '#').map_or(line, |(line, _)| line));
+    let lines = lines.map(|line| (line.len() - line.trim_start().len(), line.trim()));
+    // The next line is the last one.
+    let mut lines: Vec<_> = lines.filter(|(_, line)| !["", "---"].contains(line)).rev().collect();
+    block(&mut lines, 0).filter(|_| lines.is_empty())
+}
+
+fn block(lines: &mut Vec<(usize, &str)>, depth: usize) -> Option<Value> {
+    let (indent, first) = *lines.last().filter(|_| depth < MAX_DEPTH)?;
+    let is_item = |line: &str| line.starts_with("- ");
+    if is_item(first) {
+        let mut items = Vec::new();
+        while let Some((_, line)) = lines.pop_if(|(at, line)| *at == indent && is_item(line)) {
+            let item = line[1..].trim_start();
+            lines.push((indent + line.len() - item.len(), item));
+            items.push(block(lines, depth + 1)?);
+        }
+        return Some(items.into());
+    }
+    if first.starts_with(['{', '[']) || entry(first).is_none() {
+        return inline(lines.pop()?.1, depth);
+    }
+    let mut map = Map::new();
+    while let Some((_, line)) = lines.pop_if(|(at, _)| *at == indent) {
+        let (key, value) = entry(line)?;
+        let is_inside = |(at, line): &(usize, &str)| indent < *at || indent == *at && is_item(line);
+        let value = match value.is_empty() && lines.last().is_some_and(is_inside) {
+            true => block(lines, depth + 1)?,
+            false => inline(value, depth)?,
+        };
+        map.insert(key, value);
+    }
+    Some(map.into())
+}
+
+fn inline(text: &str, depth: usize) -> Option<Value> {
+    if MAX_DEPTH <= depth {
+        return None;
+    }
+    if let Some(list) = text.strip_prefix('[') {
+        return items(list.strip_suffix(']')?).map(|item| inline(item, depth + 1)).collect();
+    }
+    let Some(map) = text.strip_prefix('{') else { return Some(scalar(text).into()) };
+    let read = |item| entry(item).and_then(|(key, value)| Some((key, inline(value, depth + 1)?)));
+    items(map.strip_suffix('}')?).map(read).collect()
+}
+
+/// Splits at the commas outside of brackets and quotes.
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    let (mut depth, mut quote) = (0, None);
+    let parts = text.split(move |character| {
+        match (quote, character) {
+            (None, '"' | '\'') => quote = Some(character),
+            (None, '[' | '{') => depth += 1,
+            (None, ']' | '}') => depth -= 1,
+            _ => quote = quote.filter(|quote| *quote != character),
+        }
+        character == ',' && depth == 0 && quote.is_none()
+    });
+    parts.map(str::trim).filter(|part| !part.is_empty())
+}
+
+fn entry(text: &str) -> Option<(String, &str)> {
+    let (key, value) = text.split_once(": ").or_else(|| Some((text.strip_suffix(':')?, "")))?;
+    Some((scalar(key), value.trim()))
+}
+
+fn scalar(text: &str) -> String {
+    text.trim().trim_matches(['"', '\'']).to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn indented_and_bracketed_forms_are_the_same() {
+        let indented = "a: # nodes\n- b: 1\n  c:\n    d: \"x,y\"\n-   b: 2\ne:\n  - f";
+        let expected =
+            serde_json::json!({"a": [{"b": "1", "c": {"d": "x,y"}}, {"b": "2"}], "e": ["f"]});
+        assert_eq!(read(indented).as_ref(), Some(&expected));
+        assert_eq!(read("{a: [{b: 1, c: {d: 'x,y'}}, {b: 2}], e: [f]}"), Some(expected));
+        for wrong in ["", "a: [1", "a: 1\n  b: 2", &format!("{}a", "- ".repeat(9_000))] {
+            assert_eq!(read(wrong), None);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! What `tikv-ctl` says of a store's disk.
+
+use sim::sorted::SortedMap;
+
+use commands::Place;
+use serde_json::{Value, json};
+use sim::command::MachineCommand;
+use sim::raftstore::PeerOnDisk;
+use sim::{Cluster, EventKind, Refusal, RegionId};
+
+use super::pretty;
+use super::refused;
+use crate::Lang;
+
+/// The answers of `tombstone` and `recreate-region`. TiKV: `cmd/tikv-ctl/src/executor.rs`.
+pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<String> {
+    if let MachineCommand::Tombstone { .. } = command {
+        return Some("success!".to_owned());
+    }
+    let MachineCommand::RecreateRegion { .. } = command else { return None };
+    cluster.events().iter().rev().find_map(|event| {
+        let EventKind::EmptyRegionCreated(region) = &event.kind else { return None };
+        let (id, peer) = (region.id, region.peers.first()?.id);
+        Some(format!("initing empty region {id} with peer_id {peer}...\nsuccess"))
+    })
+}
+
+/// `tikv-ctl … raft region …`: what lies on a store's disk, by the region's id as text.
+/// TiKV: `cmd/tikv-ctl/src/executor.rs:dump_region_info`.
+///
+/// # Errors
+/// Where there is no such store.
+pub fn raft_region(
+    cluster: &Cluster,
+    at: &Place,
+    region: Option<RegionId>,
+    lang: Lang,
+) -> Result<String, String> {
+    let store = match at {
+        Place::Store(id) => cluster.store(*id).ok_or(Refusal::UnknownStore(*id)),
+        Place::Host(address) => {
+            let found = cluster.stores().find(|store| store.meta().listens_at(address));
+            found.ok_or_else(|| Refusal::UnknownAddress(address.clone()))
+        }
+    };
+    let store = store.map_err(|refusal| refused(cluster, &refusal, lang))?;
+    let peers = store.peers_on_disk();
+    let asked = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
+    let infos: SortedMap<String, Value> =
+        asked.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();
+    Ok(pretty(&Value::from_iter([("region_infos", Value::from_iter(infos))])))
+}
+
+fn region_info(peer: &PeerOnDisk) -> Value {
+    let (region, (index, term)) = (&peer.region, peer.truncated);
+    let members = region.peers.iter().map(
+        |member| json!({"id": member.id.0, "role": member.role.name(), "store_id": member.store.0}),
+    );
+    json!({
+        "raft_apply_state": {
+            "applied_index": peer.applied,
+            "commit_index": peer.commit,
+            "truncated_state": {"index": index, "term": term},
+        },
+        "raft_local_state": {
+            "hard_state": {"commit": peer.commit, "term": peer.term, "vote": peer.vote},
+            "last_index": peer.last_index,
+        },
+        "region_id": region.id.0,
+        "region_local_state": {"region": {
+            "end_key": region.end.to_string(),
+            "id": region.id.0,
+            "peers": Value::from_iter(members),
+            "region_epoch": {"conf_ver": region.epoch.conf_ver, "version": region.epoch.version},
+            "start_key": region.start.to_string(),
+            "state": "Normal",
+        }},
+    })
+}

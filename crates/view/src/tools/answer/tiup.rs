@@ -1,0 +1,110 @@
+//! What TiUP prints: the table of `display`, and the main lines of its other commands.
+
+use commands::words::List;
+use sim::pd::leader::PdState;
+use sim::store::{Engine, StoreMeta, StoreStatus};
+use sim::tiup::{Nodes, Role, TiupAction, host_and_port, node_id};
+use sim::{Cluster, Refusal};
+use text::text;
+
+use super::refused;
+use super::store::status_address;
+use crate::Lang;
+
+/// The answer to the command that has just begun.
+pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal> {
+    cluster.tiup().latest().and_then(|job| job.result.clone()).transpose()?;
+    Ok(output(cluster, lang))
+}
+
+/// `tiup cluster audit`: what the latest command has printed so far.
+pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
+    let Some(job) = cluster.tiup().latest() else { return lang.text("tiup-unused").to_owned() };
+    let mut lines = job.output.clone();
+    if !job.skipped.is_empty() {
+        lines.insert(0, text!(lang, "tiup-skipped", stores = List(&job.skipped)));
+    }
+    lines.push(match (&job.result, &job.action) {
+        (None, _) => lang.text("tiup-running").to_owned(),
+        (Some(Err(error)), _) => refused(cluster, error, lang),
+        (Some(Ok(())), TiupAction::Prune { .. }) if job.output.is_empty() => {
+            lang.text("tiup-nothing-to-prune").to_owned()
+        }
+        (Some(Ok(())), action) => commands::reply(&action.clone().on(Nodes::All)).to_owned(),
+    });
+    lines.join("\n")
+}
+
+/// `tiup cluster display`. TiUP: `pkg/cluster/manager/display.go`.
+pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
+    let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
+    let mut rows = vec![heading.map(str::to_owned)];
+    if selected.includes_pd() {
+        let status = match cluster.pd().presence() {
+            PdState::Serving | PdState::ClusterIdMismatch => "Up|L",
+            PdState::Electing(_) | PdState::Stopped => "Down",
+        };
+        rows.push(
+            ["pd:2379", "pd", "pd", "2379/2380", status, "/pd/data", "/pd"].map(str::to_owned),
+        );
+    }
+    let mut nodes = cluster.tiup_nodes(selected);
+    nodes.sort_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
+    rows.extend(nodes.iter().map(|node| row(cluster, node)));
+    let mut text = draw(&rows);
+    nodes.retain(|node| cluster.tiup().is_scaled_in(node) && status(cluster, node) == "Tombstone");
+    if !nodes.is_empty() {
+        let nodes: Vec<&str> = nodes.iter().map(|node| node.address.as_str()).collect();
+        text += &format!(
+            "\nThere are some nodes can be pruned:\n\tNodes: [{}]\n\tYou can destroy them with the \
+             command: `tiup cluster prune regionscope`",
+            nodes.join(" ")
+        );
+    }
+    text
+}
+
+fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {
+    let id = node_id(node.engine, &node.address);
+    let addresses: &[&str] = match node.engine {
+        Engine::TiKv => &[&id, &status_address(node)],
+        Engine::TiFlash => &[&id, &node.address, &node.peer_address(), &status_address(node)],
+    };
+    let ports: Vec<&str> = addresses.iter().map(|address| host_and_port(address).1).collect();
+    let (role, host) = (Role::of(node.engine).name(), host_and_port(&id).0);
+    let deploy = format!("/tikv/{}", node.id);
+    [
+        id.as_str(),
+        role,
+        host,
+        &ports.join("/"),
+        status(cluster, node),
+        &format!("{deploy}/data"),
+        &deploy,
+    ]
+    .map(str::to_owned)
+}
+
+/// TiUP asks only PD about a store. TiUP: `pkg/cluster/spec/tikv.go:checkStoreStatus`.
+fn status(cluster: &Cluster, node: &StoreMeta) -> &'static str {
+    let Ok(record) = cluster.record_of_node(node) else { return "Down" };
+    match record.map(|record| record.status(cluster.now())) {
+        None => "N/A",
+        Some(StoreStatus::Offline) if cluster.tiup().is_scaled_in(node) => "Pending Offline",
+        Some(status) => status.name(),
+    }
+}
+
+fn draw(rows: &[[String; 7]]) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or_default();
+    let widths: [usize; 7] = std::array::from_fn(width);
+    let line = |cells: &[String; 7]| {
+        let cells = cells.iter().zip(widths).map(|(cell, width)| format!("{cell:<width$}"));
+        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
+    };
+    let mut lines: Vec<String> = rows.iter().map(line).collect();
+    let rule: [String; 7] = std::array::from_fn(|column| "-".repeat(rows[0][column].len()));
+    lines.insert(1, line(&rule));
+    lines.push(format!("Total nodes: {}", rows.len() - 1));
+    lines.join("\n")
+}
