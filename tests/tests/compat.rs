@@ -206,6 +206,7 @@ fn every_release_opens_and_a_replacement_is_announced() -> Result<()> {
         assert!(18 <= releases.lines().count());
         for name in releases.lines() {
             let today = name.replace("4.0.16", "5.0.0-rc").replace("6.1.0-rc", "before-6.1.0");
+            let today = today.replace("9.0.0-beta.2", "9.0.0-beta.1");
             let query = Opened::from_query(&format!("?incident=tikv-9590&a={name}"))?;
             for opened in [run_file(commit, name, "")?, query.context("it names a run")?] {
                 assert_eq!(opened.saved.record.worlds[0].0.map(Release::name), Some(&*today));

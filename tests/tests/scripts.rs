@@ -35,11 +35,13 @@ fn every_event_is_recorded_in_a_script() -> Result<()> {
 }
 
 #[test]
-fn every_command_is_given_in_a_script() -> Result<()> {
+fn every_command_is_given_in_a_script_or_scenario() -> Result<()> {
     let scripts = script::all();
     let asked =
         scripts.iter().filter_map(|file| file.text.split("---\n").next()?.split_once("\n\n"));
     let lines = asked.flat_map(|(_, asked)| asked.lines());
+    let scenarios = project::files("tests/scenarios", ".scn")?;
+    let lines = lines.chain(scenarios.iter().flat_map(|file| file.text.lines()));
     let requests = lines.filter_map(|line| scenario::parse(line).ok());
     let given: String = requests.map(|request| format!("{request:?}\n")).collect();
     let is_name = |c: char| c.is_ascii_alphanumeric();

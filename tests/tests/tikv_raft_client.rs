@@ -159,7 +159,7 @@ fn test_resolve_store_with_not_found_err() {
     assert_eq!(verdict(Release::Master), ResolveVerdict::RetryWarned);
     assert_eq!(verdict(Release::V8_5_8), ResolveVerdict::RetryWarned);
     assert_eq!(verdict(Release::V8_5_7), ResolveVerdict::Blacklisted);
-    assert_eq!(verdict(Release::V9_0_0Beta2), ResolveVerdict::Blacklisted);
+    assert_eq!(verdict(Release::V9_0_0Beta1), ResolveVerdict::Blacklisted);
     for release in [Release::V8_5_5, Release::V7_5_0, Release::V6_5_0] {
         assert_eq!(verdict(release), ResolveVerdict::RetryLoud, "{release}");
     }

@@ -216,7 +216,7 @@ impl Console {
         }
         for exchange in self.transcript.take() {
             exchange.print_answer(out)?;
-            self.has_failed |= exchange.failed;
+            self.has_failed |= exchange.is_unexpected();
         }
         if is_wait {
             self.report_limit(out)?;
@@ -265,7 +265,7 @@ impl Console {
         let mut last_step = None;
         for exchange in self.transcript.take() {
             exchange.print(out, &self.run, &mut last_step)?;
-            self.has_failed |= exchange.failed;
+            self.has_failed |= exchange.is_unexpected();
         }
         Ok(self.report_limit(out)?)
     }

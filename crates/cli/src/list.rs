@@ -82,7 +82,9 @@ fn print(out: &mut impl Write, report: &Report) -> Result<()> {
     writeln!(out, "\n{HEADING}Releases{HEADING:#}")?;
     let releases = Release::ALL.map(Release::range).join("  ");
     let wrap = Wrap::new(width).initial_indent("  ").subsequent_indent("  ");
-    writeln!(out, "{}", textwrap::fill(&releases, wrap))?;
+    writeln!(out, "{}", textwrap::fill(&releases, &wrap))?;
+    let note = "Only PD has tags for 26.3. TiKV is simulated as its master branch of May 2026.";
+    writeln!(out, "{}", textwrap::fill(note, wrap))?;
     writeln!(out, "\n{HEADING}Try{HEADING:#}\n  regionscope contrast tikv-18440")?;
     Ok(())
 }

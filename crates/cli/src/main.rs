@@ -1,6 +1,7 @@
 //! `regionscope`: the simulation on the command line, with the same crates as the page.
 
 mod bundle;
+mod checks;
 mod conformance;
 mod console;
 mod contrast;

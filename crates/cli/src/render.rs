@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 use sim::{Millis, Release};
 use view::export::itf::itf;
-use view::export::mermaid::mermaid;
+use view::export::mermaid::{last_drawn, mermaid};
 use view::export::shiviz::shiviz;
 use view::export::svg::svg;
 use view::words::narration::Names;
@@ -24,7 +24,7 @@ pub(crate) struct Options {
     /// The time to export, such as 90s or 1h30m [default: the end of the run]
     #[arg(long, value_name = "TIME", value_parser = moment)]
     at: Option<Millis>,
-    /// Where the sequence diagram begins [default: two minutes before its end]
+    /// Where the sequence diagram begins [default: two minutes before its last event]
     #[arg(long, value_name = "TIME", value_parser = moment)]
     from: Option<Millis>,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
@@ -78,7 +78,8 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
     let text = match options.format {
         Format::Svg => svg(views.last().context("a run has a beginning")?, &title, lang),
         Format::Mermaid => {
-            let from = options.from.unwrap_or(Millis(until.0.saturating_sub(STRETCH_MS)));
+            let last = last_drawn(events).unwrap_or(until);
+            let from = options.from.unwrap_or(Millis(last.0.saturating_sub(STRETCH_MS)));
             ensure!(from <= until, "--from is after --at");
             mermaid(events, from, until, &names, lang)
         }

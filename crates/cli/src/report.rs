@@ -43,6 +43,11 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
     let leaderless =
         (!leaderless.is_empty()).then(|| fact("Regions without leader", leaderless.join(", ")));
     let mut facts: Vec<Fact> = leaderless.into_iter().collect();
+    if let count @ 1.. = world.split_brain.len() {
+        let regions = if count == 1 { "Region" } else { "Regions" };
+        let cause = "replicas that were removed by force ran with their old data";
+        facts.push(fact("split brain", format!("{count} {regions} had two leaders: {cause}")));
+    }
     facts.extend(affected.map(|(harm, tables)| fact(harm, tables.to_owned())));
     let has_recovered = world.recovery.stage == RecoveryStage::Finished.name();
     let has_lost = world.affected_tables.iter().any(|table| 0 < table.lost_writes);
@@ -57,8 +62,9 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
     if !world.clients.is_empty() {
         facts.push(fact("clients", world.clients.clone()));
     }
-    for broken in &world.invariants.broken {
-        facts.push(fact("broken invariant", format!("{broken}: a defect of regionscope")));
+    if let [first, rest @ ..] = world.invariants.broken.as_slice() {
+        let more = if rest.is_empty() { String::new() } else { format!(" (+{})", rest.len()) };
+        facts.push(fact("broken invariant", format!("{first}{more}: a defect of regionscope")));
     }
     facts
 }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
-use scenario::Run;
+use scenario::{Origin, Run};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use view::Lang;
@@ -29,6 +29,10 @@ pub(crate) struct Options {
     /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::moment)]
     until: Option<Millis>,
+    /// Also fail on an unexpected refusal, a `wait until` that was not reached, or a broken
+    /// invariant
+    #[arg(long)]
+    strict: bool,
     /// Print the logs of TiKV, PD and TiDB, too
     #[arg(long)]
     log: bool,
@@ -67,6 +71,7 @@ struct Report<'a> {
     #[serde(flatten)]
     world: WorldSummary,
     expected: &'a [Expected],
+    failures: &'a [String],
 }
 
 /// Carries it out.
@@ -76,24 +81,60 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     let Played { run, cut_short } = playback.finish(|_| {});
     let world = WorldSummary::of(&run.worlds()[0].cluster, run.worlds()[0].release);
     let expected = Expected::of(&run);
+    let commands = transcript.take();
+    let mut failures = failed_lines(&commands, options.strict);
+    if options.strict {
+        let broken = world.invariants.broken.first();
+        failures.extend(broken.map(|broken| format!("broken invariant: {broken}")));
+        let is_checked = !expected.is_empty() || commands.iter().any(|at| !at.checks.is_empty());
+        if has_checks(&run) && !is_checked {
+            failures.push("no `expect` or `check` of the scenario applies to this run".to_owned());
+        }
+    }
     let mut out = terminal::stdout();
     if options.json {
         let (scenario, seed) = (run.scenario().id.as_str(), run.seed());
         let report =
-            Report { scenario, seed, commands: transcript.take(), world, expected: &expected };
+            Report { scenario, seed, commands, world, expected: &expected, failures: &failures };
         serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print_events(&mut out, &run, transcript.take(), options)?;
+        print_events(&mut out, &run, commands, options)?;
         report::print(&world, &mut out)?;
         Expected::print(&expected, &run, &mut out)?;
+        if !failures.is_empty() {
+            writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
+        }
         if options.metrics {
             let text = view::tools::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }
     out.flush()?;
-    Ok(cut_short.unwrap_or(Expected::ending(&expected)))
+    let failed = (!failures.is_empty()).then_some(Ending::NotAsExpected);
+    Ok(cut_short.or(failed).unwrap_or(Expected::ending(&expected)))
+}
+
+/// The checks that were not met and, if `strict`, the requests that failed unexpectedly.
+fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
+    let mut failures = Vec::new();
+    for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
+        if strict && exchange.fails_unexpectedly() {
+            let answer = answer.lines().next().unwrap_or_default();
+            failures.push(match origin {
+                Origin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
+                Origin::Console => format!("{command}: {answer}"),
+            });
+        }
+        let unmet = checks.iter().filter(|check| !check.as_expected);
+        failures.extend(unmet.map(|unmet| format!("line {}: {}", unmet.line, unmet.check)));
+    }
+    failures
+}
+
+fn has_checks(run: &Run) -> bool {
+    let mut lines = run.scenario().steps.iter().flat_map(|step| &step.lines);
+    !run.scenario().expectations.is_empty() || lines.any(|line| !line.checks.is_empty())
 }
 
 /// Prints what was typed and answered, and between it the log, where it is asked for.

@@ -11,8 +11,9 @@ use view::tools::answer;
 use view::why::refused::right;
 use view::words::clock::Elapsed;
 
+use crate::checks::{Checks, Verdict};
 use crate::jq_process;
-use crate::terminal::{BAD, BOLD, DIM};
+use crate::terminal::{BAD, BOLD, DIM, GOOD};
 
 /// A command and its answer.
 #[derive(Clone, Debug, Serialize)]
@@ -28,9 +29,11 @@ pub(crate) struct Exchange {
     /// What would be right instead.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) hint: Option<&'static str>,
-    /// The step that it is a line of.
+    /// The results of the `check` lines after it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) checks: Vec<Verdict>,
     #[serde(skip)]
-    step: Option<usize>,
+    pub(crate) origin: Origin,
 }
 
 /// The commands of a run's first world, each with what it was answered at that moment.
@@ -40,9 +43,10 @@ impl Transcript {
     /// Follows a run from now on.
     pub(crate) fn of(run: &mut Run) -> Transcript {
         let (sender, receiver) = mpsc::channel();
+        let checks = Checks::of(run);
         run.observe(Box::new(move |issued, worlds: &[World]| {
             // Nobody listens any more once the transcript is gone.
-            let _ = sender.send(Exchange::of(issued, &worlds[0].cluster));
+            let _ = sender.send(Exchange::of(issued, &worlds[0].cluster, &checks));
         }));
         Transcript(receiver)
     }
@@ -57,7 +61,7 @@ impl Transcript {
 }
 
 impl Exchange {
-    fn of(issued: &Issued, cluster: &Cluster) -> Exchange {
+    fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
         let lang = Lang::En;
         let refused = |refusal| {
             (answer::refused(cluster, &refusal, lang), Some(lang.text(right(&refusal))), true)
@@ -81,12 +85,19 @@ impl Exchange {
             }
             _ => (String::new(), None, false),
         };
-        let step = match issued.origin {
-            Origin::Step { step, .. } => Some(step),
-            Origin::Console => None,
-        };
+        let checks = checks.judge(issued, &answer, failed, cluster);
         let (at_ms, command) = (issued.at.0, issued.request.to_string());
-        Exchange { at_ms, command, answer, failed, hint, step }
+        Exchange { at_ms, command, answer, failed, hint, checks, origin: issued.origin }
+    }
+
+    /// Whether it failed although no check says that it would.
+    pub(crate) fn fails_unexpectedly(&self) -> bool {
+        self.failed && !self.checks.iter().any(|check| check.expects_failure)
+    }
+
+    /// Whether it failed unexpectedly, or a check after it was not met.
+    pub(crate) fn is_unexpected(&self) -> bool {
+        self.fails_unexpectedly() || self.checks.iter().any(|check| !check.as_expected)
     }
 
     /// Prints the command behind its prompt, and the answer. `last_step` is the one whose title was
@@ -97,7 +108,7 @@ impl Exchange {
         run: &Run,
         last_step: &mut Option<usize>,
     ) -> io::Result<()> {
-        if let Some(step) = self.step.filter(|step| *last_step != Some(*step)) {
+        if let Some(step) = self.origin.step().filter(|step| *last_step != Some(*step)) {
             *last_step = Some(step);
             let title = run.scenario().steps[step].title.get(Lang::En);
             writeln!(out, "\n{BOLD}# {title}{BOLD:#}")?;
@@ -113,7 +124,14 @@ impl Exchange {
         } else if !self.answer.is_empty() {
             writeln!(out, "{}", self.answer)?;
         }
-        self.hint.map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))
+        self.hint.map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))?;
+        self.checks.iter().try_for_each(|Verdict { check, as_expected, found, .. }| {
+            let found = found.map_or(String::new(), |found| format!(" (found {found})"));
+            match as_expected {
+                true => writeln!(out, "  {GOOD}as expected{GOOD:#}      {check}{found}"),
+                false => writeln!(out, "  {BAD}NOT as expected{BAD:#}  {check}{found}"),
+            }
+        })
     }
 }
 

@@ -34,9 +34,10 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     for name in names {
         let Opened { saved, outcome, .. } = source::open(&name)?;
         let title = saved.scenario.title.get(Lang::En).to_owned();
-        let Played { run, cut_short } = Playback::begin(saved, None)?.finish(|_| {});
+        let Played { mut run, cut_short } = Playback::begin(saved, None)?.finish(|_| {});
         out.flush()?;
         source::compare_outcome(outcome.as_ref(), &run);
+        run.settle_attempt(0);
         let stopped = cut_short.map(|_| "the run has stopped at a limit".to_owned());
         match stopped.or_else(|| fault(&run)) {
             None => {
@@ -101,6 +102,8 @@ fn fault(run: &Run) -> Option<String> {
 
 /// Whether the run came to this release by a command.
 fn is_upgrade(run: &Run, release: Release) -> bool {
-    let command = sim::Command::Upgrade(release);
-    run.issued().iter().any(|issued| issued.request == scenario::Request::Command(command.clone()))
+    run.issued().iter().any(|issued| {
+        let scenario::Request::Command(command) = &issued.request else { return false };
+        command.upgraded_to() == Some(release)
+    })
 }

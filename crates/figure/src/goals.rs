@@ -31,6 +31,12 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             }
             Condition::AllLed
             | Condition::DeadPeers { .. }
+            | Condition::Running(_)
+            | Condition::Down(_)
+            | Condition::Writable(_)
+            | Condition::SplitBrain
+            | Condition::TiupFinished
+            | Condition::Within(..)
             | Condition::RecoveryFinished
             | Condition::RecoveryFailed => {}
         }

@@ -222,9 +222,13 @@ fn topic(kind: &EventKind) -> Option<Topic> {
         | EventKind::TableAvailable(_)
         | EventKind::TableNotReady { .. } => Some(Topic::TableReplica),
         EventKind::Commanded(_)
+        | EventKind::TiupEnded { .. }
         | EventKind::StoreStarted(_)
         | EventKind::StoreStopped(_)
         | EventKind::StorePaused(_)
+        | EventKind::StoreWaitsForPd(_)
+        | EventKind::StoreStartFailed { .. }
+        | EventKind::SplitBrain { .. }
         | EventKind::StoreResumed(_)
         | EventKind::StorePanicked { .. }
         | EventKind::DiskLost(_)
@@ -240,6 +244,8 @@ fn topic(kind: &EventKind) -> Option<Topic> {
         | EventKind::ConnectionAborted { .. }
         | EventKind::UnreachableBroadcast { .. }
         | EventKind::StoreServing(_)
+        | EventKind::DiskUsageChanged { .. }
+        | EventKind::OperatorNotSent { .. }
         | EventKind::TombstoneKept(_)
         | EventKind::PdLeaderLost
         | EventKind::PdLeaderElected

@@ -29,6 +29,7 @@ pub mod story {
     pub use crate::file::{Cause, Exercise, Health, Look, Subject};
 }
 pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
+pub use file::{Claim, LineCheck};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,
@@ -36,3 +37,4 @@ pub use link::{
 pub use release_note::{release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
+pub use run::{holds, measured};

@@ -79,6 +79,7 @@ pub fn script(mut scenario: Scenario) -> String {
     const PROSE: [&str; 8] = ["title", "opening", "text", "look", "say", "broken", "whole", "hint"];
     scenario.causes.clear();
     scenario.expectations.clear();
+    scenario.steps.iter_mut().flat_map(|step| &mut step.lines).for_each(|line| line.checks.clear());
     let is_prose = |line: &&str| line.split(' ').next().is_some_and(|word| PROSE.contains(&word));
     scenario.to_string().lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
 }

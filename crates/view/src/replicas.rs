@@ -100,6 +100,12 @@ impl Mark {
             Goal::NoLearners(_)
             | Goal::RecoveryFinished
             | Goal::RecoveryFailed
+            | Goal::Running(_)
+            | Goal::Down(_)
+            | Goal::Writable(_)
+            | Goal::SplitBrain
+            | Goal::TiupFinished
+            | Goal::Within(..)
             | Goal::Disconnected(_)
             | Goal::StoreIs { .. }
             | Goal::Blacklisted { .. }

@@ -6,7 +6,7 @@ use scenario::{MAX_FILE_BYTES, Opened, Saved, Text};
 use sim::Millis;
 use text::text;
 use view::export::itf::itf;
-use view::export::mermaid::mermaid;
+use view::export::mermaid::{last_drawn, mermaid};
 use view::export::shiviz::shiviz;
 use view::export::svg::svg;
 use view::state::timeline::Frame;
@@ -256,7 +256,7 @@ impl Model {
             Export::Svg => ("image/svg+xml", svg(view, &title, lang)),
             Export::Png => return Effect::SavePng { name, svg: svg(view, &title, lang) },
             Export::Mermaid => {
-                let from = Millis(to.0.saturating_sub(STRETCH_MS));
+                let from = Millis(last_drawn(events).unwrap_or(to).0.saturating_sub(STRETCH_MS));
                 ("text/plain", mermaid(events, from, to, &names, lang))
             }
             Export::Itf => {

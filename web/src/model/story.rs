@@ -190,6 +190,9 @@ fn repeats_command(events: &[Event], at: usize) -> bool {
         EventKind::StoreStarted(_)
             | EventKind::StoreStopped(_)
             | EventKind::StorePaused(_)
+            | EventKind::StoreWaitsForPd(_)
+            | EventKind::StoreStartFailed { .. }
+            | EventKind::SplitBrain { .. }
             | EventKind::StoreResumed(_)
             | EventKind::DiskLost(_)
     );

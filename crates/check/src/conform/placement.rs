@@ -227,6 +227,8 @@ impl CaseStore {
             down_after_ms: DOWN_AFTER,
             last_heartbeat: Some(Millis(NOW.0 - silence)),
             region_count: 0,
+            space: Default::default(),
+            weights: Default::default(),
             last_event: None,
         }
     }

@@ -180,6 +180,8 @@ fn store_table(case: &Case) -> StoreTable {
         down_after_ms: sim::store::DOWN_AFTER,
         last_heartbeat: store.last_heartbeat(),
         region_count: 0,
+        space: Default::default(),
+        weights: Default::default(),
         last_event: None,
     };
     case.stores.iter().map(|store| (StoreId(store.id), record(store))).collect()

@@ -9,12 +9,15 @@ use sim::ids::{MINUTE, SECOND};
 use sim::invariants::{self, Broken, Invariant};
 use sim::pd::identity::CLUSTER_ID;
 use sim::pd::unsafe_recovery::{DEFAULT_TIMEOUT_S, StoreProgress};
+use sim::placement::RuleChange;
 use sim::raftstore::{PD_HEARTBEAT_MS, PEER_DOWN_MS, STALE_CHECK_MS};
 use sim::refusal::PdFault;
 use sim::replication::{ReplicationMode, ReplicationOption};
 use sim::store::{DISCONNECTED_AFTER, DOWN_AFTER, Engine, StoreState};
 use sim::tidb::Table;
-use sim::{Cluster, Command, Halt, PdCommand, RecoveryOptions, Scheduler, Setting, StoreId};
+use sim::{
+    Cluster, Command, Halt, PdCommand, RecoveryOptions, ScheduleConfig, Scheduler, Setting, StoreId,
+};
 
 use super::detection::misled_recovery;
 use super::finding::{Finding, Found, judge, recovery_counts_on_the_past};
@@ -80,6 +83,7 @@ struct Convergence {
 impl Convergence {
     fn repair(&mut self) {
         self.ask(Command::Heal(None));
+        self.wait_until(CONVERGENCE_MS, |cluster| !cluster.tiup().is_busy());
         self.repair_pd();
         self.reset_pd();
         for _ in 0..ROUNDS {
@@ -122,6 +126,19 @@ impl Convergence {
             self.ask_pd(PdCommand::SetHaltScheduling(Halt::Active));
         }
         self.ask_pd(PdCommand::Set(Setting::MaxStoreDownTime(DOWN_AFTER)));
+        let limit = ScheduleConfig::default().replica_schedule_limit;
+        if self.cluster.pd().config().replica_schedule_limit != limit {
+            self.ask_pd(PdCommand::Set(Setting::ReplicaScheduleLimit(limit)));
+        }
+        let custom = self.cluster.pd().rules().iter().filter(|rule| rule.is_custom());
+        let custom: Vec<_> = custom.map(|rule| (rule.group.id.clone(), rule.id.clone())).collect();
+        for (group, id) in custom {
+            self.ask_pd(PdCommand::Rules(RuleChange::Delete { group, id }));
+        }
+        // A new leader of PD cannot remove a scheduler before it has loaded it.
+        if self.cluster.pd().evicting_since().is_some() {
+            self.wait_until(ELECTION_MS, |cluster| cluster.pd().is_prepared());
+        }
         let stores: Vec<StoreId> = self.cluster.stores().map(|store| store.id()).collect();
         for store in stores {
             self.ask_pd(PdCommand::RemoveScheduler(Scheduler::EvictLeader(store)));

@@ -64,6 +64,8 @@ pub enum Finding {
     OrphanCountsAsFailed,
     /// A peer that missed its removal, and whom nobody left can tell, keeps a new one away.
     LeftoverUntold,
+    /// `tikv-ctl` took a peer that was still a member, or recreated a Region that had replicas.
+    TikvCtlMisused,
     /// A recovery never came to its end.
     RecoveryStuck,
     /// A table never got the TiFlash replicas that live stores suffice for.
@@ -104,6 +106,7 @@ impl Finding {
             Finding::JointUndetected => "joint state not detected",
             Finding::OrphanCountsAsFailed => "running store counted as failed",
             Finding::LeftoverUntold => "stale peer not removed",
+            Finding::TikvCtlMisused => "tikv-ctl used on a live Region",
             Finding::RecoveryStuck => "recovery stuck",
             Finding::TableUnavailable => "table unavailable",
             Finding::KeysWithoutLeader => "keys without leader",
@@ -159,6 +162,7 @@ pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
     found.extend(loops_for_erased(cluster));
     found.extend(invariants::replaced_while_moved(cluster).into_iter().map(|[a, b]| Found {
         finding: match roots.outlived.contains(&a) || roots.outlived.contains(&b) {
+            _ if cluster.is_edited(a) || cluster.is_edited(b) => Finding::TikvCtlMisused,
             true => Finding::BuriedStoreReturned,
             false => Finding::MovedDuringRecovery,
         },
@@ -413,6 +417,9 @@ impl Roots {
             };
             return follows.then_some(Explained::ByAnother);
         };
+        if cluster.is_edited(region) {
+            return Some(Explained::By(Finding::TikvCtlMisused));
+        }
         // Only PD still has this region of the table.
         let is_lost = is_of_table && cluster.newest_region(region).is_none();
         if (broken.invariant == Invariant::EveryKeyLed || is_lost) && self.failed_with_returned {
@@ -533,6 +540,7 @@ fn panics(cluster: &Cluster) -> Vec<Found> {
     for event in cluster.events() {
         if let EventKind::StorePanicked { store, region, .. } = &event.kind {
             let finding = match cluster.may_have_two_leaders(*region) {
+                true if cluster.is_edited(*region) => Finding::TikvCtlMisused,
                 true => Finding::ReturnedStorePanicked,
                 false => Finding::Panicked,
             };

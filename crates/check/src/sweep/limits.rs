@@ -44,7 +44,15 @@ impl Evidence {
 }
 
 /// Every finding that is no defect of this program.
-pub const KNOWN_LIMITS: [KnownLimit; 18] = [
+pub const KNOWN_LIMITS: [KnownLimit; 19] = [
+    KnownLimit {
+        finding: Finding::TikvCtlMisused,
+        applies: |_| true,
+        evidence: Evidence::Predicted,
+        source: "tikv: src/server/debug.rs:set_region_tombstone_by_id, recreate_region",
+        sentence: "tikv-ctl asks no other store. A forced tombstone stays a member that never \
+                   answers, and a recreated Region competes with the replicas that are left.",
+    },
     KnownLimit {
         finding: Finding::DeadAfterFailedRecovery,
         applies: |_| true,

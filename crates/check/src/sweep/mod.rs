@@ -100,7 +100,7 @@ impl Plan {
         let mut prng = Prng::new(seed);
         let release = prng.one_of(&Release::ALL);
         let setup = SetupGenerator { prng: &mut prng, beginning: Beginning::Anything }.setup();
-        let actions = Script::draw(&mut prng, &setup, true);
+        let actions = Script::draw(&mut prng, &setup, seed, true);
         Plan { seed, setup, release, actions }
     }
 
@@ -109,7 +109,7 @@ impl Plan {
     pub fn under(seed: u64, release: Release) -> Plan {
         let mut prng = Prng::new(seed);
         let setup = SetupGenerator { prng: &mut prng, beginning: Beginning::Whole }.setup();
-        let actions = Script::draw(&mut prng, &setup, false);
+        let actions = Script::draw(&mut prng, &setup, seed, false);
         Plan { seed, setup, release, actions }
     }
 

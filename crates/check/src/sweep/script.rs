@@ -1,6 +1,7 @@
 //! Draws what happens to a cluster: what operators, bad luck and mistakes could bring upon it.
 
 mod machines;
+mod operations;
 mod scheduling;
 
 use sim::prng::Prng;
@@ -30,15 +31,21 @@ pub(super) struct Script<'a> {
 const UNKNOWN: u64 = 9_999;
 
 impl<'a> Script<'a> {
-    /// What happens to a cluster that begins as `setup`.
-    pub(super) fn draw(prng: &'a mut Prng, setup: &'a Setup, upgrades: bool) -> Vec<SweepAction> {
+    /// What happens to a cluster that begins as `setup`. Plans of even seeds mix the faults with
+    /// everyday operations; the others keep to faults and recoveries, whose bugs are rarer.
+    pub(super) fn draw(
+        prng: &'a mut Prng,
+        setup: &'a Setup,
+        seed: u64,
+        upgrades: bool,
+    ) -> Vec<SweepAction> {
         let (stopped, added) = (SortedSet::new(), Vec::new());
         let mut script = Script { prng, setup, stopped, added, upgrades, actions: Vec::new() };
-        script.write();
+        script.write(seed.is_multiple_of(2));
         script.actions
     }
 
-    fn write(&mut self) {
+    fn write(&mut self, operations: bool) {
         if !self.prng.once_in(3) {
             self.load();
         }
@@ -48,7 +55,11 @@ impl<'a> Script<'a> {
                 let release = self.prng.one_of(&Release::ALL);
                 self.actions.push(SweepAction::Upgrade(release));
             }
-            self.command();
+            if operations && self.prng.once_in(4) {
+                self.operate()
+            } else {
+                self.command()
+            }
             self.wait(MINUTE);
         }
         // Long enough for what was begun to end.

@@ -203,7 +203,7 @@ pub fn as_scenario(plan: &Plan, finding: Finding) -> Scenario {
             SweepAction::Wait(ms) => Some(Request::Wait(Wait::For(*ms))),
             SweepAction::Upgrade(_) => None,
         });
-        requests.map(|request| Line { number: 0, request }).collect()
+        requests.map(|request| Line { number: 0, request, checks: Vec::new() }).collect()
     };
     let length = sweep_run.actions.iter().map(|action| match action {
         SweepAction::Wait(ms) => *ms,

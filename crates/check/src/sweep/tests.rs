@@ -143,7 +143,18 @@ fn every_drawn_command_is_read_as_it_was_written() {
 }
 
 /// How the lines begin that some of the first few hundred plans have to hold.
-const DRAWN: [&str; 50] = [
+const DRAWN: &[&str] = &[
+    "tiup cluster scale-in",
+    "tiup cluster scale-out",
+    "tiup cluster prune",
+    "tiup cluster restart",
+    "tiup cluster reload",
+    "fill disk of",
+    "resize disk of",
+    "tikv-ctl",
+    "pd-ctl store label",
+    "pd-ctl scheduler pause",
+    "pd-ctl config set replica-schedule-limit",
     "stop store",
     "start store",
     "add store",

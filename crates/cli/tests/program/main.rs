@@ -1,4 +1,4 @@
-//! The program in an unfriendly environment: closed pipes, full disks, files that are in the way,
+//! The program as a process: scenario files, closed pipes, full disks, files that are in the way,
 //! Ctrl-C and endless filters. The tests rely on Linux's `/dev/full` and resource limits.
 #![cfg(target_os = "linux")]
 
@@ -6,6 +6,7 @@ mod ctrl_c;
 mod failed_output;
 mod jq_limits;
 mod save;
+mod scenarios;
 
 use std::io::{Seek, Write};
 use std::process::Command;

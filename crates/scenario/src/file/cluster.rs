@@ -3,8 +3,8 @@
 //! ```text
 //! cores COUNT
 //! store ID,… tikv|tiflash [zone Z] [address HOST:PORT] [heartbeat SPAN] [label KEY VALUE]…
-//!     [offline|tombstone] [stopped]
-//! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT]
+//!     [capacity SIZE] [offline|tombstone] [stopped]
+//! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT] [size MIB]
 //! region ID RANGE [leader STORE] [version N] [conf_ver N] [size MIB]
 //!     voters PEERS [learners PEERS] [missing STORES] [destroyed PEER@STORE…]
 //!     [ahead WRITES@STORE…]
@@ -25,7 +25,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{PeerId, RegionId, Setup, SetupError, StoreId, TableId};
 
-use super::layout::lay_out;
+use super::layout::{lay_out, size_at};
 use super::reader::twice;
 use commands::words::{self, Word, Words, number, table_name};
 use commands::{ParseError, Problem};
@@ -37,6 +37,8 @@ pub(super) struct Cluster {
     /// Tables that say how many regions they have, with the place of the word.
     region_counts: SortedMap<TableId, u64>,
     region_counts_at: Option<Place>,
+    /// Tables that say how large each of their Regions is, in MiB.
+    region_sizes: SortedMap<TableId, u64>,
     max_replicas_at: Option<Place>,
     cores_at: Option<Place>,
     raft_log_gc_count_limit_at: Option<Place>,
@@ -109,7 +111,12 @@ impl Cluster {
         let state = StoreState::Up;
         let mut store = StoreSetup { meta, state, running: true, heartbeat_phase_ms: None };
         while let Some(word) = words.next() {
-            store_property(&mut store, word, &mut words)?;
+            if word.text == "capacity" {
+                let mib = words.size()?;
+                self.setup.capacities_mib.extend(ids.iter().map(|id| (*id, mib)));
+            } else {
+                store_property(&mut store, word, &mut words)?;
+            }
         }
         for id in ids {
             self.stores_at.insert(id, place(at));
@@ -146,6 +153,10 @@ impl Cluster {
                     self.region_counts.extend(ids().map(|id| (id, count)));
                     self.region_counts_at = Some(place(word));
                 }
+                "size" => {
+                    let mib = words.quantity("expect-region-mib")?;
+                    self.region_sizes.extend(ids().map(|id| (id, mib)));
+                }
                 _ => return Err(word.expected("expect-table-part")),
             }
         }
@@ -162,6 +173,7 @@ impl Cluster {
         let id = words.region()?;
         self.regions_at.insert(id, place(at));
         let (start, end) = self.range(&mut words)?;
+        let size_mib = size_at(&start, &self.region_sizes);
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         let region = Region { id, start, end, epoch, peers: Vec::new() };
         let mut setup = RegionSetup {
@@ -170,7 +182,7 @@ impl Cluster {
             missing: SortedSet::new(),
             tombstones: SortedMap::new(),
             ahead: SortedMap::new(),
-            size_mib: 96,
+            size_mib,
         };
         while let Some(word) = words.next() {
             self.region_property(&mut setup, word, &mut words)?;
@@ -276,7 +288,7 @@ impl Cluster {
         let (line, column) = self.region_counts_at.or(self.max_replicas_at).unwrap_or(end);
         let too_large = |limit| ParseError { line, column, problem: Problem::ClusterLimit(limit) };
         if self.setup.regions.is_empty() {
-            lay_out(&mut self.setup, &self.region_counts).map_err(too_large)?;
+            lay_out(&mut self.setup, &self.region_counts, &self.region_sizes).map_err(too_large)?;
         } else if let Some((line, column)) = self.region_counts_at {
             let what = "expect-no-region-count".into();
             let problem = Problem::Expected { what, found: Some("regions".to_owned()) };

@@ -16,7 +16,11 @@ use sim::{PeerId, RegionId, Setup, StoreId, TableId};
 const ROWS: u64 = 1_000;
 
 /// Lays out the regions of a cluster. `counts` says how many each table has; one where it does not.
-pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) -> Result<(), Limit> {
+pub(super) fn lay_out(
+    setup: &mut Setup,
+    counts: &SortedMap<TableId, u64>,
+    sizes: &SortedMap<TableId, u64>,
+) -> Result<(), Limit> {
     Limit::Regions.check(counts.values().sum())?;
     let (tikv, tiflash) = (stores(setup, Engine::TiKv), stores(setup, Engine::TiFlash));
     if tikv.is_empty() {
@@ -59,6 +63,7 @@ pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) -> Re
         let peers: Vec<Peer> = peers.collect();
         let epoch = RegionEpoch { version: 1, conf_ver: 1 };
         let next = id + 1 + peers.len() as u64;
+        let size_mib = size_at(&start, sizes);
         let region = Region { id: RegionId(id), start, end, epoch, peers };
         setup.regions.push(RegionSetup {
             region,
@@ -66,7 +71,7 @@ pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) -> Re
             missing: SortedSet::new(),
             tombstones: SortedMap::new(),
             ahead: SortedMap::new(),
-            size_mib: 96,
+            size_mib,
         });
         id = next;
     }
@@ -74,6 +79,11 @@ pub(super) fn lay_out(setup: &mut Setup, counts: &SortedMap<TableId, u64>) -> Re
         table.available |= (1..=tiflash.len() as u64).contains(&table.tiflash_replicas);
     }
     Ok(())
+}
+
+/// The size in MiB of a Region that begins here: what its table says, or TiKV's usual 96.
+pub(super) fn size_at(start: &Key, sizes: &SortedMap<TableId, u64>) -> u64 {
+    start.table().and_then(|table| sizes.get(&table).copied()).unwrap_or(96)
 }
 
 /// Whether a region that begins here holds rows of the table.

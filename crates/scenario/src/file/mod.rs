@@ -45,6 +45,7 @@
 //! words, and `story` those of the figure. Commands are those of [`parse`](crate::parse), one a
 //! line. A file is read whole or refused: nothing is half-applied.
 
+mod check;
 mod cluster;
 mod layout;
 pub(crate) mod reader;
@@ -61,6 +62,7 @@ use commands::ParseError;
 use commands::{Condition, Request};
 
 use crate::migration;
+pub use check::{Claim, LineCheck};
 pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
 pub use story::{Cause, Exercise, Health, Look, Subject};
@@ -166,6 +168,8 @@ pub struct Line {
     pub number: usize,
     /// What it asks for.
     pub request: Request,
+    /// What has to be true when it is done.
+    pub checks: Vec<LineCheck>,
 }
 
 /// The same words in both languages, or in one of them for both.

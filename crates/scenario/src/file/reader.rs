@@ -111,11 +111,12 @@ impl Reader {
                         Ok(())
                     }
                     "say" | "broken" | "whole" => story::text_of_look(step, first, line, words),
+                    "check" => super::check::read(step, first, line, words),
                     "cause" => self.cause(words),
                     "exercise" => self.begin_exercise(first, words),
                     _ => {
                         let request = parse_line(number, line)?;
-                        step.lines.push(Line { number, request });
+                        step.lines.push(Line { number, request, checks: Vec::new() });
                         Ok(())
                     }
                 },

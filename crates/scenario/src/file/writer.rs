@@ -71,7 +71,11 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
         }
         write_text(f, "say", &look.sentence)?;
     }
-    step.lines.iter().try_for_each(|line| writeln!(f, "    {}", line.request))
+    for line in &step.lines {
+        writeln!(f, "    {}", line.request)?;
+        line.checks.iter().try_for_each(|check| writeln!(f, "    {check}"))?;
+    }
+    Ok(())
 }
 
 fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
@@ -82,12 +86,12 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     if let Some(limit) = setup.raft_log_gc_count_limit {
         writeln!(f, "raft-log-gc-count-limit {limit}")?;
     }
-    setup.stores.iter().try_for_each(|store| write_store(f, store))?;
+    setup.stores.iter().try_for_each(|store| write_store(f, setup, store))?;
     setup.tables.iter().try_for_each(|table| write_table(f, table))?;
     setup.regions.iter().try_for_each(|region| write_region(f, setup, region))
 }
 
-fn write_store(f: &mut fmt::Formatter<'_>, store: &StoreSetup) -> fmt::Result {
+fn write_store(f: &mut fmt::Formatter<'_>, setup: &Setup, store: &StoreSetup) -> fmt::Result {
     let engine = match store.meta.engine {
         Engine::TiKv => "tikv",
         Engine::TiFlash => "tiflash",
@@ -102,6 +106,9 @@ fn write_store(f: &mut fmt::Formatter<'_>, store: &StoreSetup) -> fmt::Result {
     write!(f, " address {}", store.meta.address)?;
     if let Some(phase) = store.heartbeat_phase_ms {
         write!(f, " heartbeat {}", Span(phase))?;
+    }
+    if let Some(mib) = setup.capacities_mib.get(&store.meta.id) {
+        write!(f, " capacity {mib}MiB")?;
     }
     match store.state {
         StoreState::Up => {}

@@ -1,9 +1,9 @@
 //! How far an exercise is solved: by the state of the cluster, whatever was typed.
 
-use sim::ids::MINUTE;
+use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, EventKind, Millis, StoreId};
 
-use super::{Issued, met};
+use super::{Issued, Run, met};
 use crate::file::{Check, Exercise, Health, Step, Text};
 use commands::{Condition, Request};
 
@@ -30,6 +30,34 @@ pub struct Attempt {
 /// every minute. TiKV: `pd-heartbeat-tick-interval`.
 const TIME_TO_BEGIN: u64 = 2 * MINUTE;
 
+/// The longest time that [`Run::settle_attempt`] adds, since some repairs never end.
+const TIME_TO_SETTLE: u64 = 30 * MINUTE;
+
+impl Run {
+    /// Lets the commands of an attempt take effect: time passes until the exercise is solved, or
+    /// until PD and TiUP have had nothing to do for a while.
+    pub fn settle_attempt(&mut self, world: usize) {
+        let (end, mut worked_at) = (self.now().after(TIME_TO_SETTLE), self.now());
+        while self.can_go_towards(end.min(worked_at.after(TIME_TO_BEGIN))) {
+            let Some(attempt) = self.attempt(world) else { return };
+            let cluster = &self.worlds[world].cluster;
+            if attempt.commands == 0 || attempt.is_solved() && !cluster.tiup().is_busy() {
+                return;
+            }
+            if is_at_work(cluster) || !self.is_idle() {
+                worked_at = self.now();
+            }
+            self.advance(self.now().after(SECOND));
+        }
+    }
+}
+
+fn is_at_work(cluster: &Cluster) -> bool {
+    cluster.pd().operators().next().is_some()
+        || cluster.pd().recovery().stage().is_running()
+        || cluster.tiup().is_busy()
+}
+
 impl Attempt {
     /// How it stands in a cluster whose exercise began at `since`, after these commands.
     pub(super) fn of(
@@ -41,8 +69,6 @@ impl Attempt {
     ) -> Attempt {
         let given: Vec<&Command> = issued.iter().filter_map(|one| command(&one.request)).collect();
         let last = issued.last().map(|issued| issued.at);
-        let is_at_work = cluster.pd().operators().next().is_some()
-            || cluster.pd().recovery().stage().is_running();
         let is_useless = |(_, step): &(usize, &Step)| {
             let commands = commands_of(step);
             step.fails() && !commands.is_empty() && given.ends_with(&commands)
@@ -75,7 +101,8 @@ impl Attempt {
             ),
             commands: given.len(),
             useless_step: useless.map(|(at, _)| at),
-            is_idle: last.is_some_and(|at| at.after(TIME_TO_BEGIN) <= cluster.now()) && !is_at_work,
+            is_idle: last.is_some_and(|at| at.after(TIME_TO_BEGIN) <= cluster.now())
+                && !is_at_work(cluster),
         }
     }
 

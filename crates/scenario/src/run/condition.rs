@@ -1,10 +1,13 @@
 //! Whether what a script waits for holds in a world. A question: it changes nothing.
 
+use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
-use sim::region::Key;
-use sim::{Cluster, RegionId, StoreId, TableId};
+use sim::pd::stores::StoreRecord;
+use sim::raftstore::Store;
+use sim::region::{Key, Region};
+use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 
-use commands::{Condition, Wait};
+use commands::{Condition, Measure, Wait};
 
 /// How it stands with a wait in one world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,13 +35,26 @@ pub(super) fn status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
     }
 }
 
-/// Whether `condition` holds in `cluster` now.
-pub(super) fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
+fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
     match condition {
         Condition::RecoveryFinished => recovery_finished(cluster.pd().recovery().stage()),
         Condition::Available(table) => available(cluster, table),
         Condition::NoLearners(table) => no_learners(cluster, table),
-        Condition::Disconnected(stores) => disconnected(cluster, stores),
+        Condition::Disconnected(stores) => {
+            all_records(cluster, stores, StoreRecord::is_disconnected)
+        }
+        Condition::Down(stores) => all_records(cluster, stores, StoreRecord::is_down),
+        Condition::Running(stores) => {
+            let runs = |id: &StoreId| cluster.store(*id).is_some_and(Store::is_running);
+            ConditionStatus::of(stores.iter().all(runs))
+        }
+        Condition::Writable(table) => writable(cluster, table),
+        Condition::SplitBrain => ConditionStatus::of(cluster.split_brain().next().is_some()),
+        Condition::TiupFinished if cluster.tiup().has_failed() => ConditionStatus::Never,
+        Condition::TiupFinished => ConditionStatus::of(!cluster.tiup().is_busy()),
+        Condition::Within(measure, bound) => {
+            ConditionStatus::of(measured(measure, cluster).is_some_and(|at| bound.contains(at)))
+        }
         Condition::Healthy(table) => match cluster.health(table) {
             Some(faults) => ConditionStatus::of(faults.is_empty()),
             None => ConditionStatus::Never,
@@ -56,7 +72,7 @@ pub(super) fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             )
         }
         Condition::DeadPeers { at_least } => {
-            ConditionStatus::of(*at_least <= cluster.dead_peers().len() as u64)
+            ConditionStatus::of(*at_least <= dead_peers(cluster) as u64)
         }
         Condition::FailedResolves { at_least } => {
             ConditionStatus::of(*at_least <= cluster.failed_resolves())
@@ -65,6 +81,54 @@ pub(super) fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus
             ConditionStatus::of(*at_least <= cluster.orphaned_resolve_loops().len() as u64)
         }
     }
+}
+
+/// Whether `condition` holds in `cluster` now.
+pub fn holds(condition: &Condition, cluster: &Cluster) -> bool {
+    judge(condition, cluster) == ConditionStatus::Holds
+}
+
+/// The value of a measure. `None` if its store or table does not exist.
+pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
+    Some(match measure {
+        Measure::Leaders(store) => {
+            let leads =
+                |id: &RegionId| cluster.leader_of(*id).is_some_and(|at| at.store() == *store);
+            cluster.store(*store)?.peers().map(|peer| peer.region_id()).filter(leads).count() as u64
+        }
+        Measure::Regions(store) => {
+            cluster.store(*store)?;
+            let leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
+            let regions = leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless());
+            regions.filter(|region| region.peer_on(*store).is_some()).count() as u64
+        }
+        Measure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
+        Measure::Disk(store) => cluster.disk(*store)?.used_percent(),
+        Measure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
+        Measure::LostWrites => cluster.client_stats().lost(),
+    })
+}
+
+/// A running peer is not dead just because PD has lost its records, and the members of a Region
+/// count even if none of them runs.
+fn dead_peers(cluster: &Cluster) -> usize {
+    let mut dead = cluster.dead_peers();
+    dead.retain(|(region, peer, reason)| {
+        let here = cluster.store(peer.store).and_then(|store| store.peer(*region));
+        *reason != DeadReason::StoreErased
+            || here.is_none_or(|here| here.id() != peer.id)
+            || cluster.given_up().any(|store| store == peer.store)
+    });
+    let stopped = cluster.leaderless().filter(|region| cluster.newest_region(region.id).is_none());
+    dead.len() + stopped.map(|region| region.peers.len()).sum::<usize>()
+}
+
+fn writable(cluster: &Cluster, name: &str) -> ConditionStatus {
+    let Some(table) = cluster.tidb().table(name) else { return ConditionStatus::Never };
+    let (start, end) = (Key::record_prefix(table.id), Key::table_prefix(TableId(table.id.0 + 1)));
+    let mut regions = cluster.pd().regions_in(&start, &end);
+    let is_served = matches!(cluster.count_rows(name, ReadFrom::TiKv), Some(Ok(_)));
+    ConditionStatus::of(is_served && !regions.any(|at| cluster.refuses_writes_for_space(at.id())))
 }
 
 fn recovery_failed(stage: RecoveryStage) -> ConditionStatus {
@@ -103,7 +167,7 @@ fn no_learners(cluster: &Cluster, table: &str) -> ConditionStatus {
         return ConditionStatus::Never;
     };
     let none_has = cluster.region_ids().all(|id| has_no_learner(cluster, id, table));
-    ConditionStatus::of(none_has)
+    ConditionStatus::of(none_has && !cluster.leaderless().any(|region| has_rows(&region, table)))
 }
 
 fn has_no_learner(cluster: &Cluster, id: RegionId, table: TableId) -> bool {
@@ -112,24 +176,29 @@ fn has_no_learner(cluster: &Cluster, id: RegionId, table: TableId) -> bool {
         return false;
     };
     let region = leader.region();
-    let is_of_table = region.contains(&Key::record_prefix(table))
-        || (Key::record_prefix(table) <= region.start && region.start.table() == Some(table));
-    !is_of_table
+    !has_rows(region, table)
         || region.peers.iter().all(|peer| match peer.role {
             Learner | DemotingVoter => false,
             Voter | IncomingVoter => true,
         })
 }
 
-/// A store that PD has no record of cannot come to be disconnected.
-fn disconnected(cluster: &Cluster, stores: &[StoreId]) -> ConditionStatus {
+fn has_rows(region: &Region, table: TableId) -> bool {
+    region.contains(&Key::record_prefix(table))
+        || (Key::record_prefix(table) <= region.start && region.start.table() == Some(table))
+}
+
+/// A store that PD has no record of cannot come to be disconnected or down.
+fn all_records(
+    cluster: &Cluster,
+    stores: &[StoreId],
+    is_so: fn(&StoreRecord, Millis) -> bool,
+) -> ConditionStatus {
     let now = cluster.now();
     let records: Option<Vec<_>> =
         stores.iter().map(|store| cluster.pd().stores().get(store)).collect();
     match records {
-        Some(records) => {
-            ConditionStatus::of(records.iter().all(|record| record.is_disconnected(now)))
-        }
+        Some(records) => ConditionStatus::of(records.iter().all(|record| is_so(record, now))),
         None => ConditionStatus::Never,
     }
 }

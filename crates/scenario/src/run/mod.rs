@@ -24,7 +24,8 @@ use crate::divergence::{Comparison, Divergence};
 use crate::file::{Check, Expectation, Line, Scenario};
 pub use attempt::Attempt;
 use commands::{Problem, Request, Wait};
-use condition::{ConditionStatus, judge, status};
+use condition::{ConditionStatus, status};
+pub use condition::{holds, measured};
 pub use limit::RunLimit;
 use record::{Input, Record, RunInput};
 
@@ -361,7 +362,7 @@ impl Run {
         let issued = match action {
             RunInput::StartStep(step) => {
                 self.started.insert(step);
-                for Line { number, request } in &self.scenario.steps[step].lines {
+                for Line { number, request, .. } in &self.scenario.steps[step].lines {
                     let origin = Origin::Step { step, line: *number };
                     self.queue.push_back((origin, request.clone()));
                 }
@@ -596,9 +597,7 @@ impl Run {
                     if target == Target::All || target == Target::One(index) {
                         outcomes[index] = Some(match world.cluster.apply(command) {
                             Ok(_) => {
-                                if let Command::Upgrade(release) = command {
-                                    world.release = Some(*release);
-                                }
+                                world.release = command.upgraded_to().or(world.release);
                                 Outcome::Done
                             }
                             Err(refusal) => Outcome::Refused(refusal),
@@ -666,6 +665,5 @@ impl Run {
 
 /// For each check, whether it is as it should be.
 fn met(checks: &[Check], cluster: &Cluster) -> Vec<bool> {
-    let holds = |condition| judge(condition, cluster) == ConditionStatus::Holds;
-    checks.iter().map(|check| holds(&check.condition) == check.holds).collect()
+    checks.iter().map(|check| holds(&check.condition, cluster) == check.holds).collect()
 }

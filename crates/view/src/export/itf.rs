@@ -11,9 +11,6 @@ use super::plain;
 const VARS: [&str; 7] =
     ["at_ms", "stores", "regions", "tables", "recovery_stage", "failed_resolves", "dead_peers"];
 
-/// Larger numbers are written as texts: JSON's numbers are exact up to here.
-const EXACT: u64 = 1 << 53;
-
 /// The trace of one world's views in order; `source` names the scenario.
 pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> String {
     let meta = json!({
@@ -105,9 +102,7 @@ fn map(pairs: impl Iterator<Item = (Value, Value)>) -> Value {
     json!({"#map": Vec::from_iter(pairs)})
 }
 
+/// ITF allows no JSON number in a state, however small.
 fn number(number: u64) -> Value {
-    match number < EXACT {
-        true => json!(number),
-        false => json!({"#bigint": number.to_string()}),
-    }
+    json!({"#bigint": number.to_string()})
 }

@@ -21,7 +21,7 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
     let (mut count, mut last) = (0, String::new());
     for event in events.iter().take_while(|event| event.at <= to) {
         let interaction = leaders.interaction(event);
-        if event.at < from || significance(&event.kind).importance < Importance::Notable {
+        if event.at < from || !is_drawn(event) {
             continue;
         }
         let text = format!("{} {}", Elapsed(event.at), describe(event, names, lang).text);
@@ -56,6 +56,15 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
         out.push_str(&format!("    Note over {}: {note}\n", id(*first)));
     }
     out
+}
+
+/// The time of the last event that a diagram would show.
+pub fn last_drawn(events: &[Event]) -> Option<Millis> {
+    events.iter().rfind(|event| is_drawn(event)).map(|event| event.at)
+}
+
+fn is_drawn(event: &Event) -> bool {
+    Importance::Notable <= significance(&event.kind).importance
 }
 
 /// A participant's name within the text.

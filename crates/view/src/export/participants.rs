@@ -53,7 +53,7 @@ impl Leaders {
         let sends = |from, to| Interaction { from, to: Some(to), failed: false };
         let fails = |from, to| Interaction { from, to: Some(to), failed: true };
         match &event.kind {
-            E::Commanded(_) => alone(Operator),
+            E::Commanded(_) | E::TiupEnded { .. } => alone(Operator),
 
             E::Resolved { store, cached: false, .. } => sends(Store(*store), Pd),
             E::PdRequestFailed { store, .. } | E::ResolveFailed { store, .. } => {
@@ -66,6 +66,7 @@ impl Leaders {
             E::StoreReported { store, .. }
             | E::StoreRegistered(store)
             | E::StoreServing(store)
+            | E::OperatorNotSent { store, .. }
             | E::LeaderKnown { leader: Peer { store, .. }, .. } => sends(Store(*store), Pd),
             E::PlanSent { store, .. } | E::ReplicationUpdated { store, .. } => {
                 sends(Pd, Store(*store))
@@ -81,6 +82,10 @@ impl Leaders {
             | E::StoreStopped(store)
             | E::StorePanicked { store, .. }
             | E::StorePaused(store)
+            | E::DiskUsageChanged { store, .. }
+            | E::StoreWaitsForPd(store)
+            | E::StoreStartFailed { store, .. }
+            | E::SplitBrain { store, .. }
             | E::StoreResumed(store)
             | E::DiskLost(store)
             | E::SteppedDown { store, .. }

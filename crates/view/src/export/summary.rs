@@ -29,6 +29,8 @@ pub struct WorldSummary {
     pub affected_tables: Vec<AffectedTable>,
     /// How many Regions of a table have no leader, by its name: they cannot be read or written.
     pub leaderless: BTreeMap<String, usize>,
+    /// The Regions whose keys have had two leaders, after an operator gave up replicas that run.
+    pub split_brain: Vec<u64>,
     /// Unsafe recovery.
     pub recovery: RecoverySummary,
     /// The tables with a TiFlash replica.
@@ -154,6 +156,7 @@ impl WorldSummary {
             now_ms: cluster.now().0,
             affected_tables: AffectedTable::all(cluster),
             leaderless: leaderless(cluster),
+            split_brain: cluster.split_brain().map(|region| region.0).collect(),
             recovery: recovery(cluster),
             tables: tables(cluster),
             ghost_peers: dead_peers.clone(),

@@ -29,6 +29,7 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
             | RequestOutcome::RegionNotFound
             | RequestOutcome::RecoveryInProgress
             | RequestOutcome::ProposalInMergingMode
+            | RequestOutcome::DiskFull
             | RequestOutcome::StoreNotReachable
             | RequestOutcome::TimedOut
             | RequestOutcome::StaleCommand

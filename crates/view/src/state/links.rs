@@ -38,6 +38,7 @@ impl FaultyLink {
                 Fault::Stall(_)
                 | Fault::HeldApplier(_)
                 | Fault::SlowDisk(..)
+                | Fault::FilledDisk(..)
                 | Fault::Clock(..) => {
                     continue;
                 }

@@ -40,6 +40,7 @@ fn mark(store: StoreId, fault: &Fault) -> Option<StoreMark> {
         Fault::Stall(whose) => (whose, StoreMark::Paused),
         Fault::HeldApplier(whose) => (whose, StoreMark::HeldApplier),
         Fault::SlowDisk(whose, ms) => (whose, StoreMark::SlowDisk(*ms)),
+        Fault::FilledDisk(..) => return None,
         Fault::Clock(whose, ms) => (whose, StoreMark::ClockOff(*ms)),
     };
     (*whose == store).then_some(mark)

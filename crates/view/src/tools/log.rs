@@ -10,34 +10,13 @@ mod lines;
 
 use std::fmt::{self, Display};
 
-use sim::{Cluster, Event, Knobs, Millis, StoreId};
+use sim::{Cluster, Event, Knobs, Millis};
 
 pub use folded::{FoldedLog, Repeats};
 pub use lines::lines;
+pub use sim::event::LogFile;
 
 use crate::words::clock::WallClock;
-
-/// The program in whose log a line is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum LogFile {
-    /// A store's.
-    Store(StoreId),
-    /// PD's.
-    Pd,
-    /// TiDB's.
-    TiDb,
-}
-
-/// `store 6`, `pd`, `tidb`.
-impl fmt::Display for LogFile {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            LogFile::Store(store) => write!(f, "store {store}"),
-            LogFile::Pd => f.write_str("pd"),
-            LogFile::TiDb => f.write_str("tidb"),
-        }
-    }
-}
 
 /// The level of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -39,11 +39,16 @@ pub fn about(kind: &E) -> Option<EntityRef> {
         E::StoreStarted(store)
         | E::StoreStopped(store)
         | E::StorePaused(store)
+        | E::DiskUsageChanged { store, .. }
+        | E::StoreWaitsForPd(store)
+        | E::StoreStartFailed { store, .. }
+        | E::SplitBrain { store, .. }
         | E::StoreResumed(store)
         | E::DiskLost(store)
         | E::StoreForgotten(store)
         | E::StoreRegistered(store)
         | E::StoreServing(store)
+        | E::OperatorNotSent { store, .. }
         | E::TombstoneKept(store)
         | E::StoreErased(store)
         | E::StoreReplaced { store, .. }
@@ -73,6 +78,6 @@ pub fn about(kind: &E) -> Option<EntityRef> {
         | E::DrStateSwitched { .. }
         | E::RecoveryStage { .. } => EntityRef::Pd,
         // A command can be about several things, an invariant about the whole cluster.
-        E::Commanded(_) | E::InvariantBroken(_) => return None,
+        E::Commanded(_) | E::TiupEnded { .. } | E::InvariantBroken(_) => return None,
     })
 }

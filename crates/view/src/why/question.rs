@@ -78,6 +78,7 @@ impl Question {
         match &event.kind {
             E::StoreStarted(store)
             | E::StorePaused(store)
+            | E::StoreWaitsForPd(store)
             | E::StoreResumed(store)
             | E::DiskLost(store)
             | E::StoreReplaced { store, .. } => answers(&[(Q::Process(*store), 1)]),
@@ -160,6 +161,7 @@ impl Question {
 
             // Nothing that the page shows is as it is because of these alone.
             E::Commanded(_)
+            | E::TiupEnded { .. }
             | E::RegionSplit { .. }
             | E::MergePrepared { .. }
             | E::MergeRolledBack { .. }
@@ -175,6 +177,8 @@ impl Question {
             | E::ConnectionAborted { .. }
             | E::UnreachableBroadcast { .. }
             | E::StoreServing(_)
+            | E::DiskUsageChanged { .. }
+            | E::OperatorNotSent { .. }
             | E::TombstoneKept(_)
             | E::DrStateSwitched { .. }
             | E::ReplicationUpdated { .. }
@@ -185,6 +189,8 @@ impl Question {
             | E::ForceLeaderRefused { .. }
             | E::ForceLeaderExited { .. }
             | E::DemotionProposed { .. }
+            | E::StoreStartFailed { .. }
+            | E::SplitBrain { .. }
             | E::EmptyRegionCreated(_)
             | E::TableCreated { .. }
             | E::TableDropped { .. }

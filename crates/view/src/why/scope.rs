@@ -49,6 +49,7 @@ fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
         E::ResolveFailed { target: store, .. }
         | E::StoreStopped(store)
         | E::StorePaused(store)
+        | E::DiskUsageChanged { store, .. }
         | E::StorePanicked { store, .. }
         | E::DiskLost(store) => Some(Scope::Store(*store)),
         E::LearnerSkipped { region, .. }
@@ -57,7 +58,11 @@ fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
         | E::RepairBlocked { region, .. }
         | E::HeartbeatRefused { region, .. } => Some(Scope::Region(*region)),
         E::Commanded(_)
+        | E::TiupEnded { .. }
         | E::StoreStarted(_)
+        | E::StoreWaitsForPd(_)
+        | E::StoreStartFailed { .. }
+        | E::SplitBrain { .. }
         | E::StoreResumed(_)
         | E::BecameLeader { .. }
         | E::SteppedDown { .. }
@@ -85,6 +90,7 @@ fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
         | E::StoreForgotten(_)
         | E::StoreRegistered(_)
         | E::StoreServing(_)
+        | E::OperatorNotSent { .. }
         | E::TombstoneKept(_)
         | E::StoreReplaced { .. }
         | E::StoreErased(_)

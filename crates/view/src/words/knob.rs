@@ -245,6 +245,87 @@ const WORDS: [Words; Knob::ALL.len()] = [
             ("evict-stopping-store", "8.5.5"),
         ],
     },
+    Words {
+        knob: Knob::StoreCounting,
+        question: "behavior-store-counting",
+        values: &[
+            ("value-store-counting-on-region-heartbeat", "pd#4953"),
+            ("value-store-counting-continuous", "pd#5652"),
+        ],
+    },
+    Words {
+        knob: Knob::LostPeerRemoval,
+        question: "behavior-lost-peer-removal",
+        values: &[
+            ("value-lost-peer-removal-with-heartbeat", "pd#5279"),
+            ("value-lost-peer-removal-times-out", "pd#5279"),
+            ("value-lost-peer-removal-at-once", "pd#5315"),
+        ],
+    },
+    Words {
+        knob: Knob::RestartLabels,
+        question: "behavior-restart-labels",
+        values: &[
+            ("value-restart-labels-merged", "pd#6468"),
+            ("value-restart-labels-replaced", "pd#6467"),
+        ],
+    },
+    Words {
+        knob: Knob::DisconnectedPeers,
+        question: "behavior-disconnected-peers",
+        values: &[
+            ("value-disconnected-peers-healthy", "pd#7249"),
+            ("value-disconnected-peers-unhealthy", "pd#7240"),
+        ],
+    },
+    Words {
+        knob: Knob::SecondOrphan,
+        question: "behavior-second-orphan",
+        values: &[
+            ("value-second-orphan-kept", "pd#7581"),
+            ("value-second-orphan-removed", "pd#7584"),
+        ],
+    },
+    Words {
+        knob: Knob::SingleReplica,
+        question: "behavior-single-replica",
+        values: &[
+            ("value-single-replica-stuck", "pd#7808"),
+            ("value-single-replica-replaced", "pd#7996"),
+        ],
+    },
+    Words {
+        knob: Knob::RuleSwap,
+        question: "behavior-rule-swap",
+        values: &[("value-rule-swap-stuck", "pd#7185"), ("value-rule-swap-swaps", "pd#7219")],
+    },
+    Words {
+        knob: Knob::OldTombstones,
+        question: "behavior-old-tombstones",
+        values: &[
+            ("value-old-tombstones-kept", "pd#5348"),
+            ("value-old-tombstones-erased", "pd#5726"),
+        ],
+    },
+    Words {
+        knob: Knob::PdCommands,
+        question: "behavior-pd-commands",
+        values: &[
+            ("store delete", "6.0"),
+            ("store cancel-delete", "pd#4100"),
+            ("store label --delete", "pd#5510"),
+            ("admin/storage/region", "7.3"),
+            ("evict-leader batch", "8.3"),
+        ],
+    },
+    Words {
+        knob: Knob::DownTiflash,
+        question: "behavior-down-tiflash",
+        values: &[
+            ("value-down-tiflash-blocks", "tidb#38484"),
+            ("value-down-tiflash-skipped", "tidb#40872"),
+        ],
+    },
 ];
 
 /// What the knob decides.

@@ -72,6 +72,13 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
             text!(lang, "event-store-panicked", store, region)
         }
         E::StorePaused(store) => text!(lang, "event-store-paused", store),
+        E::StoreWaitsForPd(store) => text!(lang, "event-store-waits-for-pd", store),
+        E::StoreStartFailed { store, error } => {
+            text!(lang, "event-store-start-failed", store, error)
+        }
+        E::SplitBrain { region, store, other } => {
+            text!(lang, "event-split-brain", region, store, other)
+        }
         E::StoreResumed(store) => text!(lang, "event-store-resumed", store),
         E::DiskLost(store) => text!(lang, "event-disk-lost", store),
         E::BecameLeader { region, peer, term } => {
@@ -163,6 +170,16 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
         E::PdLeaderElected => lang.text("event-pd-leader-elected").to_owned(),
         E::StoreForgotten(store) => text!(lang, "event-store-forgotten", store),
         E::StoreRegistered(store) => text!(lang, "event-store-registered", store),
+        E::DiskUsageChanged { store, space, .. } => {
+            let percent = space.used_percent();
+            match space.usage() == sim::disk::DiskUsage::Normal {
+                true => text!(lang, "event-disk-normal", store, percent),
+                false => text!(lang, "event-disk-full", store, percent),
+            }
+        }
+        E::OperatorNotSent { region, store } => {
+            text!(lang, "event-operator-not-sent", region, store)
+        }
         E::StoreServing(store) => text!(lang, "event-store-serving", store),
         E::TombstoneKept(store) => text!(lang, "event-tombstone-kept", store),
         E::StoreReplaced { store, by } => text!(lang, "event-store-replaced", store, by),
@@ -267,6 +284,10 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
         E::TableNotReady { table, progress_bp, missing, .. } => {
             let (table, percent) = (names.table(*table, lang), progress_bp / 100);
             text!(lang, "event-table-not-ready", table, percent, missing = missing.len())
+        }
+        E::TiupEnded { action, error: None } => text!(lang, "event-tiup-finished", action),
+        E::TiupEnded { action, error: Some(error) } => {
+            text!(lang, "event-tiup-failed", action, error)
         }
         E::InvariantBroken(invariant) => text!(lang, "event-invariant-broken", invariant),
     }

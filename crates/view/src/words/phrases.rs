@@ -103,6 +103,7 @@ pub fn clients(stats: &ClientStats, lang: Lang) -> String {
                 | RequestOutcome::RegionNotFound
                 | RequestOutcome::RecoveryInProgress
                 | RequestOutcome::ProposalInMergingMode
+                | RequestOutcome::DiskFull
                 | RequestOutcome::StoreNotReachable
                 | RequestOutcome::TimedOut
                 | RequestOutcome::StaleCommand

@@ -169,10 +169,14 @@ impl FoldKey {
             }
             // Each of these changes something, so the next one does not say the same.
             E::Commanded(_)
+            | E::TiupEnded { .. }
             | E::StoreStarted(_)
             | E::StoreStopped(_)
             | E::StorePanicked { .. }
             | E::StorePaused(_)
+            | E::StoreWaitsForPd(_)
+            | E::StoreStartFailed { .. }
+            | E::SplitBrain { .. }
             | E::StoreResumed(_)
             | E::DiskLost(_)
             | E::BecameLeader { .. }
@@ -197,6 +201,8 @@ impl FoldKey {
             | E::StoreForgotten(_)
             | E::StoreRegistered(_)
             | E::StoreServing(_)
+            | E::DiskUsageChanged { .. }
+            | E::OperatorNotSent { .. }
             | E::TombstoneKept(_)
             | E::StoreReplaced { .. }
             | E::StoreErased(_)

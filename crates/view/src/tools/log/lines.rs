@@ -2,6 +2,7 @@
 
 use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteFault};
 use sim::message::PeerChange;
+use sim::refusal::{Refusal, StartFault};
 use sim::region::{Peer, PeerRole, Region};
 use sim::release::Reconnect;
 use sim::replication::DrState;
@@ -19,6 +20,23 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
     let (pd, tidb) = (log(LogFile::Pd), log(LogFile::TiDb));
     let line = match &event.kind {
         E::StoreStarted(store) => tikv(store).info("server.rs:1052", "TiKV is ready to serve", &[]),
+        E::StoreWaitsForPd(store) => {
+            let error = "Other(\"[components/pd_client/src/util.rs:634]: PD cluster failed to \
+                         respond\")";
+            let message = "validate PD endpoints failed";
+            tikv(store).line(Level::Warn, "client.rs:168", message, &[("err", &error)])
+        }
+        E::StoreStartFailed { store, error } => {
+            return start_failure(tikv(store), error).into_iter().collect();
+        }
+        E::DiskUsageChanged { store, from, space } => {
+            let (to, available) = (space.usage(), u128::from(space.available_mib) << 20);
+            let capacity = u128::from(space.capacity_mib) << 20;
+            let message = format!(
+                "disk usage {from:?}->{to:?}, kv available={available}, capacity={capacity}"
+            );
+            tikv(store).line(Level::Warn, "server.rs:1538", &message, &[])
+        }
         E::StorePanicked { store, message, .. } => {
             tikv(store).line(Level::Fatal, "lib.rs:553", message, &[])
         }
@@ -196,6 +214,10 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
             };
             pd.line(Level::Warn, source, message, &[("store-id", store)])
         }
+        E::OperatorNotSent { store, .. } => {
+            let fields: Fields<'_> = &[("store-id", store)];
+            pd.line(Level::Error, "operator_controller.go:482", "invalid store ID", fields)
+        }
         E::StoreServing(store) => {
             pd.info("cluster.go:1720", "store has changed to serving", &[("store-id", store)])
         }
@@ -278,8 +300,10 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
 
         // The process is gone or suspended, or the real program prints nothing of it.
         E::Commanded(_)
+        | E::TiupEnded { .. }
         | E::StoreStopped(_)
         | E::StorePaused(_)
+        | E::SplitBrain { .. }
         | E::StoreResumed(_)
         | E::DiskLost(_)
         | E::EntriesLost { .. }
@@ -300,6 +324,27 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
         | E::InvariantBroken(_) => return Vec::new(),
     };
     vec![line]
+}
+
+/// The last line of a store that PD refuses. TiKV: `components/server/src/server.rs:init_servers`.
+#[expect(clippy::wildcard_enum_match_arm, reason = "PD refuses a start for few reasons")]
+fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
+    let (source, message) = match error {
+        Refusal::StoreBuried(_) => {
+            let error = "StoreTombstone(\"store is tombstone\")";
+            ("server.rs:975", format!("failed to start node: {error}"))
+        }
+        Refusal::Start(StartFault::DuplicatedAddress { .. }) => {
+            let error = format!("[components/pd_client/src/util.rs:953]: {error}");
+            ("server.rs:975", format!("failed to start node: Other({error:?})"))
+        }
+        Refusal::Start(StartFault::ClusterIdMismatch { .. }) => {
+            let error = format!("[src/server/node.rs:259]: {error}");
+            ("server.rs:791", format!("failed to bootstrap node id: {error:?}"))
+        }
+        _ => return None,
+    };
+    Some(tikv.line(Level::Fatal, source, message, &[]))
 }
 
 /// Why a peer gives up to become force leader. TiKV: `fsm/peer.rs:check_force_leader`.

@@ -63,8 +63,11 @@ pub fn significance(kind: &E) -> Significance {
         (of(Importance::Routine), of(Importance::Notable), of(Importance::Major));
     match kind {
         E::Commanded(_)
+        | E::TiupEnded { error: None, .. }
         | E::StoreStopped(_)
         | E::StorePaused(_)
+        | E::DiskUsageChanged { .. }
+        | E::StoreWaitsForPd(_)
         | E::StoreResumed(_)
         | E::PdLeaderLost
         | E::PdLeaderElected
@@ -77,7 +80,10 @@ pub fn significance(kind: &E) -> Significance {
         E::StorePanicked { .. }
         | E::DiskLost(_)
         | E::EntriesLost { .. }
+        | E::StoreStartFailed { .. }
+        | E::SplitBrain { .. }
         | E::EmptyRegionCreated(_)
+        | E::TiupEnded { error: Some(_), .. }
         | E::InvariantBroken(_) => major.failed(Failure::Single),
         E::ReplicaChangeHeld { .. } => major.by(Knob::ReplicaChange),
         E::TableAvailable(_) => major.by(Knob::AvailableWhen),
@@ -156,6 +162,7 @@ pub fn significance(kind: &E) -> Significance {
         | E::ConnectionAborted { .. }
         | E::UnreachableBroadcast { .. }
         | E::StoreServing(_)
+        | E::OperatorNotSent { .. }
         | E::ReplicationUpdated { .. }
         | E::LeaderKnown { .. }
         | E::OperatorCreated { .. }

@@ -1,0 +1,105 @@
+//! Runs every file of `tests/scenarios` strictly, in each release that it names.
+//! `SCENARIOS=tiup` selects the files whose path contains that word.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+use anyhow::Result;
+use scenario::Scenario;
+
+use crate::{CAPS, PROGRAM, outcome, regionscope};
+
+#[test]
+fn scenario_files_pass_strictly() -> Result<()> {
+    let wanted = env::var("SCENARIOS").unwrap_or_default();
+    let (mut runs, mut failures) = (0, String::new());
+    for topic in Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scenarios").read_dir()? {
+        for file in topic?.path().read_dir()? {
+            let path = file?.path().display().to_string();
+            if !path.ends_with(".scn") || !path.contains(&wanted) {
+                continue;
+            }
+            let scenario = Scenario::parse(&path, &fs::read_to_string(&path)?)?;
+            let printed = scenario.to_string();
+            assert_eq!(Scenario::parse(&path, &printed)?.to_string(), printed);
+            for release in releases(&scenario) {
+                let arguments = ["run", "--strict", &path, "--tikv", release];
+                let (status, text) = outcome(Command::new(PROGRAM).args(arguments));
+                runs += 1;
+                if status != Some(0) {
+                    let reason = text.rsplit("\n\n").next().unwrap_or_default();
+                    failures += &format!("{path} in {release}: {reason}");
+                }
+            }
+        }
+    }
+    assert!(0 < runs && failures.is_empty(), "{runs} runs\n{failures}");
+    Ok(())
+}
+
+fn releases(scenario: &Scenario) -> BTreeSet<&'static str> {
+    let lines = scenario.steps.iter().flat_map(|step| &step.lines);
+    let checked = lines.flat_map(|line| &line.checks).flat_map(|check| &check.releases);
+    let expected = scenario.expectations.iter().map(|expected| &expected.release);
+    scenario.releases.iter().chain(checked).chain(expected).map(|release| release.name()).collect()
+}
+
+#[test]
+fn checks_and_strictness_decide_the_exit_status() {
+    for (lines, plain, strict) in [
+        ("start store 1", 0, 1),
+        ("start store 1\ncheck refused running   already", 0, 0),
+        ("start store 1\ncheck refused tombstone", 1, 1),
+        ("start store 1\ncheck running 1", 0, 1),
+        ("stop store 1\ncheck refused", 1, 1),
+        ("pd-ctl store 9", 0, 1),
+        ("pd-ctl store 1\ncheck answer has Offline", 1, 1),
+        ("wait until down 1 for at most 1s", 0, 1),
+        ("wait until down 1 for at most 1s\ncheck not down 1", 0, 0),
+        ("wait until down 1 for at most 1s\ncheck not down 2", 0, 1),
+        ("stop store 1\ncheck running 1\nstart store 1", 1, 1),
+        ("wait 1s\ncheck leaders on 9 at most 0", 1, 1),
+        ("wait 1s\ncheck log of 1 has became leader", 0, 0),
+        ("wait 1s\ncheck log of pd has became leader", 1, 1),
+        ("wait 1s\ncheck in 6.1.0 down 1", 0, 1),
+        ("wait 1s\nexpect 6.1.0\nall regions led", 0, 1),
+        ("check all regions led", 64, 64),
+        ("wait 1s\ncheck refused", 64, 64),
+    ] {
+        let file = format!("scenario x\nend 0s\nstore 1,2,3 tikv\nstep\n{lines}\n");
+        for (arguments, expected) in [("run -", plain), ("run - --strict", strict)] {
+            let (status, text) = outcome(&mut regionscope(CAPS, arguments, &file));
+            assert_eq!(status, Some(expected), "{arguments}\n{lines}\n{text}");
+        }
+    }
+}
+
+#[test]
+fn a_split_brain_is_explained_once() {
+    let arguments = "run ../../../tests/scenarios/reports/tikv-8685.scn";
+    let (_, text) = outcome(&mut regionscope(CAPS, arguments, ""));
+    assert_eq!(text.matches("had two leaders").count(), 1, "{text}");
+    assert!(!text.contains("defect"), "{text}");
+}
+
+#[test]
+fn verify_waits_for_the_effect_of_the_last_command() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("answer.scn");
+    let story = "scenario tikv-18872\nrun\ncluster 8.5.2\nat 0s step 1\nat 0s step 2";
+    for (command, expected) in [("tiup cluster upgrade demo v8.5.5", 0), ("heal", 1)] {
+        fs::write(&path, format!("{story}\nat 9m {command}\nuntil 9m\n"))?;
+        let (status, text) = outcome(Command::new(PROGRAM).arg("verify").arg(&path));
+        assert_eq!(status, Some(expected), "{text}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_sequence_diagram_is_not_empty_after_a_quiet_end() {
+    let file = "scenario x\nend 10m\nstore 1,2,3 tikv\nstep\nrestart store 1\n";
+    let (_, text) = outcome(&mut regionscope(CAPS, "render - --format mermaid", file));
+    assert!(text.contains("participant"), "{text}");
+}

@@ -1,0 +1,117 @@
+//! `check` lines: what has to be true right after a command or wait of a step.
+//!
+//! ```text
+//! check [in RELEASE,…] [not] CONDITION
+//! check [in RELEASE,…] [not] refused [TEXT]
+//! check [in RELEASE,…] [not] answer has TEXT
+//! check [in RELEASE,…] [not] log of STORE|pd|tidb has TEXT
+//! ```
+
+use std::fmt;
+
+use commands::words::{List, Word, Words};
+use commands::{Condition, ParseError, Request, condition};
+use sim::Release;
+use sim::event::LogFile;
+
+use super::Step;
+use super::releases::RELEASE;
+
+/// One `check` line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LineCheck {
+    /// Its number in the file, from 1.
+    pub number: usize,
+    /// It applies to runs that start in one of these releases, or to all if there is none.
+    pub releases: Vec<Release>,
+    /// Whether the claim should be true.
+    pub holds: bool,
+    /// What is checked.
+    pub claim: Claim,
+}
+
+/// What a `check` line is about. In texts, each run of white space is one space.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// The state of the cluster.
+    Condition(Condition),
+    /// The command was refused, with this text in its answer.
+    Refused(String),
+    /// The answer of the command contains this text.
+    Answer(String),
+    /// A line of a log contains this text.
+    Log(LogFile, String),
+}
+
+/// Reads what follows the word `check`, and adds it to the step's last line.
+pub(super) fn read(
+    step: &mut Step,
+    first: Word<'_>,
+    text: &str,
+    mut words: Words<'_>,
+) -> Result<(), ParseError> {
+    let line = step.lines.last_mut().ok_or_else(|| first.expected("expect-line-before-check"))?;
+    let releases = if words.skip("in") { releases(words.word(RELEASE)?)? } else { Vec::new() };
+    let holds = !words.skip("not");
+    let needs_answer = words.peek().is_some_and(|word| ["refused", "answer"].contains(&word.text));
+    if needs_answer && matches!(line.request, Request::Wait(_)) {
+        return Err(words.expected("expect-command-before-check"));
+    }
+    line.checks.push(LineCheck { number: first.line, releases, holds, claim: claim(text, words)? });
+    Ok(())
+}
+
+fn releases(word: Word<'_>) -> Result<Vec<Release>, ParseError> {
+    let releases: Option<_> = word.text.split(',').map(Release::from_name).collect();
+    releases.ok_or_else(|| word.expected(RELEASE))
+}
+
+fn claim(line: &str, mut words: Words<'_>) -> Result<Claim, ParseError> {
+    let rest = |from: Word<'_>| {
+        let rest: String = line.chars().skip(from.column - 1).collect();
+        rest.split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    if words.skip("refused") {
+        return Ok(Claim::Refused(words.peek().map(rest).unwrap_or_default()));
+    }
+    if words.skip("answer") {
+        words.keyword("has", "answer has Success!")?;
+        return Ok(Claim::Answer(rest(words.word("expect-searched-text")?)));
+    }
+    if words.skip("log") {
+        let example = "log of pd has operator timeout";
+        words.keyword("of", example)?;
+        let file = if words.skip("pd") {
+            LogFile::Pd
+        } else if words.skip("tidb") {
+            LogFile::TiDb
+        } else {
+            LogFile::Store(words.store()?)
+        };
+        words.keyword("has", example)?;
+        return Ok(Claim::Log(file, rest(words.word("expect-searched-text")?)));
+    }
+    let condition = condition(&mut words)?;
+    words.finish()?;
+    Ok(Claim::Condition(condition))
+}
+
+/// The line of the file, without its indentation.
+impl fmt::Display for LineCheck {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("check ")?;
+        if !self.releases.is_empty() {
+            let names: Vec<&str> = self.releases.iter().map(|release| release.name()).collect();
+            write!(f, "in {} ", List(&names))?;
+        }
+        f.write_str(if self.holds { "" } else { "not " })?;
+        match &self.claim {
+            Claim::Condition(condition) => condition.fmt(f),
+            Claim::Refused(text) if text.is_empty() => f.write_str("refused"),
+            Claim::Refused(text) => write!(f, "refused {text}"),
+            Claim::Answer(text) => write!(f, "answer has {text}"),
+            Claim::Log(LogFile::Store(store), text) => write!(f, "log of {store} has {text}"),
+            Claim::Log(file, text) => write!(f, "log of {file} has {text}"),
+        }
+    }
+}
