@@ -18,18 +18,16 @@ for (const kind of ["click", "keydown"]) {
   });
 }
 
-// In a talk the page lies over the story that it belongs to; a clicker's keys lead back there.
-if (window.name === "stage") {
-  const leave = (event) => {
-    if (!["PageDown", "PageUp"].includes(event.key)) return;
-    event.stopImmediatePropagation();
-    parent.postMessage("back", "*");
-  };
-  addEventListener("keydown", leave, true);
-}
-
 // The module calls these.
 Object.assign(window, { crashGuard, filterJson });
+
+// An embed loads the simulation at the first touch, and the playground after its first picture.
+const { dataset } = document.documentElement;
+if ("waits" in dataset || "leaving" in dataset) {
+  await new Promise((resolve) => addEventListener("regionscope-touched", resolve));
+} else if (dataset.mode === "playground" && !document.hidden) {
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+}
 
 // loading.js reports any error up to the event, and crash.js those after it.
 await init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
@@ -39,4 +37,8 @@ page.start(document.documentElement.lang);
 window.regionscope = page;
 // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To
 // fetch and keep everything is work; the first seconds belong to whoever opens the page.
-setTimeout(() => keepOffline(["lab"]).catch(() => {}), 2000);
+if (dataset.mode !== "embed") {
+  const playground = `${document.documentElement.lang === "en" ? "" : "zh/"}playground.html`;
+  const pages = ["lab", "index.html", playground, location.href];
+  setTimeout(() => keepOffline(pages).catch(() => {}), 2000);
+}

@@ -6,7 +6,13 @@
     contrast: ["more", matchMedia("(prefers-contrast: more)")],
     motion: ["less", matchMedia("(prefers-reduced-motion: reduce)")],
   };
+  // An embed leaves the reader's storage alone, and follows the theme of the page around it.
+  const isEmbed = root.dataset.mode === "embed";
+  addEventListener("message", ({ data }) => {
+    if (isEmbed && ["light", "dark"].includes(data?.theme)) root.dataset.theme = data.theme;
+  });
   const remembered = (name) => {
+    if (isEmbed) return null;
     try {
       return localStorage.getItem(`regionscope.${name}`);
     } catch {
@@ -19,21 +25,18 @@
       root.dataset[name] = query.matches || remembered(name) === word ? word : "auto";
     }
   };
-  // A page of the site opens the lab in its own language.
-  const address = new URL(location);
-  const lang = new Map([["en", "en"], ["zh", "zh-CN"]]).get(address.searchParams.get("lang"));
-  if (lang) {
-    address.searchParams.delete("lang");
-    history.replaceState(null, "", address);
+  // The page's folder or its address may name a language.
+  const lang = { en: "en", zh: "zh-CN" }[root.dataset.lang];
+  if (lang && !isEmbed && !("leaving" in root.dataset)) {
     try {
       localStorage.setItem("regionscope.lang", lang);
     } catch {
       // Then the next visit begins in the browser's language.
     }
   }
-  // What is drawn before the page begins is its first incident.
-  if (location.search || location.hash) root.dataset.asked = "";
-  root.dataset.theme = ["light", "dark"].find((theme) => theme === remembered("theme")) ?? "auto";
+  if (root.dataset.theme === "auto") {
+    root.dataset.theme = ["light", "dark"].find((theme) => theme === remembered("theme")) ?? "auto";
+  }
   root.lang = lang ?? ((remembered("lang") ?? navigator.language).startsWith("zh") ? "zh-CN" : "en");
   follow();
   for (const [, query] of Object.values(asked)) query.addEventListener("change", follow);

@@ -5,6 +5,8 @@ use std::sync::LazyLock;
 
 use figure::Story;
 use scenario::library;
+use sim::Release;
+use site::sides::{self, Side};
 use site::{Bundle, Files};
 use tests::project;
 
@@ -29,8 +31,8 @@ fn pages() -> Vec<(&'static str, &'static str)> {
         pages.map(|(path, page)| (&**path, str::from_utf8(page).expect("text"))).collect();
     assert_eq!(
         pages.len(),
-        14,
-        "the lab, 404, and per language: front, plan, two for each incident"
+        20,
+        "the lab, 404, and per language: five pages, and two for each incident"
     );
     pages
 }
@@ -48,7 +50,7 @@ fn resolve(path: &str, link: &str) -> String {
     }
     let mut parts: Vec<&str> = path.split('/').collect();
     parts.pop();
-    for part in file.trim_start_matches("/site/").split('/') {
+    for part in file.trim_start_matches("/site/").trim_start_matches('/').split('/') {
         match part {
             ".." => assert!(parts.pop().is_some(), "{path}: {link} leaves the site"),
             "" => parts.push("index.html"),
@@ -60,9 +62,18 @@ fn resolve(path: &str, link: &str) -> String {
 
 #[test]
 fn every_link_of_the_site_leads_somewhere() {
-    for (path, page) in pages() {
+    assert_links_lead_somewhere(&SITE);
+}
+
+fn text<'a>(site: &'a Files, path: &str) -> &'a str {
+    str::from_utf8(&site[path]).expect("a page is text")
+}
+
+fn assert_links_lead_somewhere(site: &Files) {
+    for path in site.keys().filter(|path| path.ends_with(".html")) {
+        let page = text(site, path);
         for link in links(page) {
-            let target = SITE.get(&resolve(path, link)).unwrap_or_else(|| panic!("{path}: {link}"));
+            let target = site.get(&resolve(path, link)).unwrap_or_else(|| panic!("{path}: {link}"));
             // The lab reads its fragment as a run.
             if let Some((_, id)) = link.split_once('#').filter(|_| !link.contains("lab/")) {
                 let has_id = String::from_utf8_lossy(target).contains(&format!("id=\"{id}\""));
@@ -111,5 +122,78 @@ fn a_reference_to_a_missing_file_fails_the_build() {
         bundle.0.remove(name);
         let error = site::build(&bundle, &[], None).map(drop).expect_err(name);
         assert!(format!("{error:#}").contains(&format!("there is no file {name}")), "{error:#}");
+    }
+}
+
+#[test]
+fn the_front_page_has_the_picture_and_does_not_preload_the_simulation() {
+    for (path, start) in [
+        ("index.html", r#"lang="en" data-lang="en" data-mode="playground""#),
+        ("zh/index.html", r#"lang="zh-CN" data-lang="zh" data-mode="playground""#),
+        ("live.html", r#"data-mode="embed" data-waits"#),
+    ] {
+        let page = text(&SITE, path);
+        assert!(page.contains(start) && page.contains("data-target=\"switch:503\""), "{path}");
+        assert!(!page.contains(".wasm"), "{path}");
+    }
+}
+
+#[test]
+fn a_built_site_gives_back_the_template_of_its_live_pages() -> anyhow::Result<()> {
+    let folder = tempfile::tempdir()?;
+    for (path, content) in SITE.iter() {
+        let path = folder.path().join(path);
+        std::fs::create_dir_all(path.with_file_name(""))?;
+        std::fs::write(path, content)?;
+    }
+    assert_eq!(
+        text(&Bundle::of_site(folder.path())?.0, "index.html"),
+        text(&bundle().0, "index.html")
+    );
+    Ok(())
+}
+
+/// The index of the side that a page shows first for each of these values of `release`.
+fn sides_on<const N: usize>(page: &str, releases: [&str; N]) -> [Option<u64>; N] {
+    let json = page.split("data-sides=\"").nth(1).and_then(|rest| rest.split('"').next());
+    let json = json.expect("a story has sides").replace("&quot;", "\"");
+    let sides: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
+    releases.map(|release| sides[release].as_u64())
+}
+
+#[test]
+fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() {
+    let mut scenario = library::load("tikv-18197").expect("it is in the library");
+    scenario.id = "mine".to_owned();
+    let site = site::build_figure(&bundle(), Story::tell(&scenario)).expect("it is complete");
+    assert_links_lead_somewhere(&site);
+    let front = text(&site, "index.html");
+    assert!(front.contains("data-story=\"mine\""));
+    // The fix of 8.5.2 was backported to 7.5.7.
+    let releases = ["7.5.6", "7.5.7", "7.5", "8.1", "8.5.1", "8.5.3"];
+    assert_eq!(sides_on(front, releases), [0, 1, 1, 0, 0, 1].map(Some));
+}
+
+#[test]
+fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
+    const STALE: &str = "run `cargo run -p regionscope-site -- --sides`";
+    for (id, release, side) in [
+        // Older than the bug.
+        ("tikv-18872", Release::V8_5_0, Side::Second),
+        // The fix was reverted.
+        ("tikv-17875", Release::V8_5_8, Side::First),
+        // A higher number, but branched before the fix.
+        ("pd-9624", Release::V9_0_0Beta2, Side::First),
+        // No online recovery yet.
+        ("live-store-tombstone", Release::V5_4_3, Side::Neither),
+    ] {
+        assert_eq!(sides::recorded(id, release), Some(side), "{id} in {release}");
+    }
+    for (id, sample) in library::ids().zip(Release::ALL.into_iter().cycle().step_by(7)) {
+        let is_listed = |release| sides::recorded(id, release).is_some();
+        assert!(Release::ALL.into_iter().all(is_listed), "{id}: {STALE}");
+        let scenario = library::load(id).expect("it is in the library");
+        let simulated = sides::simulate(&scenario, &[sample]).pop();
+        assert_eq!(sides::recorded(id, sample), simulated, "{id} in {sample}: {STALE}");
     }
 }

@@ -49,7 +49,7 @@ pub(crate) fn figure(options: &Options) -> Result<Ending> {
             output::create(&out, |file| file.write_all(page.as_bytes()))?;
         }
     } else {
-        folder::write(&out, &site::build(&bundle, &[story], None)?, Kind::Figure)?;
+        folder::write(&out, &site::build_figure(&bundle, story)?, Kind::Figure)?;
         out.push("index.html");
     }
     writeln!(terminal::stdout(), "{}", out.display())?;

@@ -1,54 +1,105 @@
-// The dialog that previews an embedded figure and writes its code.
-const section = /** @type {HTMLElement} */ (document.querySelector(".embedding"));
-const [dialog] = section.getElementsByTagName("dialog");
-const [opener] = section.getElementsByTagName("button");
-const [, form] = dialog.getElementsByTagName("form");
-const [preview] = dialog.getElementsByTagName("iframe");
-const [markdown, html] = dialog.getElementsByTagName("textarea");
+// The dialog that previews an embedded story or run and writes its code. Any button with
+// `data-embed` opens it, and describes in its other data attributes what is embedded.
+import { packPicture } from "./packed-picture.js";
 
-// A site that was built without its address has this placeholder.
-const UNKNOWN = "https://HOST/";
 const root = new URL("..", import.meta.url).href;
-const address = dialog.dataset.address === UNKNOWN ? root : dialog.dataset.address;
-for (const code of section.getElementsByTagName("pre")) {
-  code.textContent = code.textContent.replaceAll(UNKNOWN, root);
-}
 
 /**
- * Shows the preview and the codes for the form's choices.
- * @returns {void}
+ * Paths are relative to the site's root.
+ * @typedef {object} Embed
+ * @property {string} title
+ * @property {string} frame The page in the frame.
+ * @property {string} link The page that the Markdown links to.
+ * @property {string} [picture] The picture in that link.
  */
-const update = () => {
-  const choices = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
-  const { step, theme, lang, release, height } = choices;
-  const { id, [lang]: title = "" } = dialog.dataset;
-  const folder = lang === "zh" ? "zh/" : "";
-  const query = new URLSearchParams({ step, ...(theme && { theme }), ...(release && { release }) });
-  const page = `${folder}embed/${id}.html?${query}`;
 
-  const picture = `![${title.replace(/[\\[\]]/g, "\\$&")}](${address}${folder}pictures/${id}-${step}.svg)`;
-  markdown.value = `[${picture}](${address}${folder}incidents/${id}.html#step-${step})`;
-  const frame = { src: address + page, title, width: "100%", height, loading: "lazy", allow: "fullscreen" };
-  html.value = Object.assign(document.createElement("iframe"), frame).outerHTML;
-  preview.height = height;
-  // Setting `src` would add each choice to the browser's history.
-  preview.contentWindow?.location.replace(root + page);
+/** @type {(parameters: Record<string, string | undefined>) => string} */
+const search = (parameters) => {
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
+  return given.map(([name, value], index) => `${index ? "&" : "?"}${name}=${value}`).join("");
 };
 
-form.oninput = update;
-for (const code of [markdown, html]) {
-  const button = /** @type {HTMLButtonElement} */ (code.nextElementSibling);
-  button.onclick = () => {
-    // Where the browser refuses to copy, the text stays selected for Ctrl+C.
-    code.select();
-    navigator.clipboard?.writeText(code.value).then(
-      () => (button.textContent = button.dataset.copy ?? ""),
-      () => {},
-    );
-  };
-}
-opener.hidden = false;
-opener.onclick = () => {
+/**
+ * @param {DOMStringMap} subject The data attributes of the button.
+ * @param {HTMLFormElement} form
+ * @returns {Promise<Embed>}
+ */
+const describe = async (subject, form) => {
+  const data = new FormData(form);
+  /** @type {(name: string) => string | undefined} */
+  const choice = (name) => data.get(name)?.toString() || undefined;
+  const [lang = "en", step, theme, release] = ["lang", "step", "theme", "release"].map(choice);
+  const actions = form.querySelector("[name=actions]:not(:checked)") ? data.getAll("actions").join() : undefined;
+  const folder = lang === "zh" ? "zh/" : "";
+  const { embed: id, run, [lang]: title = "" } = subject;
+  if (run === undefined) {
+    return {
+      title,
+      frame: `${folder}embed/${id}.html${search({ step, actions, theme, release })}`,
+      link: `${folder}incidents/${id}.html${search({ actions, release })}#step-${step}`,
+      picture: `${folder}pictures/${id}-${step}.svg`,
+    };
+  }
+  let frame = `${folder}live.html${search({ actions, theme })}`;
+  if (choice("start") === "healthy") return { title, frame, link: frame, picture: `${folder}pictures/playground.svg` };
+  frame += `#${run}`;
+  const svg = subject[choice("column") ?? ""];
+  if (svg && choice("poster")) frame += `&poster=${await packPicture(svg)}`;
+  return { title, frame, link: frame };
+};
+
+/**
+ * Shows the preview and the codes.
+ * @param {HTMLDialogElement} dialog
+ * @param {Embed} embed
+ */
+const show = (dialog, { title, frame, link, picture }) => {
+  const site = dialog.dataset.address ?? root;
+  const [html, markdown] = dialog.getElementsByTagName("textarea");
+  const height = dialog.querySelector("[value=narrow]:checked") ? "760" : "420";
+  const attributes = { src: site + frame, title, width: "100%", height, loading: "lazy", allow: "fullscreen" };
+  const element = Object.assign(document.createElement("iframe"), attributes);
+  html.value = element.outerHTML;
+  const label = title.replace(/[\\[\]<]/g, "\\$&");
+  markdown.value = `[${picture ? `![${label}](${site}${picture})` : label}](${site}${link})`;
+  for (const status of dialog.getElementsByTagName("output")) status.value = "";
+  // A new element adds nothing to the browser's history, and loads even if only the fragment differs.
+  const [preview] = dialog.getElementsByTagName("iframe");
+  preview.replaceWith(Object.assign(element, { loading: "eager", src: root + frame, title: preview.title }));
+};
+
+/** @param {HTMLTextAreaElement} code */
+const copy = async (code) => {
+  const status = /** @type {HTMLOutputElement} */ (code.closest("div")?.querySelector("output"));
+  // Where the browser refuses to copy, the text stays selected for Ctrl+C.
+  code.select();
+  const isCopied = await navigator.clipboard?.writeText(code.value).then(() => true, () => false);
+  status.value = status.dataset[isCopied ? "copied" : "failed"] ?? "";
+};
+
+/** @param {DOMStringMap} subject */
+const open = (subject) => {
+  const selector = `template[data-embed-dialog="${document.documentElement.lang}"]`;
+  const { content } = /** @type {HTMLTemplateElement} */ (document.querySelector(selector));
+  const dialog = /** @type {HTMLDialogElement} */ (document.importNode(content.children[0], true));
+  const [, form] = dialog.getElementsByTagName("form");
+  if (subject.embed !== "playground") form.querySelector("label:has([name=start])")?.remove();
+  let updates = Promise.resolve();
+  const update = () => (updates = updates.then(async () => show(dialog, await describe(subject, form))));
+  form.onchange = update;
+  for (const code of dialog.getElementsByTagName("textarea")) {
+    code.closest("div")?.querySelector("button")?.addEventListener("click", () => copy(code));
+  }
+  // The page behind has shortcuts of its own.
+  dialog.onkeydown = (event) => event.stopPropagation();
+  dialog.onclose = () => dialog.remove();
+  document.body.append(dialog);
   dialog.showModal();
   update();
 };
+
+document.addEventListener("click", ({ target }) => {
+  const button = target instanceof Element && target.closest("[data-embed]");
+  if (button instanceof HTMLElement) open({ ...button.dataset });
+});
+document.querySelector(".embedding [data-embed]")?.removeAttribute("hidden");

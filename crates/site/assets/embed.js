@@ -1,17 +1,23 @@
-// For a page of documentation: each picture that links to an incident becomes the figure itself as
-// soon as it is in view. Without this script it stays a picture with a link.
+// For a page of documentation: a picture that links to an incident becomes its story, and a link to
+// live.html becomes a live cluster, as soon as it is in view. Without this script both stay links.
 "use strict";
 (() => {
   const frames = [];
   // `data-release="8.5"` on the script's element: the release that the documentation is for.
   const { release } = document.currentScript.dataset;
+  const { origin } = new URL(document.currentScript.src || location);
+  // A link within a sentence stays a link.
+  const isLive = (link) =>
+    link.origin === origin &&
+    link.pathname.endsWith("/live.html") &&
+    (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);
     return 1.5 < red + green + blue ? "dark" : "light";
   };
-  const show = (picture) => {
-    const link = picture.parentElement;
+  const show = (shown) => {
+    const link = shown.closest("a");
     const frame = document.createElement("iframe");
     const width = link.parentElement.clientWidth;
     // The page's own rules for frames must not reach this one.
@@ -23,13 +29,13 @@
       height: width < 640 ? "760px" : "420px",
     };
     for (const [name, value] of Object.entries(style)) frame.style.setProperty(name, value, "important");
-    frame.title = picture.alt;
+    frame.title = shown.alt ?? link.textContent;
     frame.allow = "fullscreen";
     link.replaceWith(frame);
     const address = new URL(link.href);
     address.pathname = address.pathname.replace("/incidents/", "/embed/");
     address.searchParams.set("theme", theme(frame));
-    if (release) address.searchParams.set("release", release);
+    if (release && address.pathname !== link.pathname) address.searchParams.set("release", release);
     frame.src = address;
     frames.push(frame);
   };
@@ -43,6 +49,9 @@
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
     document.querySelectorAll('a[href*="incidents/"] > img').forEach((picture) => seen.observe(picture));
+    for (const link of document.querySelectorAll('a[href*="live.html"]')) {
+      if (isLive(link)) seen.observe(link.querySelector("img") ?? link);
+    }
     for (const frame of frames) frame.contentWindow?.postMessage({ theme: theme(frame) }, "*");
   };
   const begin = () => {

@@ -1,8 +1,59 @@
-// In the first release the lab was the front page. Its addresses lead on to where the lab is now.
-const query = new URLSearchParams(location.search);
-if (/^#v\d+\./.test(location.hash) || query.has("incident")) {
-  // A time in such an address refers to the steps that the incident had then.
-  const isOld = query.has("at") && !["rev", "cure", "lang"].some((name) => query.has(name));
-  const run = location.search + (isOld ? "&rev=1" : "") + location.hash;
-  location.replace(new URL(`../lab/${run}`, import.meta.url));
-}
+// Sends the visitor of a live page to the page that the address or the language asks for. The front
+// page was the lab in the first release, and the first incident in the second.
+(() => {
+  const script = /** @type {HTMLScriptElement} */ (document.currentScript);
+  const root = new URL("..", script.src);
+  const { page = "", story } = script.dataset;
+  const { lang: tag, dataset } = document.documentElement;
+  const isFront = page === "index.html";
+  const isPlayground = dataset.mode === "playground";
+
+  /** @returns {string} The language that the visitor has chosen, or else the browser's. */
+  const preferredLanguage = () => {
+    try {
+      return localStorage.getItem("regionscope.lang") ?? navigator.language;
+    } catch {
+      return navigator.language;
+    }
+  };
+
+  /**
+   * @param {boolean} isOpening Whether the page is being loaded, or only its fragment has changed.
+   * @returns {string | undefined} The address to go to, relative to the site's root.
+   */
+  const destination = (isOpening) => {
+    const { search, hash } = location;
+    const query = new URLSearchParams(search);
+    // The playground opens the links that it writes.
+    const isLabLink = (isPlayground ? /^#v1\./ : /^#v\d+\./).test(hash);
+    if (isFront && (isLabLink || query.has("incident"))) {
+      // A time in such an address refers to the steps that the incident had then.
+      const isOld = query.has("at") && !["rev", "cure", "lang"].some((name) => query.has(name));
+      return `lab/${search}${isOld ? "&rev=1" : ""}${hash}`;
+    }
+
+    const own = tag.slice(0, 2);
+    const asked = ["en", "zh"].find((lang) => lang === query.get("lang"));
+    const folder = (asked ?? own) === "zh" ? "zh/" : "";
+    if (isFront && hash === "#incidents") return `${folder}incidents/index.html`;
+    const isOfStory =
+      /^#(step-\d+|term-.+|causes|cures|exercise|goal|embed|terms)$/.test(hash) ||
+      ["step", "notes", "release"].some((name) => query.has(name));
+    if (isFront && story && isOfStory) return `${folder}incidents/${story}.html${search}${hash}`;
+
+    if (asked) return asked === own ? undefined : folder + page + search + hash;
+    const mayFollow = isOpening && isFront && isPlayground && own === "en" && !query.has("embed");
+    return mayFollow && preferredLanguage().startsWith("zh") ? `zh/${search}${hash}` : undefined;
+  };
+
+  /** @param {boolean} isOpening */
+  const forward = (isOpening) => {
+    const address = destination(isOpening);
+    if (address === undefined) return;
+    // The page's other scripts may still run, and must not start the simulation.
+    dataset.leaving = "";
+    location.replace(new URL(address, root));
+  };
+  addEventListener("hashchange", () => forward(false));
+  forward(true);
+})();

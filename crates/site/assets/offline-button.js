@@ -4,7 +4,7 @@ import { keepOffline } from "./offline.js";
 const button = document.querySelector(".offline");
 if (button instanceof HTMLButtonElement && "serviceWorker" in navigator) {
   // Nobody has asked for this copy, so its failure needs no message.
-  keepOffline(["index.html", location.href]).catch(() => {});
+  keepOffline([location.href]).catch(() => {});
   const { working = "", done = "", failed = "" } = button.dataset;
   button.hidden = false;
   button.onclick = async () => {

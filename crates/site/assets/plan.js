@@ -114,7 +114,7 @@ page.addEventListener("click", async ({ target }) => {
 });
 // Two tables side by side name the same tables: each row is as high as the one beside it.
 const align = () => {
-  const halves = [...result.querySelectorAll(".half tbody")].map((body) => [...body.rows]);
+  const halves = [...result.querySelectorAll(".summary tbody")].map((body) => [...body.rows]);
   for (const row of halves.flat()) row.style.height = "";
   if (halves.length < 2 || halves[0][0]?.offsetTop !== halves[1][0]?.offsetTop) return;
   halves[0].forEach((row, at) => {
@@ -126,9 +126,9 @@ new ResizeObserver(align).observe(result);
 result.addEventListener(
   "toggle",
   ({ target }) => {
-    const row = target.closest(".half tr")?.sectionRowIndex;
+    const row = target.closest(".summary tr")?.sectionRowIndex;
     if (row === undefined) return;
-    for (const names of result.querySelectorAll(`.half tbody tr:nth-child(${row + 1}) details`)) names.open = target.open;
+    for (const names of result.querySelectorAll(`.summary tbody tr:nth-child(${row + 1}) details`)) names.open = target.open;
   },
   true,
 );

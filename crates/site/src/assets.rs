@@ -10,21 +10,36 @@ use sha2::{Digest, Sha256};
 
 use crate::{Bundle, Files, plan_page};
 
-pub(crate) const FIGURE_CSS: &str =
-    concat!(include_str!("../assets/table.css"), include_str!("../assets/figure.css"));
-pub(crate) const FIGURE_JS: &str = include_str!("../assets/figure.js");
+pub(crate) const FIGURE_CSS: &str = concat!(
+    include_str!("../../figure/assets/tokens.css"),
+    include_str!("../../figure/assets/picture.css"),
+    include_str!("../../figure/assets/verdict.css"),
+    include_str!("../../figure/assets/header.css"),
+    include_str!("../assets/figure.css"),
+    include_str!("../assets/story.css"),
+    include_str!("../assets/embed-dialog.css"),
+);
+pub(crate) const FIGURE_JS: &str =
+    concat!(include_str!("../assets/story-live.js"), include_str!("../assets/figure.js"));
 
 /// The style sheets and scripts of the static pages.
-const OWN: [(&str, &str); 9] = [
+const OWN: &[(&str, &str)] = &[
     ("embed-dialog.js", include_str!("../assets/embed-dialog.js")),
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
+    (
+        "live-page.css",
+        concat!(include_str!("../assets/poster.css"), include_str!("../assets/embed-dialog.css")),
+    ),
+    ("live-page.js", include_str!("../assets/live-page.js")),
     ("offline.js", include_str!("../assets/offline.js")),
     ("offline-button.js", include_str!("../assets/offline-button.js")),
+    ("packed-picture.js", include_str!("../assets/packed-picture.js")),
     ("plan.css", include_str!("../assets/plan.css")),
     ("plan.js", include_str!("../assets/plan.js")),
     ("plan-worker.js", include_str!("../assets/plan-worker.js")),
+    ("poster.js", include_str!("../assets/poster.js")),
 ];
 
 /// The name of the lab's page in the bundle.
@@ -61,7 +76,7 @@ impl Assets {
     /// Links the bundle with this crate's own files. Fails on a reference that leads nowhere.
     pub(crate) fn of(bundle: &Bundle) -> Result<Assets> {
         let mut sources = bundle.0.clone();
-        sources.extend(OWN.map(|(name, text)| (name.to_owned(), text.into())));
+        sources.extend(OWN.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
         let mut assets = Assets(BTreeMap::new());
         for name in sources.keys().map(String::as_str).chain([LAB_PAGE]) {

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use crate::{Files, manifest};
+use crate::assets::LAB_PAGE;
+use crate::{Files, live_pages, manifest};
 
 /// The compiled files and those of `public/`, by their plain names. `cargo xtask` builds them.
 #[derive(Clone, Debug)]
@@ -38,7 +39,8 @@ impl Bundle {
         for (name, path) in &paths {
             let mut content = read(&site.join(path))?;
             if let Ok(text) = str::from_utf8(&content) {
-                let mut text = text.to_owned();
+                let mut text =
+                    if name == LAB_PAGE { live_pages::emptied(text) } else { text.to_owned() };
                 for (name, path) in &paths {
                     let Some(hashed) = path.strip_prefix("assets/") else { continue };
                     text = text.replace(&format!("../{path}"), name).replace(hashed, name);

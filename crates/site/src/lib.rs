@@ -5,11 +5,17 @@
 
 mod assets;
 mod bundle;
+mod embedding;
+mod incidents_page;
+mod layout;
+mod live_pages;
 mod manifest;
 pub mod outline;
 mod pages;
 mod plan_page;
+mod poster;
 mod questions;
+pub mod sides;
 mod single_file;
 mod story_page;
 
@@ -20,6 +26,7 @@ use figure::Story;
 use scenario::library;
 
 use crate::assets::Assets;
+use crate::pages::Front;
 
 pub use assets::digest;
 pub use bundle::Bundle;
@@ -35,16 +42,34 @@ pub fn stories() -> Vec<Story> {
     library::ids().filter_map(library::load).map(|scenario| Story::tell(&scenario)).collect()
 }
 
-/// Makes the site of these stories, with the first one on the front page. `address` is where the
+/// Makes the site of these stories, with the playground on the front page. `address` is where the
 /// site will be, if that is known: search engines want it in full.
 ///
 /// # Errors
 /// If the bundle is incomplete.
 pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Result<Files> {
     let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
+    assemble(bundle, stories, Front::Playground, address.as_deref())
+}
+
+/// Makes the site of one story, which is also its front page.
+///
+/// # Errors
+/// If the bundle is incomplete.
+pub fn build_figure(bundle: &Bundle, story: Story) -> Result<Files> {
+    assemble(bundle, &[story], Front::Story, None)
+}
+
+fn assemble(
+    bundle: &Bundle,
+    stories: &[Story],
+    front: Front,
+    address: Option<&str>,
+) -> Result<Files> {
     let assets = Assets::of(bundle)?;
-    let mut files = pages::all(stories, &assets, address.as_deref());
-    files.extend(assets.files());
+    let mut files: Files = assets.files().collect();
+    // The lab's finished page replaces its template.
+    files.extend(pages::all(stories, front, &assets, address));
     manifest::add(&mut files, &assets);
     Ok(files)
 }

@@ -1,5 +1,6 @@
 //! Writes the site for `cargo xtask`: `site BUNDLE FOLDER [ADDRESS]`. For the author of a story,
-//! `site FILE.scn` prints what its figure shows after each step.
+//! `site FILE.scn` prints what its figure shows after each step. `site --sides` rewrites
+//! `sides.txt`.
 #![expect(clippy::print_stdout, reason = "what is written for a terminal")]
 
 use std::{env, fs, path::Path};
@@ -12,6 +13,9 @@ use text::Lang;
 
 fn main() -> Result<()> {
     match env::args().skip(1).collect::<Vec<_>>().as_slice() {
+        [flag] if flag == "--sides" => {
+            fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/sides.txt"), site::sides::table())?;
+        }
         [file] => {
             let story = Story::tell(&Scenario::parse(file, &fs::read_to_string(file)?)?);
             for lang in Lang::ALL {
@@ -30,7 +34,7 @@ fn main() -> Result<()> {
                     .with_context(|| format!("cannot write {}", path.display()))?;
             }
         }
-        _ => bail!("usage: site BUNDLE FOLDER [ADDRESS], or site FILE.scn"),
+        _ => bail!("usage: site BUNDLE FOLDER [ADDRESS], site FILE.scn, or site --sides"),
     }
     Ok(())
 }

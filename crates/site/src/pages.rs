@@ -1,16 +1,16 @@
-//! The static site: a page for each incident, the front page, and the same without anything around
-//! the figure, for documentation. All steps are in the HTML, so that it can be read without a
-//! script.
+//! The pages of the site and their addresses. All steps of a story are in its HTML, so that it can
+//! be read without a script.
 
-use std::iter;
-
-use figure::{Story, marks, picture};
+use figure::header::{Section, folder};
+use figure::{Story, moment};
 use futures::executor::block_on;
 use text::{Lang, text};
 use yew::{Html, html};
 
 use crate::assets::{Assets, PLAN_EXAMPLE};
-use crate::{Files, plan_page, story_page};
+use crate::live_pages::{LivePage, Mode};
+use crate::poster::Poster;
+use crate::{Files, embedding, incidents_page, layout, plan_page, sides, story_page};
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
@@ -21,11 +21,11 @@ const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; 
 #[derive(Clone, Copy)]
 pub(crate) struct Place<'a> {
     pub(crate) lang: Lang,
-    assets: &'a Assets,
+    pub(crate) assets: &'a Assets,
     /// The way to the site's root, such as `../../`.
     pub(crate) root: &'static str,
-    /// Where the site will be.
-    pub(crate) address: &'a str,
+    /// Where the site will be, if that is known.
+    pub(crate) address: Option<&'a str>,
     /// Whether the lab and the other pages are there as well, or all is in a single file.
     pub(crate) has_site: bool,
     /// Whether the figure stands alone, in a page of documentation.
@@ -58,36 +58,56 @@ impl Place<'_> {
             }
         }
     }
-
-    /// The language of the page's counterpart.
-    pub(crate) fn other_language(self) -> Lang {
-        match self.lang {
-            Lang::En => Lang::Zh,
-            Lang::Zh => Lang::En,
-        }
-    }
 }
 
-/// The folder of a language's pages.
-fn folder(lang: Lang) -> &'static str {
-    match lang {
-        Lang::En => "",
-        Lang::Zh => "zh/",
-    }
-}
-
-/// The page of the plan.
+pub(crate) const FRONT: &str = "index.html";
+pub(crate) const PLAYGROUND: &str = "playground.html";
+const INCIDENTS: &str = "incidents/index.html";
+const LAB: &str = "lab/index.html";
+const LIVE: &str = "live.html";
 const PLAN: &str = "plan.html";
 
-/// What stands in the examples for documentation while the site's address is not known.
-const SOMEWHERE: &str = "https://HOST/";
+/// The incident that the playground reproduces. Its story was the front page of earlier releases.
+const PLAYGROUND_STORY: &str = "tikv-18440";
 
-/// All files with a fixed address, apart from the lab. The first story is on the front page.
-pub(crate) fn all(stories: &[Story], assets: &Assets, address: Option<&str>) -> Files {
+/// What the front page shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Front {
+    Playground,
+    /// The site's only story.
+    Story,
+}
+
+/// All files with a fixed address.
+pub(crate) fn all(
+    stories: &[Story],
+    front: Front,
+    assets: &Assets,
+    address: Option<&str>,
+) -> Files {
     let mut files = Files::new();
-    for lang in Lang::ALL {
-        add_language(&mut files, stories, assets, lang, address.unwrap_or(SOMEWHERE));
+    let poster = Poster::simulate();
+    let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
+    let sides: Vec<_> = stories.iter().map(|story| sides::attribute(&story.scenario)).collect();
+    let place =
+        |lang, root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
+    for (lang, roots) in [(Lang::En, ["", "../"]), (Lang::Zh, ["../", "../../"])] {
+        let [top, below] = roots.map(|root| place(lang, root));
+        let mut pages = Files::new();
+        add_live_pages(&mut pages, &poster, story, top);
+        put(&mut pages, PLAN, &plan(top));
+        put(&mut pages, INCIDENTS, &incidents(stories, below));
+        for (story, sides) in stories.iter().zip(&sides) {
+            let moments = story_page::moments(story, lang);
+            add_story(&mut pages, story, &moments, sides, below);
+            if front == Front::Story {
+                put(&mut pages, FRONT, &whole_story(story, &moments, sides, FRONT, top));
+            }
+        }
+        files.extend(pages.into_iter().map(|(name, page)| (folder(lang).to_owned() + &name, page)));
     }
+    let lab = LivePage { mode: Mode::Lab, name: LAB, place: place(Lang::En, "../"), story };
+    put(&mut files, LAB, &lab.html(&poster));
     put(&mut files, "embed.js", include_str!("../assets/embed.js"));
     put(&mut files, "404.html", &missing(stories, assets, address));
     // Earlier releases had these in the root.
@@ -102,45 +122,61 @@ pub(crate) fn all(stories: &[Story], assets: &Assets, address: Option<&str>) -> 
     files
 }
 
-/// The pages and pictures of a language.
-fn add_language(files: &mut Files, stories: &[Story], assets: &Assets, lang: Lang, address: &str) {
-    let own = folder(lang);
-    let (front, below) = if lang == Lang::En { ("", "../") } else { ("../", "../../") };
-    let place = |root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
-    let write = |files: &mut Files, name: String, story: &Story, root, body| {
-        let (title, opening) = (story.title.get(lang), story.opening.get(lang));
-        put(files, &format!("{own}{name}"), &page(place(root), [title, opening], &name, body))
-    };
-    if let Some(first) = stories.first() {
-        let body = story_page::front(first, stories, place(front));
-        write(files, "index.html".to_owned(), first, front, body);
+fn add_live_pages(files: &mut Files, poster: &Poster, story: Option<&str>, place: Place<'_>) {
+    for (name, mode) in
+        [(FRONT, Mode::Playground), (PLAYGROUND, Mode::Playground), (LIVE, Mode::Embed)]
+    {
+        put(files, name, &LivePage { mode, name, place, story }.html(poster));
     }
-    let about = [lang.text("plan-page-title"), lang.text("plan-page-description")];
-    let body = story_page::around(PLAN, plan_page::start(place(front)), place(front));
-    put(files, &format!("{own}{PLAN}"), &page(place(front), about, PLAN, body));
-    for story in stories {
-        let id = &story.id;
-        write(
-            files,
-            format!("incidents/{id}.html"),
-            story,
-            below,
-            story_page::whole(story, place(below)),
-        );
-        let alone = Place { is_embedded: true, ..place(below) };
-        write(files, format!("embed/{id}.html"), story, below, story_page::embedded(story, alone));
-        for (at, moment) in story.moments.iter().enumerate() {
-            let name = format!("{own}pictures/{id}-{}.svg", at + 1);
-            put(files, &name, &picture::svg(moment, None, lang));
-        }
+    put(files, "pictures/playground.svg", &poster.svg_file(place.lang));
+}
+
+fn plan(place: Place<'_>) -> String {
+    let about = [place.lang.text("plan-page-title"), place.lang.text("plan-page-description")];
+    let body = [layout::header(Section::Plan, PLAN, place), plan_page::start(place)];
+    page(place, about, PLAN, None, Html::from_iter(body))
+}
+
+fn incidents(stories: &[Story], place: Place<'_>) -> String {
+    let about = [Section::Incidents.name(place.lang), place.lang.text("incidents-description")];
+    let body = layout::around(incidents_page::list(stories, place), INCIDENTS, None, place);
+    page(place, about, INCIDENTS, None, body)
+}
+
+/// A story's page, its page for frames, and its pictures.
+fn add_story(files: &mut Files, story: &Story, moments: &[Html], sides: &str, place: Place<'_>) {
+    let (id, lang) = (&story.id, place.lang);
+    let name = format!("incidents/{id}.html");
+    put(files, &name, &whole_story(story, moments, sides, &name, place));
+    let name = format!("embed/{id}.html");
+    let body = story_page::alone(story, moments, Place { is_embedded: true, ..place });
+    put(files, &name, &page(place, about(story, lang), &name, Some(sides), body));
+    for (at, moment) in story.moments.iter().enumerate() {
+        let name = format!("pictures/{id}-{}.svg", at + 1);
+        put(files, &name, &moment::svg_file(moment, lang));
     }
+}
+
+fn whole_story(
+    story: &Story,
+    moments: &[Html],
+    sides: &str,
+    name: &str,
+    place: Place<'_>,
+) -> String {
+    let body = layout::around(story_page::whole(story, moments, place), name, Some(story), place);
+    page(place, about(story, place.lang), name, Some(sides), body)
+}
+
+fn about(story: &Story, lang: Lang) -> [&str; 2] {
+    [story.title.get(lang), story.opening.get(lang)]
 }
 
 /// What search engines read first.
 fn add_map(files: &mut Files, stories: &[Story], address: &str) {
     let address = address.trim_end_matches('/');
     let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
-    let pages: Vec<String> = iter::once(String::new()).chain(pages).collect();
+    let pages: Vec<String> = ["", INCIDENTS].map(String::from).into_iter().chain(pages).collect();
     let urls = Lang::ALL.iter().flat_map(|lang| {
         pages
             .iter()
@@ -158,9 +194,10 @@ fn add_map(files: &mut Files, stories: &[Story], address: &str) {
 /// The page of a single file, without its styles and scripts.
 pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place =
-        Place { lang, assets, root: "", address: SOMEWHERE, has_site: false, is_embedded: false };
-    let about = [story.title.get(lang), story.opening.get(lang)];
-    page(place, about, "", story_page::talk(story, place))
+        Place { lang, assets, root: "", address: None, has_site: false, is_embedded: false };
+    let sides = sides::attribute(&story.scenario);
+    let body = story_page::alone(story, &story_page::moments(story, lang), place);
+    page(place, about(story, lang), "", Some(&sides), body)
 }
 
 fn put(files: &mut Files, name: &str, content: &str) {
@@ -207,7 +244,13 @@ fn missing(stories: &[Story], assets: &Assets, address: Option<&str>) -> String 
 }
 
 /// A whole page around `body`, with its title and what it is about.
-fn page(place: Place<'_>, [title, about]: [&str; 2], name: &str, body: Html) -> String {
+fn page(
+    place: Place<'_>,
+    [title, about]: [&str; 2],
+    name: &str,
+    sides: Option<&str>,
+    body: Html,
+) -> String {
     let Place { lang, root, .. } = place;
     let title = format!("{} · RegionScope", title.replace('`', ""));
     let description = about.to_owned();
@@ -227,28 +270,34 @@ fn page(place: Place<'_>, [title, about]: [&str; 2], name: &str, body: Html) -> 
                     <script src={place.asset("figure.js")}></script>
                     <link rel="icon" href={format!("{root}lab/icon.svg")} type="image/svg+xml" />
                 }
-                { for Lang::ALL.iter().filter(|_| place.address != SOMEWHERE).map(|other| {
-                    let page = format!("{}{}{name}", place.address, folder(*other));
-                    html! { <link rel="alternate" hreflang={other.tag()} href={page} /> }
-                }) }
+                { alternates(name, place) }
                 if name == PLAN {
                     <link rel="stylesheet" href={place.asset("plan.css")} />
                 }
                 if is_embedded {
                     <meta name="robots" content="noindex" />
                 }
-                if name == "index.html" {
-                    <script type="module" src={place.asset("forward.js")}></script>
+                if name == FRONT {
+                    <script src={place.asset("forward.js")} data-page={FRONT}></script>
                 }
             </head>
             <body class={is_embedded.then_some("embedded")}
+                data-sides={sides.map(str::to_owned)} data-actions={embedding::action_names()}
                 data-unknown={text!(lang, "figure-unknown", asked = "%1", known = "%2")}>
-                { marks::shapes() }
                 { body }
             </body>
         </html>
     };
     format!("<!DOCTYPE html>\n{}\n", rendered(page))
+}
+
+/// The page's address in each language, for search engines.
+pub(crate) fn alternates(name: &str, place: Place<'_>) -> Html {
+    let link = |lang: Lang| {
+        let href = format!("{}{}{name}", place.address?, folder(lang));
+        Some(html! { <link rel="alternate" hreflang={lang.tag()} {href} /> })
+    };
+    Lang::ALL.into_iter().filter_map(link).collect()
 }
 
 /// The HTML as text.

@@ -1,0 +1,55 @@
+### The header, the first screen and embeds
+
+## Header
+
+header-playground = Playground
+header-incidents = Incidents
+header-lab = Lab
+header-menu = Menu
+header-site = Site
+
+## Pages
+
+front-title = RegionScope: a simulated TiKV cluster in your browser
+front-description = Stop stores, run unsafe recovery, change TiFlash replicas, and compare two TiKV releases side by side.
+incidents-description = Each incident is simulated step by step. At any step, you can take over the cluster.
+poster-starting = Starting the simulation…
+poster-kept = Starting the simulation. Your click will be applied.
+poster-start = Start the live cluster
+poster-no-script = The simulation needs JavaScript. You can read the incidents without it.
+parameter-invalid = Invalid parameter { $given }. Expected: { $expected }
+parameter-region = the ID of a Region
+parameter-poster = the complete code from the embed dialog
+
+## The embed dialog
+
+embedding-title = Embed in your documentation
+embedding-open = Embed…
+embedding-story-hint = Readers step through this incident on your page, and can take over the cluster at any step.
+embedding-run-hint = Show this run on your page as a live cluster, with the actions that you choose.
+embedding-step = Step
+embedding-start = Starts with
+embedding-start-moment = This moment
+embedding-start-healthy = The healthy cluster
+embedding-theme = Theme
+embedding-theme-system = Automatic
+embedding-theme-light = Light
+embedding-theme-dark = Dark
+embedding-language = Language
+embedding-release = Release shown first
+embedding-column = Column
+embedding-column-wide = 640 px or wider
+embedding-column-narrow = Narrower
+embedding-poster = Include a picture in the code
+embedding-actions = Readers can
+embedding-action-switch = Stop and start stores
+embedding-action-fail = Cause other failures
+embedding-action-recovery = Run unsafe recovery
+embedding-action-tiflash = Set TiFlash replicas
+embedding-action-scale = Scale out and in
+embedding-action-write = Write rows
+embedding-action-pd = Control PD
+embedding-action-region = Change Regions
+embedding-preview = Preview
+embedding-html = HTML
+embedding-markdown = Markdown: a link that embed.js turns into the frame

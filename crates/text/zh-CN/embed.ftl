@@ -1,0 +1,55 @@
+### The header, the first screen and embeds
+
+## Header
+
+header-playground = 演练场
+header-incidents = 故障案例
+header-lab = 实验室
+header-menu = 菜单
+header-site = 站点
+
+## Pages
+
+front-title = RegionScope：浏览器中的 TiKV 集群模拟器
+front-description = 停止 store、执行 unsafe recovery、修改 TiFlash 副本，并排比较两个 TiKV 版本。
+incidents-description = 每个案例都按步骤模拟。你可以在任意一步接手操作集群。
+poster-starting = 正在启动模拟…
+poster-kept = 正在启动模拟，随后执行你的操作。
+poster-start = 启动模拟集群
+poster-no-script = 模拟需要 JavaScript。未启用时仍可阅读故障案例。
+parameter-invalid = 参数 { $given } 无效，应为：{ $expected }
+parameter-region = Region 的 ID
+parameter-poster = 嵌入对话框生成的完整代码
+
+## The embed dialog
+
+embedding-title = 嵌入你的文档
+embedding-open = 嵌入…
+embedding-story-hint = 读者可以在你的页面中逐步查看本案例，并在任意一步接手操作集群。
+embedding-run-hint = 将本次运行作为可操作的集群嵌入你的页面，可用的操作由你选择。
+embedding-step = 步骤
+embedding-start = 起点
+embedding-start-moment = 当前时刻
+embedding-start-healthy = 健康的集群
+embedding-theme = 主题
+embedding-theme-system = 自动
+embedding-theme-light = 浅色
+embedding-theme-dark = 深色
+embedding-language = 语言
+embedding-release = 优先显示的版本
+embedding-column = 栏宽
+embedding-column-wide = 640 px 或更宽
+embedding-column-narrow = 更窄
+embedding-poster = 在代码中包含图片
+embedding-actions = 读者可以
+embedding-action-switch = 停止和启动 store
+embedding-action-fail = 制造其他故障
+embedding-action-recovery = 执行 unsafe recovery
+embedding-action-tiflash = 设置 TiFlash 副本
+embedding-action-scale = 扩容和缩容
+embedding-action-write = 写入数据
+embedding-action-pd = 操作 PD
+embedding-action-region = 变更 Region
+embedding-preview = 预览
+embedding-html = HTML
+embedding-markdown = Markdown：链接，由 embed.js 替换为 iframe

@@ -3,9 +3,9 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
-use tests::{browser::Browser, project};
-
-use crate::page::elapsed;
+use serde_json::json;
+use tests::page::elapsed;
+use tests::{browser::Browser, engine::Engine, project};
 
 #[test]
 fn addresses_of_earlier_releases_still_open() -> Result<()> {
@@ -21,6 +21,44 @@ fn addresses_of_earlier_releases_still_open() -> Result<()> {
     let errors = browser.console_errors()?;
     ensure!(errors.is_empty(), "on the console: {errors:#?}");
     Ok(())
+}
+
+#[test]
+fn places_of_the_former_front_page_lead_to_the_story() -> Result<()> {
+    let browser = Browser::blank("addresses-front")?;
+    for (address, shown) in [
+        ("#step-5", "[data-story=tikv-18440] .now #step-5"),
+        ("zh/index.html#step-2", ".now #step-2:lang(zh)"),
+        ("?step=3&theme=dark&lang=zh", "[data-theme=dark] .now #step-3:lang(zh)"),
+        ("?notes#step-4", ".notes .now #step-4"),
+        ("?release=8.5.6", ".story[data-second]"),
+        ("#causes", "#causes:target"),
+        ("#cures", "#cures:target"),
+        ("#exercise", "#exercise:target"),
+        ("#embed", "#embed:target"),
+        ("#terms", "#terms:target"),
+        ("zh/#incidents", ".incidents:lang(zh)"),
+    ] {
+        browser.visit(&format!("../{address}"))?;
+        browser.find(shown).context(address)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_chinese_browser_gets_the_chinese_front_page_until_english_is_chosen() -> Result<()> {
+    if Engine::asked_for()? != Engine::Chromium {
+        eprintln!("left out: only Chromium's language can be changed");
+        return Ok(());
+    }
+    let browser = Browser::blank("addresses-language")?;
+    let chinese = json!({ "userAgent": "Chromium", "acceptLanguage": "zh-CN" });
+    browser.devtools("Emulation.setUserAgentOverride", &chinese)?;
+    browser.visit("../")?;
+    browser.find("[data-lang=zh] [data-testid=other-language]")?.click()?;
+    browser.find("html[lang=en]")?;
+    browser.visit("../")?;
+    browser.find("[data-lang=en] [data-testid=live]").map(drop)
 }
 
 fn open(browser: &Browser, address: &str) -> Result<()> {

@@ -7,30 +7,24 @@ use figure::Story;
 use scenario::Scenario;
 use serde_json::json;
 use site::Bundle;
+use tests::page::{ENTER, elapsed};
 use tests::{browser::Browser, project, site::Site};
 use view::Lang;
 
-use crate::{
-    offline::use_jq,
-    page::{ENTER, elapsed},
-    plan::plan_the_example,
-};
+use crate::{offline::use_jq, plan::plan_the_example};
 
-/// Checks the preview, and reads both frame codes as an author's page would.
+/// Checks the preview, and reads the frame code as an author's page would.
 fn embed_code_shows_the_figure(browser: &Browser, root: &str) -> Result<()> {
     browser.find(".embedding > button:not([hidden])")?.send_keys(ENTER)?;
-    browser.within("dialog.embed iframe", || browser.find(".embedded .live").map(drop))?;
-    for place in ["#embed-html", ".embedding pre:last-of-type"] {
-        let read = "const code = document.querySelector(arguments[0]);
-            const page = new DOMParser().parseFromString(code.value ?? code.innerText, 'text/html');
-            const frame = page.body.firstChild;
-            const hasTitle = frame.title === document.querySelector('dialog.embed').dataset.en;
-            return [frame.src.split('?')[0], frame.getAttribute('allow'), hasTitle];";
-        let frame = browser.execute(read, &[json!(place)])?;
-        let expected = json!([format!("{root}embed/user-text.html"), "fullscreen", true]);
-        ensure!(frame == expected, "{place}: {frame}");
-    }
-    browser.find("dialog.embed [method=dialog] button")?.send_keys(ENTER)
+    browser.within(".embed-dialog iframe[src]", || browser.find(".embedded .live").map(drop))?;
+    let read = "const code = document.querySelector('.embed-dialog [name=html]');
+        const frame = new DOMParser().parseFromString(code.value, 'text/html').body.firstChild;
+        const hasTitle = frame.title === document.querySelector('[data-embed]').dataset.en;
+        return [frame.src.split('?')[0], frame.getAttribute('allow'), hasTitle];";
+    let frame = browser.execute(read, &[])?;
+    ensure!(frame == json!([format!("{root}embed/user-text.html"), "fullscreen", true]), "{frame}");
+    ensure!(browser.count("#inj")? == 0, "the author's text became markup");
+    browser.find(".embed-dialog [method=dialog] button")?.send_keys(ENTER)
 }
 
 /// Every text of the scenario has markup with the ID `inj`.
@@ -51,19 +45,19 @@ fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Resul
     let file = folder.path().join("talk.html");
     fs::write(&file, site::single_file(&story, Lang::En, &bundle)?)?;
     let host = Site::start()?;
-    host.publish(site::build(&bundle, &[story], None)?);
+    host.publish(site::build_figure(&bundle, story)?);
 
     let browser = Browser::blank("exported")?;
     browser.go(&host.address())?;
     ensure!(browser.count("#inj")? == 0, "the author's text became markup");
     embed_code_shows_the_figure(&browser, &host.address())?;
-    browser.find(".live .now .doors > a")?.send_keys(ENTER)?;
+    browser.find(".live .now .to-lab")?.send_keys(ENTER)?;
     is_own_scenario_at_its_moment(&browser)?;
     browser.go(&format!("{}plan.html", host.address()))?;
     plan_the_example(&browser)?;
 
     browser.go(&format!("file://{}", file.display()))?;
-    browser.find(".live .now .doors > a")?.click()?;
+    browser.find(".live .now .to-lab")?.click()?;
     browser.within(".lab iframe", || {
         is_own_scenario_at_its_moment(&browser)?;
         use_jq(&browser)

@@ -6,10 +6,10 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use site::{Bundle, Files};
+use tests::page::{ENTER, elapsed, enter, state};
 use tests::site::{Failure, Site};
 use tests::{browser::Browser, engine::Engine, project};
 
-use crate::page::{ENTER, elapsed, enter, state};
 use crate::plan::plan_the_example;
 
 const LONG: Duration = Duration::from_secs(60);
@@ -94,7 +94,7 @@ fn open_build(browser: &Browser, root: &str, number: u8) -> Result<()> {
 #[test]
 fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
     with_host("offline", |browser, site, root| {
-        browser.go(&format!("{root}lab/"))?;
+        browser.go(&format!("{root}lab/?incident=tikv-18440"))?;
         wait_until_kept(browser, "index.html", 1)?;
         browser.press('.')?;
         browser.wait_until("a second", || Ok(elapsed(browser)? == "1000"))?;
@@ -106,7 +106,9 @@ fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
         browser.go(&format!("{root}lab/?incident=pd-9624"))?;
         browser.wait_until("the incident of the address", || {
             Ok(browser.test_id("incident")?.property("value")?.as_str() == Some("pd-9624"))
-        })
+        })?;
+        browser.go(root)?;
+        browser.find("[data-mode=playground] [data-testid=live] .picture").map(drop)
     })
 }
 
@@ -143,7 +145,7 @@ fn update_never_mixes_two_builds() -> Result<()> {
 #[test]
 fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()> {
     with_host("offline-all", |browser, site, root| {
-        browser.go(root)?;
+        browser.go(&format!("{root}incidents/"))?;
         let press_and_read =
             |expected: &str| {
                 browser.find(".offline:not([hidden])")?.send_keys(ENTER)?;

@@ -38,7 +38,7 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
         axe.look(&browser, &format!("the plan, {width} px"))?;
     }
     browser.resize(1280, 800)?;
-    browser.find(".half summary")?.click()?;
+    browser.find(".summary summary")?.click()?;
     let tops = "return [...document.querySelectorAll('.half')].map((half) =>
         [...half.querySelectorAll('tbody tr')].map((row) => row.getBoundingClientRect().top))";
     browser.wait_until("rows side by side", || {

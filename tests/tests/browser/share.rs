@@ -4,12 +4,11 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-
-use crate::page::{elapsed, state};
+use tests::page::{elapsed, state};
 
 #[test]
 fn addresses_and_links_open_the_same_run() -> Result<()> {
-    let browser = Browser::open("share")?;
+    let browser = Browser::blank("share")?;
     browser.visit("?incident=pd-9624&at=5000")?;
     browser.wait_until("the moment of the address", || Ok(elapsed(&browser)? == "5000"))?;
     let before = state(&browser)?;
@@ -33,9 +32,7 @@ fn addresses_and_links_open_the_same_run() -> Result<()> {
 
 #[test]
 fn what_is_wrong_is_reported_and_opens_nothing() -> Result<()> {
-    let browser = Browser::open("share-wrong")?;
-    browser.test_id("play")?;
-    let before = state(&browser)?;
+    let browser = Browser::blank("share-wrong")?;
     let wrong =
         [("?incident=<b>x", "Unknown incident"), ("?#v1.AAAA!", "incomplete"), ("?#v7.A", "newer")];
     for (rest, printed) in wrong {
@@ -43,7 +40,8 @@ fn what_is_wrong_is_reported_and_opens_nothing() -> Result<()> {
         browser.wait_until(format!("a notice that says {printed}"), || {
             Ok(browser.test_id("share-notice")?.text()?.contains(printed))
         })?;
-        ensure!(state(&browser)? == before, "{rest} has changed the page");
+        let shown = browser.test_id("incident")?.property("value")?;
+        ensure!(shown == "playground", "{rest} has opened {shown}");
     }
     Ok(())
 }

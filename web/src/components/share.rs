@@ -1,6 +1,6 @@
 //! The dialog for sharing: a link, a file, exports, and what is opened instead.
 
-use text::text;
+use text::{Lang, text};
 use view::export::share::link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
@@ -12,13 +12,9 @@ use crate::model::{Model, Msg};
 /// The button that opens the dialog.
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
-        <button type="button" class="icon share-open" data-testid="open-share"
-            title={model.lang.text("share")}
-            aria-label={model.lang.text("share")} aria-haspopup="dialog"
+        <button type="button" class="screen-link" data-testid="open-share" aria-haspopup="dialog"
             onclick={sends(send, Msg::Share(ShareMsg::Show))}>
-            <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" class="share-sign">
-                <path d="M8 10V2M5 4.5L8 1.8l3 2.7M4.5 7H3v7h10V7h-1.5" />
-            </svg>
+            { model.lang.text("share") }
         </button>
     }
 }
@@ -48,6 +44,7 @@ fn content(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
             <p class="share-hint">{ lang.text("share-intro") }</p>
             { link(model, share, send) }
+            { embed(model) }
             { files(model, send) }
             { exports(model, send) }
             { open(model, share, send) }
@@ -91,6 +88,27 @@ fn link(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
             <p class="share-copied" role="status" data-testid="share-copied">
                 { shown.unwrap_or_default() }
             </p>
+        </section>
+    }
+}
+
+/// The button for the site's embed dialog, which reads the run from its attributes.
+fn embed(model: &Model) -> Html {
+    let Some((_, run)) = model.share.link.split_once('#') else { return Html::default() };
+    let (lang, scenario) = (model.lang, model.run().scenario());
+    let [wide, narrow] = model.share.posters.clone();
+    html! {
+        <section class="share-embed">
+            <h3>{ lang.text("embedding-title") }</h3>
+            <p class="share-hint">{ lang.text("embedding-run-hint") }</p>
+            <div class="share-row">
+                <button type="button" aria-haspopup="dialog" data-embed={scenario.id.clone()}
+                    data-run={run.to_owned()} data-wide={wide} data-narrow={narrow}
+                    data-en={scenario.title.get(Lang::En).to_owned()}
+                    data-zh={scenario.title.get(Lang::Zh).to_owned()}>
+                    { lang.text("embedding-open") }
+                </button>
+            </div>
         </section>
     }
 }

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
+use figure::drawing::{self, Panel};
 use scenario::{MAX_FILE_BYTES, Opened, Saved, Text};
 use sim::Millis;
 use text::text;
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
-use view::export::svg::svg;
+use view::guide::Verdict;
+use view::picture::{Detail, Focus, Size, compose, look_alike};
 use view::state::timeline::Frame;
 use view::words::narration::Names;
 
@@ -66,7 +68,7 @@ pub(crate) enum AddressMsg {
 /// What a world can be exported as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Export {
-    /// The matrix as a picture of lines.
+    /// The picture as a vector image.
     Svg,
     /// The same in pixels.
     Png,
@@ -128,6 +130,8 @@ pub(crate) struct Share {
     pub(crate) no_link: Option<Text>,
     /// The address for people, if there is one.
     pub(crate) address: Option<String>,
+    /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
+    pub(crate) posters: [String; 2],
     /// Which world is exported.
     pub(crate) world: usize,
     /// What was pasted.
@@ -151,9 +155,10 @@ impl Model {
                 self.playback.clock.playing = Playing::Paused;
                 self.make_link();
                 let saved = self.saved();
-                let page = &self.share.page;
+                let page = self.lab_address();
                 self.share.address = saved.query().map(|query| format!("{page}{query}"));
                 (self.share.copied, self.share.refused) = (None, None);
+                self.share.posters = [self.poster(640, 280), self.poster(300, 560)];
                 self.share.is_open = true;
                 effects.push(Effect::ShowDialog(SHARE));
             }
@@ -221,6 +226,15 @@ impl Model {
         Update { redraw: true, effects }
     }
 
+    /// The page for short addresses. The front page would read them as those of the first release.
+    fn lab_address(&self) -> String {
+        let page = &self.share.page;
+        match self.screen.root.as_ref().zip(page.match_indices('/').nth(2)) {
+            Some((root, (path, _))) => format!("{}{root}lab/", &page[..path]),
+            None => page.clone(),
+        }
+    }
+
     fn make_link(&mut self) {
         if self.run().is_under_way() {
             self.runs.shown.capture();
@@ -239,6 +253,24 @@ impl Model {
         Saved { scenario, record, looked_at }
     }
 
+    /// The moment that is shown, as an SVG file. It has two clusters if they differ and fit.
+    fn poster(&self, width: u32, height: u32) -> String {
+        let (lang, detail) = (self.lang, Detail::default());
+        let differ = 1 < self.frame.worlds.len() && !look_alike(self.world(0), self.world(1));
+        let (count, width) = if differ && height < width { (2, width / 2) } else { (1, width) };
+        let views: Vec<_> = (0..count).map(|world| (self.world(world), &detail)).collect();
+        let pictures = compose(&views, &Focus::default(), Size { width, height });
+        let panel = |(world, picture): (usize, _)| {
+            let release = self.runs.shown.knobs()[world].0;
+            let release = release.map_or(lang.text("release-custom"), sim::Release::name);
+            let health = Verdict::of(self.world(world)).health.text(lang);
+            let heading = format!("TiKV {release} · {health}");
+            Panel { heading, picture: Rc::new(picture), sentence: String::new() }
+        };
+        let panels: Vec<_> = pictures.into_iter().enumerate().map(panel).collect();
+        drawing::svg_file("", &panels, lang)
+    }
+
     /// The chosen world at the moment that is shown, as a file for others.
     fn export(&self, what: Export) -> Effect {
         let world = self.share.world.min(self.frame.worlds.len() - 1);
@@ -253,8 +285,10 @@ impl Model {
         let release = self.runs.shown.knobs()[world].0.map_or("", sim::Release::name);
         let title = format!("{} · TiKV {release}", title.get(lang));
         let (kind, text) = match what {
-            Export::Svg => ("image/svg+xml", svg(view, &title, lang)),
-            Export::Png => return Effect::SavePng { name, svg: svg(view, &title, lang) },
+            Export::Svg => ("image/svg+xml", drawing::export(view, &title, lang)),
+            Export::Png => {
+                return Effect::SavePng { name, svg: drawing::export(view, &title, lang) };
+            }
             Export::Mermaid => {
                 let from = Millis(to.0.saturating_sub(STRETCH_MS));
                 ("text/plain", mermaid(events, from, to, &names, lang))

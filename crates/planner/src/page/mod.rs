@@ -2,6 +2,7 @@
 //! table, and what to type.
 
 pub mod live;
+mod marks;
 mod rows;
 
 use std::cmp::Reverse;
@@ -16,12 +17,11 @@ use plan::{Forecast, Plan, Problem, Progress, Snapshot, Verdict, report};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{Lang, text};
-use view::replicas::Mark;
+use view::picture::Mark;
 use yew::{Html, classes, html};
 
-use ::figure::figure;
-use ::figure::marks;
-use ::figure::terms;
+use figure::{drawing, terms};
+use marks::Members;
 use rows::{Column, Rows, TableGroup};
 
 /// How many Regions are named on the page. All are in what `regionscope plan --json` prints.
@@ -71,7 +71,7 @@ impl Page<'_> {
         html! {
             <>
                 { above }
-                <div class={classes!("halves", is_lost.then_some("halves-2"))}>
+                <div class={classes!("summaries", is_lost.then_some("paired"))}>
                     { self.members() }
                     if is_lost { { self.losses() } }
                 </div>
@@ -268,10 +268,9 @@ impl Page<'_> {
     /// Where the tables have their members now.
     fn members(&self) -> Html {
         let Page { plan, rows, lang, .. } = self;
-        let count = format!("stores-{}", rows.columns.len());
         let lost = plan.regions.lost();
         html! {
-            <div class={classes!("half", "first", count)}>
+            <div class="summary members">
                 <table>
                     <caption>
                         <span>{ lang.text(match self.begun() {
@@ -370,8 +369,9 @@ impl Page<'_> {
                 { self.name(row) }
                 { for row.marks.iter().enumerate().map(|(at, mark)| {
                     let is_tiflash = self.rows.columns[at].is_tiflash;
-                    let is_meant = is_hit && *mark == Mark::Dead && !is_tiflash;
-                    figure::cell(*mark, self.column(at), is_meant, None, self.lang)
+                    let is_meant = is_hit && *mark == Members::Dead && !is_tiflash;
+                    let class = classes!(self.column(at), is_meant.then_some("meant"));
+                    html! { <td {class}>{ mark.in_cell(self.lang) }</td> }
                 }) }
             </tr>
         }
@@ -469,7 +469,7 @@ impl Page<'_> {
     }
 
     fn sentence(&self) -> Html {
-        let Page { snapshot, plan, rows, lang, .. } = self;
+        let Page { snapshot, plan, lang, .. } = self;
         let sets = commands::sets(snapshot, plan);
         let count = plan.regions.lost();
         let sentence = match (sets.len(), sets.first().map(Vec::len)) {
@@ -478,10 +478,7 @@ impl Page<'_> {
             (_, Some(1)) => text!(*lang, "plan-page-either-gives", count),
             (_, Some(_)) => text!(*lang, "plan-page-together-give", count),
         };
-        let helpful = self.helpful();
-        let is_meant = |column: &Column| column.stores.iter().any(|store| helpful.contains(store));
-        let is_meant: Vec<bool> = rows.columns.iter().map(is_meant).collect();
-        figure::placed(html! { { sentence } }, &is_meant)
+        html! { <p class="helpful">{ sentence }</p> }
     }
 
     /// What a recovery would cost the tables.
@@ -493,7 +490,7 @@ impl Page<'_> {
             text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
         };
         html! {
-            <div class="half second losses">
+            <div class="summary losses">
                 <table>
                     <caption>
                         <span>{ lang.text("plan-page-if-gone") }</span>{ " " }
@@ -551,19 +548,14 @@ impl Page<'_> {
         if is_emptied {
             return html! { <td>{ self.lang.text("plan-page-tiflash-empty") }</td> };
         }
-        let (mark, class) = match repair {
-            TiflashRepair::Nothing => (Mark::TiFlash(4), "whole"),
-            TiflashRepair::Reset => (Mark::TiFlash(2), "whole"),
-            TiflashRepair::ResetAndWait | TiflashRepair::Unknown => (Mark::Dead, "broken"),
-            TiflashRepair::NotSimulated => (Mark::Nothing, ""),
+        let mark = match repair {
+            TiflashRepair::Nothing | TiflashRepair::Reset => Some(Mark::Learner),
+            TiflashRepair::ResetAndWait | TiflashRepair::Unknown => Some(Mark::Dead),
+            TiflashRepair::NotSimulated => None,
         };
         html! {
-            <td class={classes!("tiflash-after", class)}>
-                { for mark.glyph().map(|glyph| html! {
-                    <svg class="mark" viewBox="0 0 24 24" aria-hidden="true">
-                        <use href={format!("#mark-{}", glyph.name)} />
-                    </svg>
-                }) }
+            <td class="tiflash-after">
+                { for mark.map(drawing::icon) }
                 { report::repair(repair, self.lang) }
             </td>
         }
@@ -595,10 +587,10 @@ impl Page<'_> {
     /// The meaning of the marks, and that stores can be ticked.
     fn legend(&self) -> Html {
         let lang = self.lang;
-        let marks = [Mark::Replica, Mark::TiFlash(4), Mark::Dead];
+        let marks = [Members::Replica, Members::TiFlash, Members::Dead];
         html! {
-            <p class="legend">
-                { for marks.into_iter().map(|mark| marks::explained(mark, lang)) }
+            <p class="summary-legend">
+                { for marks.into_iter().map(|mark| mark.in_legend(lang)) }
                 <span>{ lang.text("plan-page-tick") }</span>
             </p>
         }

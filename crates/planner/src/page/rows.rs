@@ -7,9 +7,9 @@ use plan::tables::TableIds;
 use plan::{Forecast, Plan, Snapshot};
 use sim::region::PeerRole;
 use sim::{StoreId, TableId};
-use view::replicas::Mark;
 
 use super::is_tiflash;
+use super::marks::Members;
 
 /// How many stores get a column of their own.
 const MOST_COLUMNS: usize = 14;
@@ -35,7 +35,7 @@ pub(super) struct Column {
 pub(super) struct TableGroup {
     pub(super) tables: Vec<TableId>,
     /// What they have in each column.
-    pub(super) marks: Vec<Mark>,
+    pub(super) marks: Vec<Members>,
     /// How many Regions each has, how many of them cannot elect a leader, and how many a recovery
     /// replaces by empty ones.
     pub(super) regions: usize,
@@ -83,19 +83,19 @@ impl Rows {
         }
         let ids = TableIds::of(snapshot);
         // Those of Regions that belong to no table are under `None`.
-        let mut marks: BTreeMap<Option<TableId>, Vec<Mark>> = BTreeMap::new();
+        let mut marks: BTreeMap<Option<TableId>, Vec<Members>> = BTreeMap::new();
         for region in snapshot.with_ranges() {
             let tables = ids.of_region(region);
             let outside = tables.is_empty().then_some(None);
             for table in tables.iter().copied().map(Some).chain(outside) {
                 let marks =
-                    marks.entry(table).or_insert_with(|| vec![Mark::Nothing; columns.len()]);
+                    marks.entry(table).or_insert_with(|| vec![Members::None; columns.len()]);
                 for peer in &region.peers {
                     let Some(at) = column_of.get(&peer.store) else { continue };
                     let mark = match (columns[*at].is_failed, peer.role) {
-                        (true, _) => Mark::Dead,
-                        (false, PeerRole::Learner) if columns[*at].is_tiflash => Mark::TiFlash(4),
-                        (false, _) => Mark::Replica,
+                        (true, _) => Members::Dead,
+                        (false, PeerRole::Learner) if columns[*at].is_tiflash => Members::TiFlash,
+                        (false, _) => Members::Replica,
                     };
                     marks[*at] = marks[*at].max(mark);
                 }
@@ -111,7 +111,7 @@ fn rows(
     snapshot: &Snapshot,
     plan: &Plan,
     forecasts: &[Forecast],
-    mut marks: BTreeMap<Option<TableId>, Vec<Mark>>,
+    mut marks: BTreeMap<Option<TableId>, Vec<Members>>,
 ) -> Vec<TableGroup> {
     let forecasts = || forecasts.iter().filter(|forecast| forecast.has_tiflash());
     let names = &snapshot.table_names;

@@ -1,0 +1,126 @@
+//! The header of every page, static or live.
+
+use text::Lang;
+use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
+
+/// The header's style sheet.
+pub const HEADER_CSS: &str = include_str!("../assets/header.css");
+
+/// A part of the site. Every site has all of them, including one made for a single scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Section {
+    /// The live cluster with suggestions.
+    Playground,
+    /// The list of incidents, and their stories.
+    Incidents,
+    /// The planner for a real cluster.
+    Plan,
+    /// The playground with its instruments open.
+    Lab,
+}
+
+impl Section {
+    const ALL: [Section; 4] = [Self::Playground, Self::Incidents, Self::Plan, Self::Lab];
+
+    /// Its address, relative to the site's root.
+    pub fn path(self, lang: Lang) -> String {
+        let page = match self {
+            Self::Playground => "playground.html",
+            Self::Incidents => "incidents/index.html",
+            Self::Plan => "plan.html",
+            Self::Lab => return format!("lab/?lang={}", &lang.tag()[..2]),
+        };
+        format!("{}{page}", folder(lang))
+    }
+
+    /// Its name in the navigation.
+    pub fn name(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Self::Playground => "header-playground",
+            Self::Incidents => "header-incidents",
+            Self::Plan => "site-plan",
+            Self::Lab => "header-lab",
+        })
+    }
+}
+
+/// The folder of a language's pages.
+pub fn folder(lang: Lang) -> &'static str {
+    match lang {
+        Lang::En => "",
+        Lang::Zh => "zh/",
+    }
+}
+
+/// The language that the header offers on a page in `lang`.
+pub fn other_language(lang: Lang) -> Lang {
+    match lang {
+        Lang::En => Lang::Zh,
+        Lang::Zh => Lang::En,
+    }
+}
+
+/// The properties of [`SiteHeader`].
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The page's language.
+    pub lang: Lang,
+    /// The path to the site's root. A single file has none, and so no links.
+    pub root: Option<AttrValue>,
+    /// The section that the page belongs to.
+    pub current: Section,
+    /// The address of this page in the other language.
+    #[prop_or_default]
+    pub translation: Option<AttrValue>,
+    /// Changes the language of a live page, which has no `translation`.
+    #[prop_or_default]
+    pub onlanguage: Callback<Lang>,
+    /// Reports a click on a section. A live page can prevent the default and keep its run.
+    #[prop_or_default]
+    pub onsection: Callback<(Section, MouseEvent)>,
+    /// The page's own controls, after the navigation.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// The name of the site, its navigation and the page's controls, in one row.
+#[component]
+pub fn SiteHeader(props: &Props) -> Html {
+    let (lang, other) = (props.lang, other_language(props.lang));
+    // Without `lang`, the English front page follows the browser's language.
+    let home = props.root.as_ref().map(|root| match lang {
+        Lang::En => format!("{root}index.html?lang=en"),
+        Lang::Zh => format!("{root}{}index.html", folder(lang)),
+    });
+    let link = |section: Section| {
+        Some(html! {
+            <a href={format!("{}{}", props.root.as_ref()?, section.path(lang))}
+                aria-current={(section == props.current).then_some("true")}
+                onclick={props.onsection.reform(move |event| (section, event))}>
+                { section.name(lang) }
+            </a>
+        })
+    };
+    // The lab's page holds a header for each language until the simulation has loaded.
+    let id = format!("site-nav-{}", lang.tag());
+    html! {
+        <header class="site-header">
+            <a class="site-name" href={home}>{ "RegionScope" }</a>
+            <button type="button" class="site-menu" popovertarget={id.clone()}>
+                { lang.text("header-menu") }
+            </button>
+            <nav {id} popover="auto" aria-label={lang.text("header-site")}>
+                { for Section::ALL.into_iter().filter_map(link) }
+                if let Some(href) = &props.translation {
+                    <a {href} lang={other.tag()} hreflang={other.tag()}>{ other.own_name() }</a>
+                } else {
+                    <button type="button" lang={other.tag()} data-testid="other-language"
+                        onclick={props.onlanguage.reform(move |_| other)}>
+                        { other.own_name() }
+                    </button>
+                }
+            </nav>
+            <div class="site-controls">{ props.children.clone() }</div>
+        </header>
+    }
+}

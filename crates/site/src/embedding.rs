@@ -1,0 +1,142 @@
+//! The embed dialog, for stories and for runs. `embed-dialog.js` opens it.
+
+use figure::Story;
+use figure::header::other_language;
+use text::Lang;
+use view::guide::Kind;
+use yew::{Html, html};
+
+use crate::pages::Place;
+
+/// The values of the parameter `actions`, each with the key of its label.
+const ACTIONS: [(Kind, &str); 8] = [
+    (Kind::Switch, "embedding-action-switch"),
+    (Kind::Fail, "embedding-action-fail"),
+    (Kind::Recovery, "embedding-action-recovery"),
+    (Kind::Tiflash, "embedding-action-tiflash"),
+    (Kind::Scale, "embedding-action-scale"),
+    (Kind::Write, "embedding-action-write"),
+    (Kind::Pd, "embedding-action-pd"),
+    (Kind::Region, "embedding-action-region"),
+];
+
+/// All values of the parameter `actions`, for the scripts that check it.
+pub(crate) fn action_names() -> String {
+    ACTIONS.map(|(kind, _)| kind.name()).join(",")
+}
+
+/// The section of a story's page that opens the dialog.
+pub(crate) fn section(story: &Story, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let steps = story.moments.iter().zip(1..).map(|(moment, step): (_, usize)| {
+        (step.to_string(), format!("{step}. {}", moment.title.get(lang)))
+    });
+    let languages = [lang, other_language(lang)];
+    let languages = languages.map(|one| (one.tag()[..2].to_owned(), one.own_name().to_owned()));
+    let releases = story.releases.pair().map(|[first, second]| {
+        let options = [("", first), (second.name(), second)];
+        options.map(|(value, release)| (value.to_owned(), figure::release(release, lang)))
+    });
+    let choices = html! {
+        <>
+            { select("step", lang.text("embedding-step"), steps) }
+            { select("lang", lang.text("embedding-language"), languages) }
+            { for releases.map(|all| select("release", lang.text("embedding-release"), all)) }
+        </>
+    };
+    html! {
+        <section class="embedding" id="embed">
+            <h2>{ lang.text("embedding-title") }</h2>
+            <p>{ lang.text("embedding-story-hint") }</p>
+            <button type="button" hidden=true aria-haspopup="dialog" data-embed={story.id.clone()}
+                data-en={story.title.get(Lang::En).to_owned()}
+                data-zh={story.title.get(Lang::Zh).to_owned()}>
+                { lang.text("embedding-open") }
+            </button>
+            { dialog(choices, lang, place.address) }
+            <script type="module" src={place.asset("embed-dialog.js")}></script>
+        </section>
+    }
+}
+
+/// The dialog for a run, which the app's Share dialog opens.
+pub(crate) fn run_dialog(lang: Lang, address: Option<&str>) -> Html {
+    let starts = [("", "embedding-start-moment"), ("healthy", "embedding-start-healthy")];
+    let choices = html! {
+        <>
+            // The picture is drawn in the language of the page.
+            <input type="hidden" name="lang" value={&lang.tag()[..2]} />
+            { select("start", lang.text("embedding-start"), translated(starts, lang)) }
+            { checkbox("poster", "1", lang.text("embedding-poster")) }
+        </>
+    };
+    dialog(choices, lang, address)
+}
+
+fn dialog(choices: Html, lang: Lang, address: Option<&str>) -> Html {
+    let themes = [
+        ("", "embedding-theme-system"),
+        ("light", "embedding-theme-light"),
+        ("dark", "embedding-theme-dark"),
+    ];
+    let actions = ACTIONS.map(|(kind, key)| checkbox("actions", kind.name(), lang.text(key)));
+    let columns = [("wide", "embedding-column-wide"), ("narrow", "embedding-column-narrow")];
+    html! {
+        <template data-embed-dialog={lang.tag()}>
+            <dialog class="embed-dialog" aria-label={lang.text("embedding-title")}
+                data-address={address.map(str::to_owned)}>
+                <form method="dialog">
+                    <h2>{ lang.text("embedding-title") }</h2>
+                    <button>{ lang.text("close") }</button>
+                </form>
+                <form class="embed-choices">
+                    { choices }
+                    { select("theme", lang.text("embedding-theme"), translated(themes, lang)) }
+                    { select("column", lang.text("embedding-column"), translated(columns, lang)) }
+                    <fieldset>
+                        <legend>{ lang.text("embedding-actions") }</legend>
+                        { for actions }
+                    </fieldset>
+                </form>
+                <iframe title={lang.text("embedding-preview")} height="420"></iframe>
+                <div class="embed-codes">
+                    { code("html", lang.text("embedding-html"), lang) }
+                    { code("markdown", lang.text("embedding-markdown"), lang) }
+                </div>
+            </dialog>
+        </template>
+    }
+}
+
+fn translated<const N: usize>(
+    options: [(&str, &'static str); N],
+    lang: Lang,
+) -> [(String, String); N] {
+    options.map(|(value, key)| (value.to_owned(), lang.text(key).to_owned()))
+}
+
+fn select(
+    name: &'static str,
+    label: &'static str,
+    options: impl IntoIterator<Item = (String, String)>,
+) -> Html {
+    let option = |(value, shown): (String, String)| html! { <option {value}>{ shown }</option> };
+    html! {
+        <label>{ label }<select {name}>{ for options.into_iter().map(option) }</select></label>
+    }
+}
+
+fn checkbox(name: &'static str, value: &'static str, label: &'static str) -> Html {
+    html! { <label><input type="checkbox" {name} {value} checked=true />{ label }</label> }
+}
+
+fn code(name: &'static str, label: &'static str, lang: Lang) -> Html {
+    html! {
+        <div>
+            <label>{ label }<textarea {name} readonly=true rows="3" /></label>
+            <button type="button">{ lang.text("plan-page-copy") }</button>
+            <output data-copied={lang.text("plan-page-copied")}
+                data-failed={lang.text("site-not-copied")}></output>
+        </div>
+    }
+}

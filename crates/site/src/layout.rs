@@ -1,0 +1,60 @@
+//! The header and the footer of the static pages.
+
+use figure::Story;
+use figure::header::{Section, SiteHeader, other_language};
+use yew::{Html, html};
+
+use crate::pages::Place;
+
+/// The header of the page of this name.
+pub(crate) fn header(current: Section, name: &str, place: Place<'_>) -> Html {
+    let Place { lang, root, .. } = place;
+    let translation = place.to(other_language(lang), name);
+    html! { <SiteHeader {lang} {root} {current} {translation} /> }
+}
+
+/// A story or the list of incidents, between header and footer.
+pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    html! {
+        <>
+            { header(Section::Incidents, name, place) }
+            { main }
+            <footer>
+                <button type="button" class="offline" hidden=true
+                    data-done={lang.text("site-is-offline")}
+                    data-working={lang.text("site-downloading")}
+                    data-failed={lang.text("site-offline-failed")} aria-live="polite">
+                    { lang.text("site-offline") }
+                </button>
+                <script type="module" src={place.asset("offline-button.js")}></script>
+                <p>{ lang.text("site-simulated") }</p>
+                if let Some((name, href)) = story.and_then(|story| issue(&story.id)) {
+                    <p class="source">{ lang.text("site-source") }<a {href}>{ name }</a></p>
+                }
+            </footer>
+        </>
+    }
+}
+
+/// The name and address of the issue that an incident is named after.
+pub(crate) fn issue(id: &str) -> Option<(String, String)> {
+    let (repository, number) = id.split_once('-')?;
+    let is_issue = ["tikv", "pd"].contains(&repository) && number.parse::<u32>().is_ok();
+    is_issue.then(|| {
+        let address = format!("https://github.com/tikv/{repository}/issues/{number}");
+        (format!("{repository}#{number}"), address)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_incident_named_after_an_issue_links_to_it() {
+        let address = |id| issue(id).map(|(_, address)| address);
+        assert_eq!(address("pd-5044").as_deref(), Some("https://github.com/tikv/pd/issues/5044"));
+        assert_eq!(address("cache-masks-the-change"), None);
+    }
+}

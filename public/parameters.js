@@ -1,0 +1,37 @@
+// Turns the parameters of the address into attributes of <html>, which the app and the poster read.
+// This is a classic script, so that it runs before the first paint.
+(() => {
+  const { dataset } = document.documentElement;
+  // Changing the address would cancel the forwarding.
+  if ("leaving" in dataset) return;
+  const address = new URL(location.href);
+  const query = address.searchParams;
+
+  // In the single file, scripts have `data:` addresses and there is no site.
+  const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
+  if (src.startsWith("http")) dataset.root = new URL("..", src).pathname;
+  if (query.get("embed") === "1") dataset.mode = "embed";
+  for (const name of ["actions", "touch", "open", "side"]) {
+    const value = query.get(name);
+    if (value !== null) dataset[name] = value;
+  }
+  const theme = query.get("theme");
+  if (theme === "light" || theme === "dark") dataset.theme = theme;
+  const lang = query.get("lang");
+  if (lang === "en" || lang === "zh") dataset.lang = lang;
+
+  // The poster shows the start of the playground, and must not stand in for another run.
+  const isOtherRun =
+    /^#v\d+\./.test(address.hash) ||
+    (query.get("incident") ?? "playground") !== "playground" ||
+    ["a", "at", "seed"].some((name) => query.has(name));
+  if (isOtherRun) dataset.asked = "";
+
+  dataset.query = address.search;
+  // An embed keeps its parameters: after a reload it must still be the same embed.
+  const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "side", "theme", "lang"];
+  if (used.some((name) => query.has(name))) {
+    for (const name of used) query.delete(name);
+    history.replaceState(null, "", address);
+  }
+})();

@@ -1,0 +1,157 @@
+//! Pages that start as a poster: the front page, and live clusters in other pages.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+use site::Files;
+use tests::page::{ENTER, elapsed, wait_for_text};
+use tests::{browser::Browser, engine::Engine, site::Site};
+
+/// A store's switch in the running app.
+fn switch(store: u32, is_on: bool) -> String {
+    format!("[data-testid=live] [data-target='switch:{store}'][aria-checked={is_on}]")
+}
+
+/// Clicks a store's switch in the size of the poster that is shown.
+fn click_on_poster(browser: &Browser, store: u32) -> Result<()> {
+    browser.find(".poster .picture")?;
+    let shown = "return [...document.querySelectorAll('.poster-size')]
+        .find(size => size.offsetHeight).dataset.size";
+    let size = browser.execute(shown, &[])?;
+    browser.find(&format!("[data-size={size}] [data-target='switch:{store}']"))?.click()
+}
+
+fn wait_ms(browser: &Browser, ms: u32) -> Result<()> {
+    let wait = "return new Promise(done => setTimeout(done, arguments[0]))";
+    browser.execute(wait, &[json!(ms)]).map(drop)
+}
+
+fn has_loaded_wasm(browser: &Browser) -> Result<bool> {
+    let script = "return performance.getEntries().some(({ name }) => name.endsWith('.wasm'))";
+    Ok(browser.execute(script, &[])? == true)
+}
+
+fn value(browser: &Browser, selector: &str) -> Result<String> {
+    Ok(browser.find(selector)?.property("value")?.as_str().context("it is a field")?.to_owned())
+}
+
+#[test]
+fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()> {
+    if Engine::asked_for()? != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    let browser = Browser::blank("early-click")?;
+    let source = "const held = new Promise(done => window.release = done), get = fetch;
+        window.fetch = (...request) => held.then(() => get(...request));";
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
+    browser.visit("../")?;
+    for store in [1, 2, 502, 2] {
+        click_on_poster(&browser, store)?;
+    }
+    wait_for_text(&browser, ".poster-status", "Your click will be applied")?;
+    let boxes = "return ['header nav', '.picture-box', '.screen-time']
+        .map(part => document.querySelector(part).getBoundingClientRect())
+        .map(({ x, y, width, height }) => [x, y, width, height].map(Math.round))";
+    let before = browser.execute(boxes, &[])?;
+    browser.execute("release()", &[])?;
+    for (store, is_on) in [(1, false), (502, false), (2, true)] {
+        browser.find(&switch(store, is_on))?;
+    }
+    browser.find("[data-target='switch:2']:focus")?;
+    let after = browser.execute(boxes, &[])?;
+    ensure!(before == after, "the layout moved from {before} to {after}");
+    Ok(())
+}
+
+#[test]
+fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Result<()> {
+    let (site, documentation) = (Site::start()?, Site::start()?);
+    let root = site.address();
+    let page = format!(
+        "<!doctype html><link rel=icon href=data:,><script src={root}embed.js defer></script>
+        <p style=width:700px><a href={root}live.html?actions=switch,write&lang=zh>Try it</a>
+        <p style=height:4000px>This <a href={root}live.html>link</a> stays a link."
+    );
+    documentation.publish(Files::from([("index.html".to_owned(), page.into())]));
+    let browser = Browser::blank("embeds")?;
+    browser.go(&documentation.address())?;
+    browser.within("iframe", || {
+        let offers_only_writes = || {
+            browser.find("[data-touch='action:write']")?;
+            ensure!(browser.count(".action-others button")? == 1, "other actions are offered");
+            Ok(())
+        };
+        browser.find(".poster:lang(zh)")?;
+        wait_ms(&browser, 1000)?;
+        ensure!(!has_loaded_wasm(&browser)?, "the simulation loads before a touch");
+        offers_only_writes()?;
+        click_on_poster(&browser, 1)?;
+        browser.find(&switch(1, false))?;
+        ensure!(has_loaded_wasm(&browser)?, "the test does not see downloads");
+        offers_only_writes()
+    })?;
+    ensure!(browser.count("iframe")? == 1, "a link in a sentence became a frame");
+
+    let now = || browser.within("iframe", || elapsed(&browser));
+    browser.execute("scrollTo(0, 3000)", &[])?;
+    wait_ms(&browser, 1000)?;
+    let paused = now()?;
+    wait_ms(&browser, 1500)?;
+    ensure!(now()? == paused, "time passes out of sight");
+    browser.execute("scrollTo(0, 0)", &[])?;
+    browser.wait_until("time passing again", || Ok(now()? != paused))?;
+
+    // Leaving a page is one more occasion to save.
+    browser.go(&format!("{root}live.html"))?;
+    let stored = "return (async () => [localStorage.length, sessionStorage.length,
+        (await navigator.serviceWorker?.getRegistrations() ?? []).length])()";
+    let stored = browser.execute(stored, &[])?;
+    ensure!(stored == json!([0, 0, 0]), "local and session entries, and workers: {stored}");
+    let errors = browser.console_errors()?;
+    ensure!(errors.is_empty(), "on the console: {errors:#?}");
+    Ok(())
+}
+
+#[test]
+fn a_run_of_the_playground_is_shared_and_embedded() -> Result<()> {
+    let browser = Browser::blank("embeds-share")?;
+    browser.visit("../")?;
+    browser.find(&switch(2, true))?.click()?;
+    browser.find(&switch(2, false))?;
+    browser.test_id("open-share")?.click()?;
+    let link = value(&browser, "#share-link")?;
+    browser.find("[data-embed]")?.send_keys(ENTER)?;
+    browser.find(".embed-dialog [value=fail]")?.click()?;
+    let preview = ".embed-dialog iframe[src*='actions=switch,recovery']";
+    browser.within(preview, || {
+        browser.find(".poster-cover img:not([hidden])")?;
+        ensure!(!has_loaded_wasm(&browser)?, "the simulation loads before a touch");
+        browser.find(".poster-cover .poster-start")?.send_keys(ENTER)?;
+        browser.find(&switch(2, false))?;
+        ensure!(browser.count("[data-touch='action:fail']")? == 0, "failures are offered");
+        Ok(())
+    })?;
+    let address = browser.find(preview)?.attribute("src")?.unwrap_or_default();
+    let code = value(&browser, ".embed-dialog [name=html]")?;
+    ensure!(code.contains(&address.replace('&', "&amp;")), "the code is not the preview's: {code}");
+
+    let reader = Browser::blank("embeds-reader")?;
+    reader.go(&link)?;
+    reader.find(&format!("[data-mode=playground] {}", switch(2, false))).map(drop)
+}
+
+#[test]
+fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
+    let browser = Browser::blank("embeds-wrong")?;
+    browser.visit("../live.html?actions=switch,<b>&theme=blue&open=x&incident=y#poster=AAAA")?;
+    for expected in [
+        "actions=<b>. Expected: switch, fail",
+        "theme=blue. Expected: light, dark",
+        "open=x. Expected: the ID of a Region",
+        "incident=y. Expected:",
+        "poster. Expected: the complete code",
+    ] {
+        wait_for_text(&browser, ".parameter-problems:not([hidden])", expected)?;
+    }
+    Ok(())
+}
