@@ -29,6 +29,7 @@ mod pd_unsafe_recovery;
 mod plan_advice;
 mod plan_commands;
 mod plan_page;
+mod playground;
 mod precheck;
 mod refusals;
 mod scripts;

@@ -1,7 +1,13 @@
 //! The incidents that come with the program, and the clusters in which nothing has happened. Their
 //! files are in `incidents/` and `clusters/`, one a scenario.
 
+use commands::{Request, Wait};
+use sim::Millis;
+
 use crate::file::{Scenario, Text};
+
+/// The ID of the cluster on the front page.
+pub const PLAYGROUND: &str = "playground";
 
 /// A scenario that comes with the program.
 struct Incident {
@@ -37,7 +43,20 @@ const INCIDENTS: &[Incident] = scenarios![
 ];
 
 /// Clusters to begin with: nothing is done in them but what somebody does.
-const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster"];
+const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster", "playground"];
+
+impl Scenario {
+    /// When the playground's warm-up ends; `None` for other scenarios. The warm-up is its only
+    /// step, and is played before the cluster is shown.
+    pub fn warm_up(&self) -> Option<Millis> {
+        let (PLAYGROUND, [step]) = (self.id.as_str(), self.steps.as_slice()) else { return None };
+        step.lines.iter().try_fold(Millis::ZERO, |end, line| match line.request {
+            Request::Wait(Wait::For(ms)) => Some(end.after(ms)),
+            Request::Wait(Wait::Until { .. }) => None,
+            Request::Command(_) | Request::Query(_) => Some(end),
+        })
+    }
+}
 
 /// The ids of all incidents, in the order in which they are listed.
 pub fn ids() -> impl Iterator<Item = &'static str> {
@@ -114,7 +133,7 @@ mod tests {
         for (id, title) in clusters() {
             let scenario = load(id).expect("the id is one of the list");
             assert_eq!((scenario.id.as_str(), &scenario.title), (id, &title));
-            assert!(scenario.steps.iter().all(|step| step.optional), "{id}");
+            assert!(!scenario.has_course(), "{id}");
             assert!(has(&scenario), "{id}");
         }
         let mut changed = load("own-cluster").expect("it is in the list");

@@ -1,0 +1,235 @@
+### The guide of the playground: verdicts, sentences, actions and waits
+
+## The verdict
+
+verdict-healthy = Healthy
+verdict-degraded = Degraded
+verdict-unavailable = Unavailable
+verdict-lost = { $count ->
+    [one] { $count } write lost
+   *[other] { $count } writes lost
+}
+verdict-emptied = { $count ->
+    [one] data of { $count } Region lost
+   *[other] data of { $count } Regions lost
+}
+verdict-no-findings = every Region has all its replicas
+verdict-gap = some rows belong to no Region
+verdict-no-majority = { $count ->
+    [one] { $count } Region has no majority
+   *[other] { $count } Regions have no majority
+}
+verdict-no-leader = { $count ->
+    [one] { $count } Region has no working leader
+   *[other] { $count } Regions have no working leader
+}
+verdict-recovering = unsafe recovery is running
+verdict-pd-silent = PD does not respond
+verdict-dead-learners = dead learners block TiFlash for { $tables }
+verdict-tiflash = TiFlash replica missing for { $tables }
+verdict-tiflash-partial = TiFlash replicas incomplete for { $tables }
+verdict-few-replicas = only { $count } of { $wanted } TiKV replicas left
+verdict-dead-members = { $count ->
+    [one] { $count } dead member is still listed
+   *[other] { $count } dead members are still listed
+}
+verdict-store = store { $store } is out of service
+verdict-offline = store { $store } is being scaled in (Offline)
+verdict-unregistered = PD has no record of store { $store }
+verdict-cut = a network link is cut
+verdict-behind = { $count ->
+    [one] { $count } Region has a replica that is behind
+   *[other] { $count } Regions have a replica that is behind
+}
+verdict-unreported = { $count ->
+    [one] PD has no report of { $count } Region
+   *[other] PD has no report of { $count } Regions
+}
+verdict-lookups = store { $from } cannot look up store { $to }
+verdict-tables = { $count } tables
+
+## The headline
+
+guide-intro = A TiKV cluster simulator: break it, and see why.
+guide-headline = { $action }: { $outcome }.
+guide-headline-in = { $action }: in { $release }, { $outcome }.
+guide-stores = { $count ->
+    [one] { $count } store
+   *[other] { $count } stores
+}
+outcome-recovering = PD rebuilds the Regions from what is left
+outcome-no-majority = without a majority, Regions accept no writes
+outcome-electing = writes wait for new leaders
+outcome-lookups = dead members cause endless address lookups
+outcome-orphaned = no dead member is left, but the lookups go on
+outcome-blocked = { $tables } never gets its TiFlash replica
+outcome-dead-learners = writes are back, but dead learners remain
+outcome-degraded = every Region accepts writes
+outcome-healthy = the cluster is healthy
+
+## Actions that were taken, in the headline and on the time line
+
+did-stop = { $stores } stopped
+did-start = { $stores } started
+did-restart = { $stores } restarted
+did-add = { $count ->
+    [one] Store added
+   *[other] { $count } stores added
+}
+did-lose-disk = Disk of { $store } lost
+did-lose-records = PD lost its records
+did-lose-pd-leader = PD leader lost
+did-cut = Links cut
+did-network = Network changed
+did-heal = Links restored
+did-load = Load changed
+did-tiflash = Replicas set to { $count }
+did-write = One write
+did-scale-in = Scale-in of { $store }
+did-split = Region split
+did-remove = { $count ->
+    [one] Removal of a member
+   *[other] Removal of { $count } members
+}
+did-lead = Leader transfer
+did-command = Command run
+did-differ = Releases differ
+
+## The sentence under a cluster: two lines at most
+
+now-healthy = Each row is a Region: a range of a table. Its leader takes every write and copies it to the followers.
+now-healthy-tiflash = Each row is a Region: a range of a table. Its leader copies writes to followers, which vote, and learners, which do not.
+now-repaired = Every Region has all its replicas again, and no dead member is left.
+now-no-lookups = No Region lists a member on a lost store, and no store is looking one up.
+now-event = { $event }.
+now-elected = Store { $store } won the election in Region { $region }: a majority of the voters made it the leader.
+now-new-replica = Region { $region } has a new, empty replica on store { $store }. The leader sends it a snapshot of the data.
+now-snapshot = A snapshot filled the replica of Region { $region } on store { $store }. From here on, it follows the leader's log.
+now-removed = Region { $region } no longer lists a member on store { $store }.
+now-started = Store { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
+now-disconnected = PD has not heard from store { $store } for 20 seconds. It waits for max-store-down-time before it replaces replicas.
+now-down = Store { $store } is Down. PD replaces each of its replicas if another store can take it.
+now-forgotten = PD is back without its records of the stores. Only stores that restart register again.
+now-appended = The leader on store { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
+now-committed = A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
+now-no-majority = A write or an election needs most of a Region's voters, and too few can be reached. Learners have no vote.
+now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
+now-gap = No running store has a Region for some rows, so these cannot be read or written.
+now-pd-silent = Without PD, Raft goes on, but nothing is repaired. A real TiDB would also lack timestamps for transactions.
+now-collect = PD gives up the failed stores, and asks the others which replicas they have and how long their logs are.
+now-destroy = Some TiFlash learners have a newer log than any voter that is left. They cannot lead, so recovery destroys them.
+now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
+now-demote = The forced leaders take the vote from the failed members. The survivors are then a majority again.
+now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
+now-exit-force = The forced leaders step down, and the Regions hold regular elections.
+now-recovery-failed = Unsafe recovery failed, and Regions still have no majority.
+now-learners-left = Recovery destroyed the learners of { $tables } on store { $store }, but left them in the Regions' lists of members.
+now-learners-block = The destroyed learners of { $tables } are still listed on store { $store }. That store is up, so PD keeps them and adds none.
+now-learners-removed = The destroyed learners are no longer members. But { $table } wants more TiFlash replicas than there are TiFlash stores.
+now-tiflash-back = The destroyed learners were taken off the lists of members, so PD could add new ones. TiFlash is back.
+now-tiflash-coming = The TiFlash replica of { $table } is ready once PD sees a working learner for each Region of its rows.
+now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
+now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
+now-store-out = Store { $store } is out of service. Every Region still has a majority of its voters, so writes go on.
+now-offline = Store { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
+now-unregistered = Store { $store } runs, but PD has no record of it and cannot give out its address. A restart registers it again.
+now-replacing = Some Regions lack a replica or list a dead member. PD repairs them one by one, where its rules allow it.
+now-few-stores = Writes work, but too few TiKV stores are left: each replica of a Region needs a store of its own.
+now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
+now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
+now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
+now-no-address = Store { $from } has no address for store { $to }, so it cannot send messages there.
+now-lookup-loud = Store { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
+now-lookup-quiet = Store { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
+now-lookup-orphaned = No Region needs store { $target } any more, yet store { $store } keeps asking PD for its address until it is restarted.
+now-lookup-ended = PD has no record of store { $target }. Store { $store } puts it on its blacklist, and stops asking.
+
+## Actions
+
+choice-stop = Stop { $stores }
+choice-start = Start { $stores }
+choice-restart = Restart { $stores }
+choice-resume = Resume { $stores }
+choice-fail-zone = Fail zone { $zone }
+choice-reconnect = Restore the cut links
+choice-start-pd = Start PD
+choice-stop-pd = Stop PD
+choice-recover = Run unsafe recovery
+choice-tiflash = { $count ->
+    [one] Set { $count } TiFlash replica
+   *[other] Set { $count } TiFlash replicas
+}
+choice-tiflash-again = Set TiFlash replicas again
+choice-add = { $count ->
+    [one] Add a { $engine } store
+   *[other] Add { $count } { $engine } stores
+}
+choice-lose-records = Make PD lose its records
+choice-remove-learners = Remove the dead learners
+choice-write = Write a row
+choice-isolate = Isolate from the network
+choice-lose-disk = Lose the disk
+choice-scale-in = Scale in
+choice-cancel-scale-in = Cancel the scale-in
+choice-split = Split Region { $region }
+choice-remove = Remove this member
+choice-lead = Make it the leader
+bar-fail = Fail something
+bar-recovery = Unsafe recovery
+bar-tiflash = TiFlash replicas
+bar-scale = Add a store
+bar-next = Suggested next:
+bar-watch = Watch what happens…
+bar-start-over = Start over
+bar-no-failure = Every store is running. Unsafe recovery is for stores that have failed for good: stop some first.
+bar-nothing = No action is available here.
+bar-busy = The last action has not finished yet. Let the cluster run for a moment.
+bar-commands = Commands that ran
+guide-more = More
+guide-open-region = Show the Raft log
+guide-refused = Refused
+guide-refused-in = Refused in { $release }
+guide-cached = Store { $from } keeps the address of store { $to } for 60 seconds. If it has to connect after that, it asks PD again.
+
+## Time
+
+awaited-pd = PD has a leader in { $time }
+awaited-recovery = Recovery is running
+awaited-election = Waiting for elections
+awaited-disconnected = Store { $store } is Disconnected in { $time }
+awaited-replicas = Waiting for replicas
+awaited-reports = Waiting for Region reports
+awaited-down = Store { $store } is Down in { $time }
+pace-skip = Skip
+pace-skip-minute = Skip 1 min
+pace-slowed = Slow motion
+pace-resting = Paused while idle
+pace-auto = Auto
+pace-undo = Undo
+
+## Goals of exercises
+
+goal-store-up = Store { $store } is in service (Up)
+goal-store-not-up = Store { $store } is taken out of service
+goal-store-offline = Store { $store } is being scaled in (Offline)
+goal-store-not-offline = Store { $store } is no longer stuck in its scale-in (Offline)
+goal-store-removed = Store { $store } is removed from the cluster (Tombstone)
+goal-store-not-removed = Store { $store } is not marked as removed (Tombstone)
+goal-store-unknown = The cluster does without the lost store { $store }
+goal-store-known = PD has a record of store { $store }
+goal-recovery-failed = Unsafe recovery has failed
+goal-blacklisted = Store { $by } has stopped looking up store { $store }
+goal-dead-peers = { $count ->
+    [one] At least { $count } dead member is listed
+   *[other] At least { $count } dead members are listed
+}
+goal-lookups = { $count ->
+    [one] At least { $count } address lookup has failed
+   *[other] At least { $count } address lookups have failed
+}
+goal-loops = { $count ->
+    [one] At least { $count } needless address lookup repeats
+   *[other] At least { $count } needless address lookups repeat
+}
+goal-leaderless = Some Region has no leader
+goal-not = This is not the case: { $goal }

@@ -1,15 +1,19 @@
-//! The context menu: the actions by group, each with the line that does it.
+//! The context menu: its actions, each with the commands that it runs, or a note such as a refusal.
 
+use scenario::Request;
 use view::control::actions::{Action, Care};
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
 use super::sends;
-use super::{is_for_browser, when};
+use super::{is_for_browser, when, with_code};
 use crate::effects::{self, Focus};
 use crate::model::Msg;
-use crate::model::menu::{Item, Menu, MenuMsg};
+use crate::model::menu::{Item, Menu, MenuMsg, Note};
 use crate::model::overlays::Go;
+
+/// The most commands that are shown under an action.
+const MOST_LINES: usize = 5;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -23,10 +27,10 @@ pub(crate) struct Props {
 /// The open menu. It takes the focus, and gives it back.
 pub(crate) struct MenuBox {
     before: Focus,
-    /// What it was opened for, and where: there it stays when it turns to another thing.
-    opened: (Option<EntityRef>, Option<(i32, i32)>),
-    /// For which thing its place was found: another one's menu is of another size.
-    placed: Option<Option<EntityRef>>,
+    /// What it was opened for: there it stays when it turns to another thing.
+    opened: Option<EntityRef>,
+    /// The name and length of the menu that was placed. Another one has another size.
+    placed: Option<(String, usize)>,
 }
 
 impl Component for MenuBox {
@@ -35,7 +39,7 @@ impl Component for MenuBox {
 
     fn create(ctx: &Context<Self>) -> MenuBox {
         let menu = &ctx.props().menu;
-        MenuBox { before: Focus::now(), opened: (menu.thing, menu.at), placed: None }
+        MenuBox { before: Focus::now(), opened: menu.thing, placed: None }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -47,31 +51,37 @@ impl Component for MenuBox {
                 <section class="menu-box" id="menu-box" data-testid="menu"
                     aria-label={label.clone()}>
                     <p class="menu-name">
-                        <b>{ &menu.name }</b><span class="tag">{ target }</span>
+                        <b>{ &menu.name }</b>
+                        if matches!(menu.items.first(), Some(Item::Act(_))) {
+                            <span class="tag">{ target }</span>
+                        }
                         <button type="button" class="quiet" aria-label={lang.text("close")}
                             onclick={sends(send, MenuMsg::Close.into())}>{ "✕" }</button>
                     </p>
-                    <div class="menu" id="menu" role="menu" tabindex="-1"
-                        aria-label={label}
-                        aria-activedescendant={item_id(menu.active)} onkeydown={when(send, key)}>
-                        { for groups(menu).into_iter().map(|group| {
-                            html! { { section(menu, group, *lang, send) } }
-                        }) }
-                    </div>
-                    { foot(menu, *lang) }
+                    if let Some(shown) = &menu.note {
+                        { note(shown, &menu.name, *lang, send) }
+                    } else {
+                        <div class="menu" id="menu" role="menu" tabindex="0" aria-label={label}
+                            aria-activedescendant={item_id(menu.active)}
+                            onkeydown={when(send, key)}>
+                            { for groups(menu).into_iter().map(|group| {
+                                section(menu, group, *lang, send)
+                            }) }
+                        </div>
+                    }
                 </section>
             </>
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
         let menu = &ctx.props().menu;
-        if first {
+        let shown = Some((menu.name.clone(), menu.items.len()));
+        if self.placed != shown {
+            self.placed = shown;
+            let above = || effects::point_above(menu.place.button.as_ref()?, "menu-box");
+            effects::place("menu-box", self.opened, menu.place.at.or_else(above));
             effects::focus("menu");
-        }
-        if self.placed != Some(menu.thing) {
-            self.placed = Some(menu.thing);
-            effects::place("menu-box", self.opened.0, self.opened.1);
         }
         effects::reveal(&item_id(menu.active));
     }
@@ -89,8 +99,8 @@ fn item_id(at: usize) -> String {
 fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
     let same = |a: &Item, b: &Item| match (a, b) {
         (Item::Act(a), Item::Act(b)) => a.group == b.group,
-        (Item::Turn(..), Item::Turn(..)) => true,
-        (Item::Act(_), Item::Turn(..)) | (Item::Turn(..), Item::Act(_)) => false,
+        (Item::Fitting(_), Item::Open(..)) => true,
+        _ => std::mem::discriminant(a) == std::mem::discriminant(b),
     };
     let mut from = 0;
     let chunks = menu.items.chunk_by(same).map(|chunk| {
@@ -103,23 +113,24 @@ fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
 
 fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callback<Msg>) -> Html {
     let title = match &menu.items[group.start] {
-        Item::Act(action) => action.group.title(lang),
-        Item::Turn(..) => lang.text("menu-also"),
+        Item::Act(action) => Some(action.group.title(lang)),
+        Item::Turn(..) => Some(lang.text("menu-also")),
+        Item::Fitting(_) | Item::Open(..) | Item::More(_) => None,
     };
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
-            <div class="menu-head" aria-hidden="true">{ title }</div>
-            { for group.map(|at| item(menu, at, send)) }
+            if let Some(title) = title { <div class="menu-head" aria-hidden="true">{ title }</div> }
+            { for group.map(|at| item(menu, at, lang, send)) }
         </div>
     }
 }
 
-fn item(menu: &Menu, at: usize, send: &Callback<Msg>) -> Html {
+fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let item = &menu.items[at];
     let is_active = menu.active == at;
     let (idle, severe) = match item {
         Item::Act(Action { idle, care, .. }) => (idle.is_some(), *care == Care::Dangerous),
-        Item::Turn(..) => (false, false),
+        Item::Fitting(_) | Item::Open(..) | Item::More(_) | Item::Turn(..) => (false, false),
     };
     let class = classes!(
         "menu-item",
@@ -129,6 +140,7 @@ fn item(menu: &Menu, at: usize, send: &Callback<Msg>) -> Html {
     );
     html! {
         <div {class} id={item_id(at)} role="menuitem" key={at} tabindex="-1"
+            title={severe.then(|| lang.text("cannot-be-undone"))}
             aria-disabled={idle.then_some("true")}
             onmouseenter={sends(send, MenuMsg::Point(at).into())}
             onclick={sends(send, MenuMsg::Choose(Some(at)).into())}>
@@ -136,24 +148,40 @@ fn item(menu: &Menu, at: usize, send: &Callback<Msg>) -> Html {
             { match item {
                 Item::Act(Action { idle: Some(why), .. }) => html! { <em>{ why }</em> },
                 Item::Act(action) => html! { <code>{ action.request.to_string() }</code> },
-                Item::Turn(..) => html! { <span aria-hidden="true">{ "›" }</span> },
+                Item::Fitting(choice) => lines(&choice.requests),
+                Item::Open(..) => Html::default(),
+                Item::More(_) | Item::Turn(..) => html! { <b aria-hidden="true">{ "›" }</b> },
             } }
         </div>
     }
 }
 
-/// What the item that is pointed at does, in full.
-fn foot(menu: &Menu, lang: Lang) -> Html {
-    let (line, more) = match menu.items.get(menu.active) {
-        Some(Item::Act(action)) => {
-            let is_dangerous = action.care == Care::Dangerous;
-            let danger = if is_dangerous { lang.text("cannot-be-undone") } else { "" };
-            (format!("» {}", action.request), action.idle.unwrap_or(danger))
-        }
-        Some(Item::Turn(..)) | None => (String::new(), ""),
-    };
+fn lines(requests: &[Request]) -> Html {
+    let shown = requests.iter().take(MOST_LINES).map(Request::to_string);
+    let rest = (MOST_LINES < requests.len()).then(|| format!("+{}", requests.len() - MOST_LINES));
+    shown.chain(rest).map(|line| html! { <code>{ line }</code> }).collect()
+}
+
+fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
+    let onkeydown = when(send, |event: KeyboardEvent| {
+        event.stop_propagation();
+        (event.key() == "Escape").then(|| MenuMsg::Close.into())
+    });
     html! {
-        <p class="menu-foot" aria-hidden="true"><code>{ line }</code><span>{ more }</span></p>
+        <div class="menu-note" id="menu" role="alert" tabindex="0" aria-label={name.to_owned()}
+            data-testid="note" {onkeydown}>
+            if let Some((line, answer)) = &note.refused {
+                <code>{ format!("» {line}") }</code>
+                <p class="menu-refusal">{ answer }</p>
+            }
+            <p>{ with_code(&note.text) }</p>
+            if let Some(asked) = note.asked {
+                <button type="button" class="screen-link"
+                    onclick={sends(send, MenuMsg::Explain(asked).into())}>
+                    { lang.text("why") }
+                </button>
+            }
+        </div>
     }
 }
 

@@ -1,219 +1,75 @@
-//! The time bar: undo, play, steps, speeds, bookmarks, branches, and the time line under them.
+//! The time bar: play, the clock, the time line, what the clusters wait for, and Undo.
 
-use sim::Millis;
-use view::Lang;
-use view::words::clock::{Elapsed, WallClock};
-use yew::{Callback, Event, Html, classes, html};
+use view::words::clock::minutes;
+use yew::{Callback, Html, html};
 
 use super::sends;
 use super::time_line::time_line;
-use super::time_marks::TimeMarks;
-use super::when;
-use crate::effects;
-use crate::model::clock::{SPEEDS, Skip};
-use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Notice, Seek, Sheet, Unit, Way};
+use super::time_tools::{icon, time_tools};
+use crate::model::guide::GuideMsg;
+use crate::model::{BranchMsg, Mode, Model, Msg, Notice, Seek};
 
-/// The time bar.
+/// The time bar. In the lab it has a second row.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, at) = (model.lang, model.shown_at());
+    let (word, sign) = match model.playback.clock.is_playing() {
+        true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
+        false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
+    };
     html! {
         <div class="time-bar">
             <div class="transport">
-                { undo(model, send) }
-                { buttons(model, send) }
-                { speeds(model, send) }
-                { clock(model, send) }
-                { extras(model, send) }
-            </div>
-            <TimeMarks lang={model.lang} marks={model.story.marks.clone()}
-                branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.clone()}
-                send={send.clone()} />
-            { time_line(model, send) }
-        </div>
-    }
-}
-
-/// A button that is a sign.
-fn button(
-    word: &'static str,
-    lang: Lang,
-    sign: &'static str,
-    (id, may): (&'static str, bool),
-    send: Callback<yew::MouseEvent>,
-) -> Html {
-    html! {
-        <button type="button" class="icon" title={lang.text(word)} aria-label={lang.text(word)}
-            disabled={!may} data-testid={id} onclick={send}>{ icon(sign) }</button>
-    }
-}
-
-fn undo(model: &Model, send: &Callback<Msg>) -> Html {
-    let (back, again) = (
-        "M7 2 L2 6.5 L7 11 V8 H10 A2.5 2.5 0 0 1 10 13 H6 V15 H10 A4.5 4.5 0 0 0 10 5.5 H7 Z",
-        "M9 2 L14 6.5 L9 11 V8 H6 A2.5 2.5 0 0 0 6 13 H10 V15 H6 A4.5 4.5 0 0 1 6 5.5 H9 Z",
-    );
-    let of = |msg| sends(send, Msg::Branch(msg));
-    let lang = model.lang;
-    html! {
-        <div class="buttons">
-            { button("undo", lang, back, ("undo", model.can_undo()), of(BranchMsg::Undo)) }
-            { button("redo", lang, again, ("redo", model.can_redo()), of(BranchMsg::Redo)) }
-        </div>
-    }
-}
-
-fn buttons(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, unit) = (model.lang, model.playback.unit);
-    let (word, sign) = match model.playback.clock.is_playing() {
-        true => ("pause", icon("M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z")),
-        false => ("play", icon("M4 2.5 L13 8 L4 13.5 Z")),
-    };
-    // Only one button of the page calls for being pressed: while a step is left, the step's.
-    let is_calling = model.runs.on_screen().run().next_step().is_none();
-    let class = classes!("play", is_calling.then_some("primary"));
-    let go = |way| sends(send, Msg::Seek(Seek::Go(unit, way)));
-    let (back, forth) =
-        ("M12 3 L5 8 L12 13 Z M3 3 H5 V13 H3 Z", "M4 3 L11 8 L4 13 Z M11 3 H13 V13 H11 Z");
-    let may = |way| model.recorded(unit, way).is_some();
-    // In the present time can be let pass until the next of these.
-    let may_go_on = model.playback.cursor.is_some()
-        || match unit {
-            Unit::Event | Unit::Tick => true,
-            Unit::Command => !model.runs.on_screen().run().is_idle(),
-            Unit::Failure | Unit::Divergence | Unit::Bookmark => false,
-        };
-    html! {
-        <div class="buttons">
-            { button("step-back-one", lang, back, ("step-back", may(Way::Back)), go(Way::Back)) }
-            <button type="button" {class} data-testid="play"
-                aria-label={lang.text(word)} onclick={sends(send, Msg::TogglePlay)}>
-                { sign }{ lang.text(word) }
-            </button>
-            { button("step-on-one", lang, forth,
-                ("step-event", may_go_on || may(Way::Forth)), go(Way::Forth)) }
-            { units(model, send) }
-        </div>
-    }
-}
-
-/// What one steps by.
-fn units(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let onchange = when(send, |event: Event| {
-        let index: usize = effects::value_of(&event).parse().ok()?;
-        Unit::ALL.get(index).copied().map(Msg::Unit)
-    });
-    html! {
-        <label><span class="unseen">{ lang.text("step-by") }</span>
-            <select {onchange} class="unit" title={lang.text("step-by")}
-                data-testid="step-unit">
-                { for Unit::ALL.into_iter().enumerate().map(|(index, unit)| html! {
-                    <option value={index.to_string()} selected={unit == model.playback.unit}>
-                        { lang.text(unit_word(unit)) }
-                    </option>
-                }) }
-            </select>
-        </label>
-    }
-}
-
-fn unit_word(unit: Unit) -> &'static str {
-    match unit {
-        Unit::Event => "step-by-event",
-        Unit::Tick => "step-by-tick",
-        Unit::Command => "step-by-command",
-        Unit::Failure => "step-by-failure",
-        Unit::Divergence => "step-by-divergence",
-        Unit::Bookmark => "step-by-bookmark",
-    }
-}
-
-/// Bookmarks, branches and the keys.
-fn extras(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let set = model.is_bookmarked();
-    let word = if set { "bookmark-remove" } else { "bookmark-set" };
-    let branches = model.runs.branches().count() + 1;
-    let history = lang.text("history");
-    html! {
-        <div class="buttons">
-            <button type="button" class={classes!("icon", set.then_some("on"))}
-                title={lang.text(word)} aria-label={lang.text(word)} aria-pressed={set.to_string()}
-                data-testid="bookmark"
-                onclick={sends(send, Msg::Bookmark(BookmarkMsg::Toggle))}>
-                { icon("M4 2 H12 V14 L8 10.5 L4 14 Z") }
-            </button>
-            <button type="button" class="icon" title={history} aria-haspopup="dialog"
-                aria-label={format!("{history} ({branches})")} data-testid="history"
-                onclick={sends(send, Msg::Sheet(Some(Sheet::History)))}>
-                { icon("M3 2 H5 V6 H9 V4 L14 7 L9 10 V8 H5 V14 H3 Z") }
-                if 1 < branches { <span class="of-branches">{ branches }</span> }
-            </button>
-            <button type="button" class="icon" title={lang.text("shortcuts")}
-                aria-label={lang.text("shortcuts")} aria-haspopup="dialog" data-testid="keys"
-                onclick={sends(send, Msg::Sheet(Some(Sheet::Keys)))}>{ "?" }</button>
-        </div>
-    }
-}
-
-fn icon(path: &'static str) -> Html {
-    html! {
-        <svg class="glyph" width="14" height="14" viewBox="0 0 16 16" aria-hidden="true">
-            <path d={path} />
-        </svg>
-    }
-}
-
-fn speeds(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let onchange =
-        when(send, |event: yew::Event| effects::value_of(&event).parse().ok().map(Msg::SetSpeed));
-    let skips = model.playback.clock.skip == Skip::Quiet;
-    let boosted = 1.5 < model.playback.clock.boost() && model.playback.clock.is_playing();
-    html! {
-        <div class="speeds">
-            <label><span class="unseen">{ lang.text("speed") }</span>
-                <select {onchange} data-testid="speed">
-                    { for SPEEDS.into_iter().enumerate().map(|(index, speed)| html! {
-                        <option value={index.to_string()}
-                            selected={index == model.playback.clock.speed}>
-                            { speed.label }
-                        </option>
-                    }) }
-                </select>
-            </label>
-            <button type="button" aria-pressed={skips.to_string()} data-testid="skip-quiet"
-                class={classes!("toggle", skips.then_some("on"), boosted.then_some("active"))}
-                onclick={sends(send, Msg::ToggleSkip)}>
-                { icon("M2 3 L8 8 L2 13 Z M8 3 L14 8 L8 13 Z") }{ lang.text("skip-quiet") }
-            </button>
-        </div>
-    }
-}
-
-fn clock(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let at: Millis = model.shown_at();
-    let time = WallClock::at(at).time();
-    html! {
-        <div class="clock">
-            if let Some(percent) = model.runs.shown.replayed() {
-                <span class="tag accent" role="status" data-testid="replaying">
-                    { lang.text("replaying") }{ format!(" {percent} %") }
+                <button type="button" class="play" data-testid="play" aria-label={lang.text(word)}
+                    onclick={sends(send, Msg::TogglePlay)}>{ icon(sign) }</button>
+                <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
+                    { minutes(at.0) }
                 </span>
-            } else if model.playback.cursor.is_some() {
-                <span class="tag warn">{ lang.text("looking-back") }</span>
-                <button type="button" data-testid="to-now"
-                    onclick={sends(send, Msg::Seek(Seek::Now))}>
-                    { lang.text("to-newest") }
+                { time_line(model, send) }
+                <div class="pace" data-testid="pace">{ pace(model, send) }</div>
+                <button type="button" class="screen-link" data-testid="undo"
+                    disabled={!model.can_undo()}
+                    onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
+                    { lang.text("pace-undo") }
                 </button>
-            }
-            if model.notice == Some(Notice::Quiet) {
-                <span class="tag warn" role="status">{ lang.text("paused-quiet") }</span>
-            }
-            <strong data-testid="elapsed" data-ms={at.0.to_string()}>
-                { Elapsed(at).to_string() }
-            </strong>
-            <span class="mute">{ &time[..8] }</span>
+            </div>
+            if model.mode == Mode::Lab { { time_tools(model, send) } }
         </div>
+    }
+}
+
+/// Why time passes as it does, and the button that moves it on.
+fn pace(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, pace, now) = (model.lang, &model.guide.pace, model.shown_at());
+    if let Some(percent) = model.runs.shown.replayed() {
+        return html! {
+            <span role="status" data-testid="replaying">
+                { format!("{} {percent} %", lang.text("replaying")) }
+            </span>
+        };
+    }
+    let skip = |key| Some((key, "skip", Msg::Guide(GuideMsg::Skip)));
+    let (text, button) = if model.playback.cursor.is_some() {
+        (lang.text("looking-back").into(), Some(("to-newest", "to-now", Msg::Seek(Seek::Now))))
+    } else if model.notice == Some(Notice::Quiet) {
+        return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
+    } else if pace.is_slowed(now) && model.follows_events() {
+        (lang.text("pace-slowed").into(), None)
+    } else if let Some(awaited) = pace.awaited.filter(|_| !model.is_opening()) {
+        (awaited.text(now, lang), skip("pace-skip"))
+    } else if model.is_in_exercise() {
+        (String::new(), skip("pace-skip-minute"))
+    } else if pace.is_resting {
+        (lang.text("pace-resting").into(), None)
+    } else {
+        (String::new(), None)
+    };
+    html! {
+        <>
+            <span>{ text }</span>
+            if let Some((key, id, msg)) = button {
+                <button type="button" class="screen-link" data-testid={id}
+                    onclick={sends(send, msg)}>{ lang.text(key) }</button>
+            }
+        </>
     }
 }

@@ -6,11 +6,12 @@ use view::state::timeline::{Mark, MarkKind, Timeline};
 use view::words::clock::{Elapsed, roughly};
 use yew::{Callback, Html, html};
 
+use super::time_labels::labels;
 use super::when;
 use crate::effects;
 use crate::model::branches::BranchRow;
 use crate::model::session::Bookmark;
-use crate::model::{Model, Msg, Seek};
+use crate::model::{Mode, Model, Msg, Seek};
 
 /// The time line is drawn over so many tenths of a unit, whatever its length.
 const TENTHS: u64 = 10_000;
@@ -25,18 +26,20 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
         effects::value_of(&event).parse().ok().map(|place| Msg::Seek(Seek::Place(place)))
     });
     let done = share(place, length);
-    let branches = model.branch_rows();
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
         <div class="time-line">
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-                <rect class="rail" x="0" y="15" width="1000" height="5" rx="2.5" />
-                <rect class="past" x="0" y="15" width={done} height="5" rx="2.5" />
-                { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
-                { for branches.iter().map(|row| fork(row, timeline)) }
-                { for timeline.marks().iter().map(|mark| tick(mark, timeline)) }
-                { for bookmarks.iter().map(|bookmark| flag(bookmark, timeline)) }
+                <rect class="rail" x="0" y="15" width="1000" height="4" />
+                <rect class="past" x="0" y="15" width={done} height="4" />
+                if model.mode == Mode::Lab {
+                    { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
+                    { for model.branch_rows().iter().map(|row| fork(row, timeline)) }
+                    { for timeline.marks().iter().map(|mark| tick(mark, timeline)) }
+                    { for bookmarks.iter().map(|bookmark| flag(bookmark, timeline)) }
+                }
             </svg>
+            { labels(model) }
             <input type="range" min="0" max={length.max(1).to_string()} step="1"
                 value={place.to_string()} {oninput} data-testid="scrubber"
                 aria-label={lang.text("time-line")}

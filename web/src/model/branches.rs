@@ -7,6 +7,7 @@ use sim::Millis;
 use super::advice::Search;
 use super::clock::Playing;
 use super::console::answers;
+use super::guide::history::continues_action;
 use super::journal::Section;
 use super::runs::SavedRun;
 use super::session::{OnReady, Session};
@@ -56,8 +57,7 @@ impl Model {
                     return self.branch(BranchMsg::Switch(number));
                 }
                 let record = self.runs.shown.record().into_owned();
-                let is_action = |input: &Input| !is_question(&input.action);
-                let Some(last) = record.inputs.iter().rposition(is_action) else {
+                let Some(last) = self.last_action(&record.inputs) else {
                     return Update::nothing();
                 };
                 let until = self.run().begun_at(&record.inputs[last]);
@@ -71,7 +71,8 @@ impl Model {
                 let Some(ahead) = self.ahead() else { return Update::nothing() };
                 let (number, record) = (ahead.number, ahead.record.clone());
                 let mut rest = (mine..record.inputs.len())
-                    .filter(|at| !is_question(&record.inputs[*at].action));
+                    .filter(|at| !is_question(&record.inputs[*at].action))
+                    .filter(|at| !continues_action(&record.inputs, at + 1));
                 match (rest.next(), rest.next()) {
                     // It is the last one: the run goes on as it did then.
                     (Some(_), None) => self.change_run(|runs| runs.switch(number)),
@@ -83,7 +84,10 @@ impl Model {
                 }
             }
         }
-        self.playback.clock.playing = Playing::Paused;
+        match self.runs_by_itself() {
+            true => self.play_freely(),
+            false => self.playback.clock.playing = Playing::Paused,
+        }
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
@@ -152,28 +156,31 @@ impl Model {
         let is_wait = matches!(&input, RunInput::Issue { request: Request::Wait(_), .. });
         let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
         let mut is_done = false;
-        if let Some(issued) = self.runs.shown.perform(input) {
+        let issued = self.runs.shown.perform(input);
+        let entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();
+        self.note_outcome(issued, &entries);
+        if let Some(issued) = issued {
             is_done = self.run().issued()[issued].outcomes.contains(&Some(Outcome::Done));
             self.console.begin_answer();
-            for entry in answers(self.runs.shown.run(), issued, self.lang) {
+            for entry in entries {
                 self.console.answer(entry);
             }
             self.begin_searches(Search::after(self.runs.shown.run(), issued, self.lang));
         }
         match self.playback.clock.playing {
+            Playing::Paused | Playing::Freely if self.guide.acting.is_pending() => {
+                self.play_freely()
+            }
             // It says itself how long.
-            Playing::Paused | Playing::Freely | Playing::Until(_) if is_wait => {
+            Playing::Paused | Playing::Freely if is_wait => {
                 self.playback.clock.playing = Playing::Step;
             }
             Playing::Paused if is_command && is_done => self.show_effect(),
-            Playing::Paused
-            | Playing::Freely
-            | Playing::Until(_)
-            | Playing::Step
-            | Playing::Through => {}
+            Playing::Paused | Playing::Freely | Playing::Step | Playing::Through => {}
         }
         self.playback.clock.notice();
         self.look();
+        self.refresh_guide();
         Update::redraw()
     }
 
@@ -209,7 +216,14 @@ impl Model {
     }
 
     fn has_actions(&self) -> bool {
-        self.runs.shown.record().inputs.iter().any(|input| !is_question(&input.action))
+        self.last_action(&self.runs.shown.record().inputs).is_some()
+    }
+
+    /// The first input of the last action. The playground's warm-up is not an action.
+    fn last_action(&self, inputs: &[Input]) -> Option<usize> {
+        let first = usize::from(self.run().scenario().warm_up().is_some());
+        (first..inputs.len())
+            .rfind(|at| !is_question(&inputs[*at].action) && !continues_action(inputs, *at))
     }
 
     /// The branch that does more than this one, the one shown last if there are several.

@@ -1,7 +1,5 @@
 //! How fast time passes: speeds, and the skipping of quiet stretches.
 
-use sim::Millis;
-
 /// A speed: simulated milliseconds for each of the watcher's.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Speed {
@@ -22,9 +20,14 @@ pub(crate) const SPEEDS: [Speed; 8] = [
     Speed { times: 1024.0, label: "1024 ×" },
 ];
 
+/// The index after [`SPEEDS`]: the events set the speed.
+pub(crate) const AUTO: usize = SPEEDS.len();
+/// The speed of a scenario's steps and of replayed time under [`AUTO`].
+const STEP_SPEED: f64 = 8.0;
+
 /// The longest the watcher's time may jump in one frame, in milliseconds: a page that was hidden
 /// goes on where it was.
-const LONGEST_FRAME_MS: f64 = 100.0;
+pub(super) const LONGEST_FRAME_MS: f64 = 100.0;
 /// How long nothing must happen before time is sped up, in the watcher's milliseconds.
 const PATIENCE_MS: f64 = 600.0;
 /// How often skipping doubles the speed at most.
@@ -49,8 +52,6 @@ pub(crate) enum Playing {
     Paused,
     /// It passes.
     Freely,
-    /// It passes until then, to show what a command leads to.
-    Until(Millis),
     /// It passes until the steps asked for are done.
     Step,
     /// It passes to the scenario's end.
@@ -68,7 +69,7 @@ pub(crate) enum Skip {
 
 impl Default for Clock {
     fn default() -> Clock {
-        Clock { playing: Playing::Paused, speed: 4, skip: Skip::Quiet, quiet_ms: 0.0, owed: 0.0 }
+        Clock { playing: Playing::Paused, speed: AUTO, skip: Skip::Quiet, quiet_ms: 0.0, owed: 0.0 }
     }
 }
 
@@ -80,16 +81,21 @@ impl Clock {
         }
         let frame_ms = frame_ms.clamp(0.0, LONGEST_FRAME_MS);
         self.quiet_ms += frame_ms;
-        self.owed += frame_ms * SPEEDS[self.speed].times * self.boost();
+        let speed = SPEEDS.get(self.speed).map_or(STEP_SPEED, |speed| speed.times);
+        self.pass_at(frame_ms, speed * self.boost())
+    }
+
+    /// The same at a given speed.
+    pub(crate) fn pass_at(&mut self, frame_ms: f64, speed: f64) -> u64 {
+        self.owed += frame_ms.clamp(0.0, LONGEST_FRAME_MS) * speed;
         let whole = self.owed.floor();
         self.owed -= whole;
         whole as u64
     }
 
-    /// How far time is beyond the whole milliseconds that have passed, while it is slow enough to
-    /// follow a message with the eye.
-    pub(crate) fn beyond(&self) -> Option<f64> {
-        (SPEEDS[self.speed].times <= 1.0).then_some(self.owed)
+    /// Begins at a whole millisecond, so that slow motion shows all of the first one.
+    pub(crate) fn align(&mut self) {
+        self.owed = 0.0;
     }
 
     /// Something happened: time passes at its own speed again.

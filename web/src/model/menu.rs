@@ -2,12 +2,17 @@
 
 use std::rc::Rc;
 
-use view::EntityRef;
+use scenario::Target;
+use sim::{RegionId, StoreId};
 use view::control::actions::{Action, name_of};
+use view::guide::{Choice, Kind, fitting, fitting_group, stores_name};
+use view::{EntityRef, Lang};
 
+use super::console::Entry;
+use super::inspect::{Asked, SideMsg};
 use super::overlays::Go;
 use super::palette::Palette;
-use super::{Model, Update};
+use super::{Mode, Model, Update};
 
 /// Something in the context menu.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,19 +31,56 @@ pub(crate) enum MenuMsg {
     Type(String),
     /// Do this one, or the one that is pointed at.
     Choose(Option<usize>),
+    /// Close it, and show the causes of its refusal.
+    Explain(Asked),
+}
+
+/// Where a menu was asked for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Place {
+    /// The point of the click.
+    pub(crate) at: Option<(i32, i32)>,
+    /// The ID of the button that it opens at, if there is no point.
+    pub(crate) button: Option<String>,
+    /// The cluster whose picture was clicked.
+    pub(crate) world: usize,
+}
+
+/// A refusal or an explanation, shown in place of a menu's items.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Note {
+    /// The command that was refused, and the tool's answer.
+    pub(crate) refused: Option<(String, String)>,
+    pub(crate) text: String,
+    /// What "Why?" asks.
+    pub(crate) asked: Option<Asked>,
+}
+
+impl Note {
+    pub(super) fn plain(text: &str) -> Note {
+        Note { text: text.to_owned(), ..Note::default() }
+    }
+
+    pub(super) fn of(entry: &Entry, lang: Lang) -> Note {
+        Note {
+            refused: Some((entry.line.clone(), entry.text.clone())),
+            text: entry.right.map_or("", |key| lang.text(key)).to_owned(),
+            asked: entry.asked,
+        }
+    }
 }
 
 /// An open menu.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Menu {
     /// Whose it is; nobody's is the cluster's.
     pub(crate) thing: Option<EntityRef>,
     /// What that is called.
     pub(crate) name: String,
-    /// What it offers: the actions by group, then the menus of other things.
+    /// What it offers: the fitting actions, or under "More" all of them by group.
     pub(crate) items: Rc<[Item]>,
-    /// Where it was asked for; `None` for where the thing is.
-    pub(crate) at: Option<(i32, i32)>,
+    pub(crate) place: Place,
+    pub(crate) note: Option<Note>,
     /// The item pointed at.
     pub(crate) active: usize,
     /// What was typed to find an item.
@@ -48,7 +90,13 @@ pub(crate) struct Menu {
 /// An item of a menu.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Item {
-    /// An action.
+    /// One of the few fitting actions.
+    Fitting(Choice),
+    /// Opens a Region in the picture.
+    Open(RegionId, &'static str),
+    /// Shows all actions.
+    More(&'static str),
+    /// An action under "More".
     Act(Action),
     /// The menu of another thing.
     Turn(Option<EntityRef>, String),
@@ -59,6 +107,8 @@ impl Item {
     pub(crate) fn label(&self) -> &str {
         match self {
             Item::Act(action) => &action.label,
+            Item::Fitting(choice) => &choice.label,
+            Item::Open(_, label) | Item::More(label) => label,
             Item::Turn(_, name) => name,
         }
     }
@@ -67,17 +117,23 @@ impl Item {
     fn is_possible(&self) -> bool {
         match self {
             Item::Act(action) => action.idle.is_none(),
-            Item::Turn(..) => true,
+            Item::Fitting(_) | Item::Open(..) | Item::More(_) | Item::Turn(..) => true,
         }
     }
 }
 
 impl Model {
     pub(super) fn use_menu(&mut self, msg: MenuMsg) -> Update {
+        let world = if let Target::One(world) = self.target() { world } else { 0 };
+        let place = |at| Place { at, button: None, world };
         match msg {
-            MenuMsg::Open(thing, at) => self.open_menu(thing, at),
-            MenuMsg::OpenHeld => self.open_menu(self.selected, None),
-            MenuMsg::Close => self.overlays.menu = None,
+            MenuMsg::Open(thing, at) => self.open_menu(thing, place(at)),
+            MenuMsg::OpenHeld => self.open_menu(self.selected, place(None)),
+            MenuMsg::Explain(asked) => {
+                self.close_menu();
+                return self.use_side(SideMsg::RequestKind(asked, format!("world-{world}")));
+            }
+            MenuMsg::Close => self.close_menu(),
             MenuMsg::Choose(item) => return self.choose_item(item),
             MenuMsg::Go(go) => self.point(|menu| go.from(menu.active, menu.items.len())),
             MenuMsg::Point(item) => self.point(|_| item),
@@ -97,19 +153,81 @@ impl Model {
         }
     }
 
-    fn open_menu(&mut self, thing: Option<EntityRef>, at: Option<(i32, i32)>) {
-        let actions = self.actions_on(thing).into_iter().map(Item::Act);
-        let others = self.beside(thing).into_iter();
-        let turns = others.map(|other| Item::Turn(other, name_of(self.world(0), other, self.lang)));
-        let items: Rc<[Item]> = actions.chain(turns).collect();
-        let name = name_of(self.world(0), thing, self.lang);
-        if thing.is_some() {
-            self.selected = thing;
+    /// Opens the menu of a part of the cluster, with its fitting actions.
+    pub(super) fn open_menu(&mut self, thing: Option<EntityRef>, place: Place) {
+        let (view, lang) = (self.world(place.world), self.lang);
+        let choices = fitting(view, thing, self.allowed, lang);
+        let mut items = Vec::from_iter(choices.into_iter().map(Item::Fitting));
+        let closed =
+            thing.and_then(EntityRef::region).filter(|it| Some(*it) != self.opened_region());
+        items.extend(closed.map(|region| Item::Open(region, lang.text("guide-open-region"))));
+        if self.all_items(thing).iter().any(|item| matches!(item, Item::Act(_))) {
+            items.push(Item::More(lang.text("guide-more")));
         }
-        self.overlays.palette = None;
+        let name = name_of(view, thing, lang);
+        if thing.is_some() && self.selected != thing {
+            self.selected = thing;
+            self.follow();
+        }
+        self.show_menu(thing, name, items, place);
+    }
+
+    /// Opens the menu of a zone or a folded card, which lists its stores.
+    pub(super) fn open_group_menu(&mut self, stores: &[StoreId], place: Place) {
+        let (view, lang) = (self.world(place.world), self.lang);
+        let choices = fitting_group(view, stores, self.allowed, lang).into_iter();
+        let turn = |&id| Item::Turn(Some(EntityRef::Store(id)), stores_name(view, &[id], lang));
+        let items = choices.map(Item::Fitting).chain(stores.iter().map(turn)).collect();
+        self.show_menu(None, stores_name(view, stores, lang), items, place);
+    }
+
+    pub(super) fn show_choices(
+        &mut self,
+        name: &str,
+        choices: Vec<Choice>,
+        place: Place,
+    ) -> Update {
+        self.show_menu(None, name.into(), choices.into_iter().map(Item::Fitting).collect(), place);
+        Update::redraw()
+    }
+
+    pub(super) fn show_note(&mut self, name: String, note: Note, place: Place) -> Update {
+        self.overlays.menu = Some(Menu { name, place, note: Some(note), ..Menu::default() });
+        Update::redraw()
+    }
+
+    fn show_menu(
+        &mut self,
+        thing: Option<EntityRef>,
+        name: String,
+        items: Vec<Item>,
+        place: Place,
+    ) {
         // What makes no sense now is offered with its reason, and not pointed at.
         let active = items.iter().position(Item::is_possible).unwrap_or_default();
-        self.overlays.menu = Some(Menu { thing, name, items, at, active, typed: String::new() });
+        let note = items.is_empty().then(|| Note::plain(self.lang.text("bar-nothing")));
+        let (items, typed) = (items.into(), String::new());
+        self.overlays.palette = None;
+        self.overlays.menu = Some(Menu { thing, name, items, place, note, active, typed });
+    }
+
+    /// Closes the menu. A selection outlasts it only in the lab, whose inspectors show it.
+    fn close_menu(&mut self) {
+        self.overlays.menu = None;
+        self.selected = self.selected.filter(|_| self.mode == Mode::Lab);
+    }
+
+    /// What "More" shows. Queries and waits need the lab's console.
+    fn all_items(&self, thing: Option<EntityRef>) -> Vec<Item> {
+        let is_lab = self.mode == Mode::Lab;
+        let mut actions = self.actions_on(thing);
+        actions.retain(|it| Kind::of(&it.request).map_or(is_lab, |kind| self.allowed.has(kind)));
+        for action in actions.iter_mut().filter(|_| !is_lab) {
+            action.label = action.label.trim_end_matches('…').to_owned();
+        }
+        let others = self.beside(thing).into_iter();
+        let turns = others.map(|other| Item::Turn(other, name_of(self.world(0), other, self.lang)));
+        actions.into_iter().map(Item::Act).chain(turns).collect()
     }
 
     /// The things whose menus can be turned to.
@@ -133,16 +251,30 @@ impl Model {
         let Some(menu) = &self.overlays.menu else {
             return Update::nothing();
         };
-        let at = menu.at;
+        let (thing, name, place) = (menu.thing, menu.name.clone(), menu.place.clone());
         let Some(item) = menu.items.get(item.unwrap_or(menu.active)).cloned() else {
             return Update::nothing();
         };
         match item {
-            Item::Turn(thing, _) => self.open_menu(thing, at),
+            Item::Fitting(choice) => {
+                self.close_menu();
+                return self.run_requests(choice.requests, choice.only.map(|_| place.world), place);
+            }
+            Item::Open(region, _) => {
+                self.close_menu();
+                self.open_region(region);
+            }
+            Item::More(_) => self.show_menu(thing, name, self.all_items(thing), place),
+            Item::Turn(thing, _) => self.open_menu(thing, place),
             Item::Act(action) if action.idle.is_some() => {}
             Item::Act(action) => {
-                self.overlays.menu = None;
-                return self.act(action);
+                self.close_menu();
+                // Only the lab asks for values. Elsewhere the command runs as the menu shows it.
+                let asks = action.edit.is_some() && self.mode == Mode::Lab;
+                return match Kind::of(&action.request).is_some() && !asks {
+                    true => self.run_requests(vec![action.request], None, place),
+                    false => self.act(action),
+                };
             }
         }
         Update::redraw()

@@ -60,7 +60,7 @@ impl Model {
     /// Has what is open above the page speak the page's language.
     pub(super) fn translate_overlays(&self) -> Option<Msg> {
         let Overlays { menu, palette, .. } = &self.overlays;
-        let menu = menu.as_ref().map(|menu| MenuMsg::Open(menu.thing, menu.at).into());
+        let menu = menu.as_ref().map(|menu| MenuMsg::Open(menu.thing, menu.place.at).into());
         menu.or(palette.as_ref().map(|palette| PaletteMsg::Input(palette.typed.clone()).into()))
     }
 
@@ -188,7 +188,6 @@ impl Model {
                     self.console.answered_from = None;
                 }
             }
-            ConsoleMsg::CloseAnswer => self.console.answered_from = None,
             ConsoleMsg::Paste(text) => {
                 let text = self.console.take() + &text;
                 return self.choose_lines(&text);

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use scenario::{Request, RunInput};
-use sim::store::Engine;
-use sim::{Command, Millis, StoreId};
+use figure::action_bar::SUGGESTION;
+use scenario::RunInput;
+use sim::Millis;
 use view::state::timeline::{Frame, MarkKind};
 
-use super::clock::{Clock, Playing};
+use super::clock::{Clock, LONGEST_FRAME_MS, Playing};
 use super::exercise::turn_start;
+use super::guide::GuideMsg;
 use super::{Model, NEXT_EVENT_LIMIT_MS, Notice, Seek, Unit, Update, Way};
 
 /// With more regions than this a view is not made for every frame of the page, but so many of the
@@ -21,8 +22,8 @@ const REPLAY_VIEW_EVERY_MS: f64 = 250.0;
 
 /// How often the kept run is brought up to date while time passes, in the watcher's milliseconds.
 const KEEP_EVERY_MS: f64 = 3_000.0;
-/// How long one watches what a command leads to, in simulated milliseconds.
-const EFFECT_MS: u64 = 30_000;
+/// How often a cluster that runs freely is drawn anew. Messages move without that.
+const FREE_VIEW_EVERY_MS: f64 = 100.0;
 
 /// Whether time passes, how fast, and which moment is looked at.
 #[derive(Default)]
@@ -74,7 +75,12 @@ impl Model {
             self.playback.goal = self.run().now();
             return Update::nothing();
         }
-        let passed = self.playback.clock.pass(ms);
+        self.guide.pace.pass(ms.min(LONGEST_FRAME_MS), self.run().now());
+        if let Some(update) = self.continue_action() {
+            self.playback.goal = self.run().now();
+            return update;
+        }
+        let passed = self.time_of_frame(ms);
         if let Some(cursor) = self.playback.cursor {
             return self.play_back(cursor, passed);
         }
@@ -83,9 +89,11 @@ impl Model {
         let end = run.scenario().end;
         match self.playback.clock.playing {
             Playing::Step if run.is_idle() => self.pause(),
-            Playing::Until(end) if end <= run.now() && !self.world(0).is_recovering() => {
+            Playing::Freely if self.is_unattended() => {
+                self.guide.pace.is_resting = true;
                 self.pause()
             }
+            Playing::Freely if self.follows_events() => Update::nothing(),
             Playing::Through if run.is_idle() && end <= run.now() => self.pause(),
             Playing::Through if run.now() < end => {
                 self.playback.goal = self.playback.goal.min(end);
@@ -99,22 +107,23 @@ impl Model {
                 self.playback.goal = self.playback.goal.min(self.runs.shown.play_until());
                 Update::nothing()
             }
-            Playing::Until(_) | Playing::Step | Playing::Through | Playing::Paused => {
-                Update::nothing()
-            }
+            Playing::Step | Playing::Through | Playing::Paused => Update::nothing(),
         }
     }
 
     /// Whether what the worlds are now is to be shown at the end of this frame.
     fn is_view_due(&self) -> bool {
-        let every = VIEW_EVERY_MS * self.graph.found.1 as f64 / 1_000.0;
+        let is_free = self.playback.clock.playing == Playing::Freely;
+        let least = if is_free && !self.guide.pace.is_urgent() { FREE_VIEW_EVERY_MS } else { 0.0 };
+        let every = VIEW_EVERY_MS * self.world(0).matrix.rows.len() as f64 / 1_000.0;
         let is_time = every <= self.playback.unseen_ms && !self.run().is_under_way();
-        !self.playback.clock.is_playing() || !self.is_large() || is_time
+        !self.playback.clock.is_playing()
+            || least <= self.playback.unseen_ms && (!self.is_large() || is_time)
     }
 
     /// Whether there are too many regions for a view in every frame.
     fn is_large(&self) -> bool {
-        REGIONS_A_FRAME < self.graph.found.1
+        REGIONS_A_FRAME < self.world(0).matrix.rows.len()
     }
 
     /// Shows what the worlds are now.
@@ -129,6 +138,7 @@ impl Model {
         self.playback.goal = self.run().now();
         if self.playback.cursor.is_none() && !self.runs.shown.is_replaying() {
             self.see_newest();
+            self.refresh_guide();
         }
         Update { redraw: true, effects: vec![self.kept()] }
     }
@@ -173,7 +183,13 @@ impl Model {
             return self.work_on_history();
         }
         let before = self.runs.shown.noticed();
-        let more = self.runs.shown.work(self.playback.goal, self.playback.clock.playing);
+        // The next command of an action runs at the very moment at which its wait ends.
+        let is_pending = self.guide.acting.is_pending();
+        let playing = if is_pending { Playing::Step } else { self.playback.clock.playing };
+        let more = match self.follows_events() && !self.is_large() {
+            true => self.work_to_highlight(playing),
+            false => self.runs.shown.work(self.playback.goal, playing),
+        };
         if before < self.runs.shown.noticed() {
             self.playback.clock.notice();
         }
@@ -204,7 +220,7 @@ impl Model {
             return self.pause();
         }
         let is_playing = self.playback.clock.playing == Playing::Freely;
-        if is_playing && self.exercise.is_awaited && self.is_solved() {
+        if is_playing && self.exercise.is_awaited && self.is_solved() && self.has_leaders() {
             return self.pause();
         }
         let is_ready = std::mem::take(&mut self.playback.was_replaying);
@@ -212,7 +228,15 @@ impl Model {
         let effects = if is_due || is_ready { vec![self.kept()] } else { Vec::new() };
         let drawn = self.playback.drawn.replace(self.frame.clone());
         let is_other = !drawn.is_some_and(|drawn| Rc::ptr_eq(&drawn, &self.frame));
-        Update { redraw: self.playback.clock.is_playing() || is_ready || is_other, effects }
+        Update { redraw: is_ready || is_other, effects }
+    }
+
+    /// Whether no election is outstanding. The clock does not halt on "Solved" before that.
+    fn has_leaders(&mut self) -> bool {
+        self.playback.cursor.is_none() && {
+            self.see_newest();
+            !self.guide.verdict(0).is_electing()
+        }
     }
 
     /// Shows a notice if the run has reached a limit. Returns whether it has.
@@ -235,20 +259,20 @@ impl Model {
         Update::redraw()
     }
 
-    fn play_freely(&mut self) {
+    pub(super) fn play_freely(&mut self) {
+        self.guide.pace.attend();
         self.playback.clock.playing = Playing::Freely;
-        self.exercise.is_awaited = !self.is_solved();
+        self.exercise.is_awaited = !self.is_solved() || self.guide.verdict(0).is_electing();
         self.runs.shown.play_on();
         self.notice = self.notice.filter(|notice| *notice != Notice::Quiet);
     }
 
-    /// Lets time pass, so that one sees what a command leads to: in the exercise until it is
-    /// solved, in a cluster without a course for a while. In a story the steps say how long.
+    /// Lets time pass, so that one sees what a command leads to. In a story in the lab, the steps
+    /// decide when time passes.
     pub(super) fn show_effect(&mut self) {
-        if self.is_in_exercise() {
+        let is_write = self.guide.pace.is_slowed(self.run().now());
+        if self.runs_by_itself() || self.is_in_exercise() || !self.has_course() || is_write {
             self.play_freely();
-        } else if !self.has_course() {
-            self.playback.clock.playing = Playing::Until(self.run().now().after(EFFECT_MS));
         }
     }
 
@@ -377,32 +401,12 @@ impl Model {
             return update;
         }
         let Some(step) = step.or_else(|| self.run().next_step()) else {
-            let Some((store, is_start)) = self.next_store() else { return Update::nothing() };
-            let command = if is_start { Command::StartStores } else { Command::StopStores };
-            return self.choose(Request::Command(command(vec![store])));
+            return self.use_guide(GuideMsg::Press(SUGGESTION.to_owned(), None));
         };
         self.playback.cursor = None;
         self.playback.clock.playing = Playing::Step;
         self.playback.clock.notice();
         self.perform(RunInput::StartStep(step))
-    }
-
-    /// The store that is next in a cluster without a course, and whether it is to be started: there
-    /// is one to be stopped until Regions have lost their majority, then one to be started again.
-    pub(crate) fn next_store(&self) -> Option<(StoreId, bool)> {
-        if self.has_course() {
-            return None;
-        }
-        let matrix = &self.world(0).matrix;
-        let mut lanes = matrix.lanes.iter().filter(|lane| lane.engine == Engine::TiKv);
-        match matrix.rows.iter().all(|row| row.has_majority()) {
-            true => {
-                let mut running = lanes.filter(|lane| !lane.is_stopped());
-                let next = running.next()?;
-                running.next().map(|_| (next.store, false))
-            }
-            false => lanes.find(|lane| lane.can_return()).map(|lane| (lane.store, true)),
-        }
     }
 
     /// The step that follows the moment looked at, if it is done already.

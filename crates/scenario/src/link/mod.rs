@@ -52,11 +52,12 @@ pub struct Saved {
 impl Saved {
     /// A scenario at its beginning, under the releases that it contrasts.
     pub fn opening(scenario: Scenario) -> Saved {
+        let warm_up = |_| crate::Input { at: Millis::ZERO, action: crate::RunInput::StartStep(0) };
         let record = Record {
             scenario: scenario.id.clone(),
             seed: scenario.seed,
             worlds: scenario.releases.iter().map(|one| (Some(*one), one.knobs())).collect(),
-            inputs: Vec::new(),
+            inputs: Vec::from_iter(scenario.warm_up().map(warm_up)),
             until: scenario.opens_at(),
         };
         Saved { scenario, record, looked_at: None }

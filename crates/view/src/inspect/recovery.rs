@@ -36,7 +36,8 @@ fn stages(cluster: &Cluster, lang: Lang) -> Block {
     };
     let text = match phrases::stage(stage, lang) {
         words if words.eq_ignore_ascii_case(stage.name()) => stage.name().to_owned(),
-        words => format!("{} · {words}", stage.name()),
+        words if lang == Lang::En => format!("{} · {words}", stage.name()),
+        words => words.to_owned(),
     };
     let row = block.fact(lang.text("inspect-state"), toned(text, tone));
     if stage != RecoveryStage::Idle {

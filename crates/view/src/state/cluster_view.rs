@@ -99,6 +99,8 @@ pub struct Lane {
     pub address: String,
     /// Whether its process runs.
     pub process: Process,
+    /// Whether its disk is lost.
+    pub has_lost_disk: bool,
     /// What PD calls it.
     pub standing: Standing,
     /// What people did to its machine and links.
@@ -233,6 +235,11 @@ pub struct Cell {
 }
 
 impl Cell {
+    /// Whether PD's cache has another member here than the Region, or the same in another role.
+    pub fn is_misbelieved(&self) -> bool {
+        self.member.map(|peer| (peer.id, peer.role)) != self.pd.map(|pd| (pd.id, pd.role))
+    }
+
     /// Whether the member is still listed although its store has destroyed it.
     pub fn is_destroyed(&self) -> bool {
         self.member.is_some_and(|peer| self.disk == Disk::Tombstone(peer.id))
@@ -343,6 +350,8 @@ pub struct FailedResolves {
     pub to: StoreId,
     /// How often it failed.
     pub count: u64,
+    /// How many log lines the failures have caused.
+    pub logged: u64,
     /// Whether it still asks.
     pub state: AskState,
 }

@@ -65,7 +65,8 @@ impl Projector {
 struct EventCounts {
     read: usize,
     log_lines: u64,
-    failures: SortedMap<(StoreId, StoreId), u64>,
+    /// Failed lookups and their log lines, by asker and target.
+    failures: SortedMap<(StoreId, StoreId), (u64, u64)>,
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
 }
@@ -74,15 +75,17 @@ impl EventCounts {
     fn count(&mut self, cluster: &Cluster) {
         let knobs = cluster.knobs();
         for event in &cluster.events()[self.read..] {
-            self.log_lines += log::count(event, &knobs);
-            self.note(event);
+            self.note(event, log::count(event, &knobs));
         }
         self.read = cluster.events().len();
     }
 
-    fn note(&mut self, event: &Event) {
+    fn note(&mut self, event: &Event, lines: u64) {
+        self.log_lines += lines;
         if let EventKind::ResolveFailed { store, target, .. } = &event.kind {
-            *self.failures.entry((*store, *target)).or_default() += 1;
+            let (count, logged) = self.failures.entry((*store, *target)).or_default();
+            *count += 1;
+            *logged += lines;
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
             if *stage == RecoveryStage::CollectReport {
                 self.stages.clear();

@@ -90,6 +90,14 @@ pub fn roughly(ms: u64) -> String {
     }
 }
 
+/// `05:00`, or `1:05:00` from an hour on.
+pub fn minutes(ms: u64) -> String {
+    match parts(ms) {
+        (0, m, s, _) => format!("{m:02}:{s:02}"),
+        (h, m, s, _) => format!("{h}:{m:02}:{s:02}"),
+    }
+}
+
 fn parts(ms: u64) -> (u64, u64, u64, u64) {
     (ms / HOUR, ms % HOUR / MINUTE, ms % MINUTE / SECOND, ms % SECOND)
 }

@@ -56,19 +56,25 @@ pub fn headline(headline: &Headline, tables: &[AffectedTable], lang: Lang) -> St
     parts.join(" · ")
 }
 
-/// What a reader is asked to reach. What no exercise asks for yet is said as in a scenario's file.
+/// What a reader is asked to reach.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
-        AllLed, Available, DeadPeers, Disconnected, Healthy, NoLearners, OrphanedResolveLoops,
-        RecoveryFinished, StoreIs,
+        AllLed, Available, Blacklisted, DeadPeers, Disconnected, FailedResolves, Healthy,
+        NoLearners, OrphanedResolveLoops, RecoveryFailed, RecoveryFinished, StoreIs,
     };
     match (condition, holds) {
         (Healthy(table), true) => text!(lang, "goal-healthy", table),
         (DeadPeers { at_least: 1 }, false) => lang.text("goal-no-dead-peer").to_owned(),
-        (StoreIs { store, state: Some(StoreState::Offline) }, false) => {
-            text!(lang, "goal-not-offline", store)
-        }
-        (StoreIs { store, state: None }, true) => text!(lang, "goal-stays-away", store),
+        (StoreIs { store, state }, _) => match (state, holds) {
+            (Some(StoreState::Up), true) => text!(lang, "goal-store-up", store),
+            (Some(StoreState::Up), false) => text!(lang, "goal-store-not-up", store),
+            (Some(StoreState::Offline), true) => text!(lang, "goal-store-offline", store),
+            (Some(StoreState::Offline), false) => text!(lang, "goal-store-not-offline", store),
+            (Some(StoreState::Tombstone), true) => text!(lang, "goal-store-removed", store),
+            (Some(StoreState::Tombstone), false) => text!(lang, "goal-store-not-removed", store),
+            (None, true) => text!(lang, "goal-store-unknown", store),
+            (None, false) => text!(lang, "goal-store-known", store),
+        },
         (Disconnected(stores), true) => {
             let stores: Vec<String> = stores.iter().map(ToString::to_string).collect();
             let stores = lang.list(&stores);
@@ -81,8 +87,13 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (OrphanedResolveLoops { at_least: 1 }, false) => {
             lang.text("goal-no-orphaned-loop").to_owned()
         }
-        (other, true) => other.to_string(),
-        (other, false) => format!("not {other}"),
+        (AllLed, false) => text!(lang, "goal-leaderless"),
+        (RecoveryFailed, true) => text!(lang, "goal-recovery-failed"),
+        (Blacklisted { by, store }, true) => text!(lang, "goal-blacklisted", by, store),
+        (DeadPeers { at_least }, true) => text!(lang, "goal-dead-peers", count = at_least),
+        (FailedResolves { at_least }, true) => text!(lang, "goal-lookups", count = at_least),
+        (OrphanedResolveLoops { at_least }, true) => text!(lang, "goal-loops", count = at_least),
+        (other, false) => text!(lang, "goal-not", goal = goal(other, true, lang)),
     }
 }
 

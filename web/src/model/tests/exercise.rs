@@ -1,8 +1,10 @@
 //! After the story: the exercise, and repairs that all begin at the same moment.
 
-use view::replicas::Replicas;
+use view::state::replicas::Replicas;
 
+use super::guide::watch;
 use super::*;
+use crate::model::guide::GuideMsg;
 
 /// The incident's release that needs a repair, where the story ends, as its page opens it.
 fn broken() -> Model {
@@ -40,14 +42,13 @@ fn exercise_is_solved_by_commands_and_time_stops_there() {
     assert_eq!(model.attempt().expect("it is the reader's turn").met, [false, false, true]);
     let start = model.run().now();
     assert_eq!(model.run().story_end(), Some(start));
-    let lane = model.world(0).matrix.lanes.iter().position(|lane| lane.store.0 == 503);
     let wanted = model.wanted(0);
-    assert!(wanted.iter().all(|(_, at)| Some(*at) == lane), "{wanted:?}");
+    assert!(wanted.iter().all(|(_, store)| store.0 == 503), "{wanted:?}");
     assert_eq!(wanted.len(), 9, "one replica of each written Region");
     let cure = offered(&model, "Set 0 TiFlash");
     for line in model.run().scenario().steps[cure].lines.clone() {
         type_line(&mut model, &line.request.to_string());
-        play(&mut model);
+        watch(&mut model, |model| model.run().is_idle());
     }
     let solved = model.attempt().expect("it goes on");
     assert!(solved.is_solved(), "{solved:?}");
@@ -71,6 +72,44 @@ fn exercise_is_solved_by_commands_and_time_stops_there() {
     play(&mut model);
     assert!(model.is_solved(), "time stops once it is solved");
     assert!(model.run().now().since(start) < 1_800_000, "{:?}", model.run().now());
+}
+
+#[test]
+fn exercise_leaves_the_waiting_to_the_learner() {
+    let mut model = broken();
+    for skips in [0, 6] {
+        for count in [0, 1] {
+            for table in ["stock", "order_line"] {
+                type_line(
+                    &mut model,
+                    &format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};"),
+                );
+            }
+            let start = model.run().now();
+            (0..125).for_each(|_| frame(&mut model));
+            assert!(model.run().now().since(start) <= 2_000, "two seconds are two seconds");
+            for _ in 0..if count == 0 { skips } else { 6 } {
+                send(&mut model, Msg::Guide(GuideMsg::Skip));
+                watch(&mut model, |model| !model.guide.pace.is_urgent() || model.is_solved());
+            }
+        }
+        assert_eq!(model.is_solved(), 0 < skips);
+    }
+}
+
+#[test]
+fn clock_does_not_halt_on_solved_before_the_elections() {
+    let mut model = page();
+    let query = "?incident=cache-masks-the-change&at=0".into();
+    send(&mut model, Msg::Address(AddressMsg::Open(Address { query, ..Address::default() })));
+    replay(&mut model);
+    send(&mut model, Msg::PlayAll);
+    play(&mut model);
+    type_line(&mut model, "restart store 1");
+    assert!(model.guide.verdict(0).is_electing());
+    watch(&mut model, |model| !model.wants_frames());
+    assert!(model.is_solved() && !model.guide.pace.is_resting);
+    assert_eq!(model.world(0).headline.leaderless, 0);
 }
 
 #[test]
@@ -105,7 +144,7 @@ fn a_stopped_store_is_in_the_way_before_a_lost_one() {
     model.playback.clock.playing = clock::Playing::Paused;
     let lanes = &model.world(0).matrix.lanes;
     assert!(!model.wanted(0).is_empty());
-    assert!(model.wanted(0).iter().all(|(_, at)| lanes[*at].store.0 == 503));
+    assert!(model.wanted(0).iter().all(|(_, store)| store.0 == 503));
 }
 
 #[test]
@@ -163,7 +202,8 @@ fn cluster_without_a_course_runs_and_is_broken_store_by_store() {
     assert_eq!(model.world(0).headline.leaderless, 0, "it begins with leaders");
     let next = |model: &mut Model| {
         send(model, Msg::Step(None));
-        play(model);
+        let end = model.run().now().after(30_000);
+        watch(model, |model| end <= model.frame.at);
         let stopped = model.world(0).matrix.lanes.iter().filter(|lane| lane.is_stopped());
         (stopped.count(), model.world(0).headline.leaderless)
     };

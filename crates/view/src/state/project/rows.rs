@@ -61,6 +61,7 @@ fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
         zone: store.meta().labels.get("zone").cloned().unwrap_or_default(),
         address: store.meta().address.clone(),
         process: if store.is_running() { Process::Running } else { Process::Stopped },
+        has_lost_disk: store.has_lost_disk(),
         standing,
         marks: StoreMark::of(store.id(), faults).into(),
     }
@@ -70,7 +71,7 @@ fn arcs(cluster: &Cluster, tally: &EventCounts) -> Vec<FailedResolves> {
     tally
         .failures
         .iter()
-        .map(|(&(from, to), &count)| {
+        .map(|(&(from, to), &(count, logged))| {
             let state = match cluster.store(from) {
                 Some(store) if store.client().blacklist().any(|id| id == to) => {
                     AskState::Blacklisted
@@ -78,7 +79,7 @@ fn arcs(cluster: &Cluster, tally: &EventCounts) -> Vec<FailedResolves> {
                 Some(store) if is_asking(store, to) => AskState::Asking,
                 Some(_) | None => AskState::Over,
             };
-            FailedResolves { from, to, count, state }
+            FailedResolves { from, to, count, logged, state }
         })
         .collect()
 }
@@ -111,7 +112,6 @@ pub(super) struct Cache {
 #[derive(Clone, Debug, PartialEq)]
 struct Shared {
     lanes: Rc<[Lane]>,
-    lost_disks: Vec<bool>,
     names: SortedMap<TableId, (usize, Rc<str>)>,
     is_settled: bool,
 }
@@ -236,7 +236,6 @@ fn shared(cluster: &Cluster, tables: &[TableRow], lanes: &Rc<[Lane]>) -> Shared 
     names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
     Shared {
         lanes: lanes.clone(),
-        lost_disks: cluster.stores().map(Store::has_lost_disk).collect(),
         names,
         // The first elections take a moment; until then nobody would miss a leader.
         is_settled: cluster.now() != Millis::ZERO,

@@ -1,0 +1,247 @@
+//! The one sentence under a cluster: what just happened, or else why the cluster is as it is.
+
+use sim::event::{RecoveryStage, ResolveVerdict};
+use sim::ids::SECOND;
+use sim::message::{GetStoreError, PeerChange};
+use sim::store::{Engine, StoreStatus};
+use sim::{Event, EventId, EventKind as E, TableId};
+use text::text;
+
+use super::choice::usable;
+use super::verdict::{Finding, Verdict, short_name, table_names};
+use crate::state::cluster_view::{AskState, Standing};
+use crate::why::Question;
+use crate::words::narration::{Names, describe};
+use crate::{ClusterView, Lang};
+
+/// How long an event counts as recent. A failed address lookup repeats within this time.
+const RECENT_MS: u64 = 6 * SECOND;
+/// The most events that are searched for a sentence.
+const MOST_SEARCHED: usize = 500;
+
+/// A sentence about a cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sentence {
+    /// Its words.
+    pub text: String,
+    /// What "Why?" asks.
+    pub why: Option<Question>,
+}
+
+impl Sentence {
+    /// The sentence for a view. `events` are those of its cluster; later ones are ignored.
+    pub fn of(view: &ClusterView, events: &[Event], lang: Lang) -> Sentence {
+        Sentence::with(view, &Verdict::of(view), events, lang)
+    }
+
+    /// The same for a view whose verdict is known.
+    pub fn with(view: &ClusterView, verdict: &Verdict, events: &[Event], lang: Lang) -> Sentence {
+        let events = events.iter().enumerate().take(view.events).rev().take(MOST_SEARCHED);
+        let recent = events.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
+        let lookup = || recent.clone().find_map(|(_, event)| lookup(view, event, lang));
+        // These events supersede what came before them.
+        let mut fresh = recent.clone().take_while(|(_, event)| {
+            !matches!(event.kind, E::Commanded(_) | E::RecoveryStage { .. } | E::TableAvailable(_))
+        });
+        let mut news = || {
+            fresh.find_map(|(at, event)| {
+                let why = (!event.causes.is_empty()).then_some(Question::Event(EventId(at as u64)));
+                Some(Sentence { text: news(view, event, lang)?, why })
+            })
+        };
+        let finding = &verdict.leading;
+        let event = if matches!(finding, Finding::Recovering | Finding::NoMajority { .. }) {
+            None
+        } else if matches!(finding, Finding::DeadLearners { .. }) {
+            lookup()
+        } else {
+            news().or_else(lookup)
+        };
+        event.unwrap_or_else(|| explain(view, finding, lang))
+    }
+}
+
+fn asking(text: String, why: Question) -> Sentence {
+    Sentence { text, why: Some(why) }
+}
+
+fn plain(text: String) -> Sentence {
+    Sentence { text, why: None }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
+fn news(view: &ClusterView, event: &Event, lang: Lang) -> Option<String> {
+    Some(match &event.kind {
+        E::BecameLeader { region, peer, .. } => {
+            text!(lang, "now-elected", region, store = peer.store)
+        }
+        E::PeerCreated { region, store, .. } => text!(lang, "now-new-replica", region, store),
+        E::SnapshotApplied { region, store, .. } => text!(lang, "now-snapshot", region, store),
+        E::MembershipChanged { region, changes, .. } => {
+            let [PeerChange::Remove(peer)] = changes.as_slice() else { return None };
+            text!(lang, "now-removed", region = region.id, store = peer.store)
+        }
+        E::StoreStarted(store) => text!(lang, "now-started", store),
+        E::StoreStatusChanged { store, to: StoreStatus::Disconnected, .. } => {
+            text!(lang, "now-disconnected", store)
+        }
+        E::StoreStatusChanged { store, to: StoreStatus::Down, .. } => {
+            text!(lang, "now-down", store)
+        }
+        E::StoreForgotten(_) => text!(lang, "now-forgotten"),
+        E::StoreStatusChanged { .. }
+        | E::StorePanicked { .. }
+        | E::DiskLost(_)
+        | E::RegionSplit { .. }
+        | E::RegionsMerged { .. }
+        | E::PdLeaderElected => {
+            text!(lang, "now-event", event = describe(event, &Names::of(&view.tables), lang).text)
+        }
+        _ => return None,
+    })
+}
+
+/// A lookup that PD answers with "not found", and how this release reacts.
+fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
+    let E::ResolveFailed { store, target, error: GetStoreError::NotFound, verdict, .. } =
+        event.kind
+    else {
+        return None;
+    };
+    let mut arcs = view.matrix.arcs.iter();
+    arcs.find(|arc| (arc.from, arc.to) == (store, target) && arc.state != AskState::Over)?;
+    let text = match verdict {
+        ResolveVerdict::Blacklisted => text!(lang, "now-lookup-ended", store, target),
+        ResolveVerdict::RetryWarned | ResolveVerdict::RetryQuiet => {
+            text!(lang, "now-lookup-quiet", store, target)
+        }
+        ResolveVerdict::RetryLoud if view.headline.dead_peers == 0 => {
+            text!(lang, "now-lookup-orphaned", store, target)
+        }
+        ResolveVerdict::RetryLoud => text!(lang, "now-lookup-loud", store, target),
+    };
+    Some(asking(text, Question::Resolve(store, target)))
+}
+
+fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
+    match finding {
+        Finding::Recovering => asking(stage(view, lang), Question::Recovery),
+        Finding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+            asking(text!(lang, "now-recovery-failed"), Question::Recovery)
+        }
+        Finding::NoMajority { region, .. } => {
+            let members = view.matrix.row(*region).map(|row| view.matrix.members(row));
+            let stopped = members.and_then(|mut all| all.find(|(_, lane)| lane.is_stopped()));
+            let why = stopped.map(|(_, lane)| Question::Process(lane.store));
+            Sentence { text: text!(lang, "now-no-majority"), why }
+        }
+        Finding::NoLeader { region, .. } => {
+            asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
+        }
+        Finding::Gap => plain(text!(lang, "now-gap")),
+        Finding::PdSilent => asking(text!(lang, "now-pd-silent"), Question::Pd),
+        Finding::DeadLearners { tables, region, store } => {
+            let is_left = has_destroyed_learners(view) && !awaits_replica(view, finding);
+            let tables = table_names(tables, lang);
+            let text = match is_left {
+                true => text!(lang, "now-learners-left", tables, store),
+                false => text!(lang, "now-learners-block", tables, store),
+            };
+            asking(text, Question::Member(*region, *store))
+        }
+        Finding::TiflashMissing { first, .. } => {
+            asking(missing_tiflash(view, *first, lang), Question::Table(*first))
+        }
+        Finding::FewReplicas { .. } | Finding::DeadMembers { .. } => lost_members(view, lang),
+        Finding::Offline(store) => {
+            asking(text!(lang, "now-offline", store), Question::Record(*store))
+        }
+        Finding::Unregistered(store) => {
+            asking(text!(lang, "now-unregistered", store), Question::Record(*store))
+        }
+        Finding::OutOfService(store) => plain(text!(lang, "now-store-out", store)),
+        Finding::Cut => plain(text!(lang, "now-cut")),
+        Finding::Behind { .. } => plain(text!(lang, "now-behind")),
+        Finding::Lookups { from, to } => {
+            asking(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
+        }
+        Finding::Unreported { .. } => plain(text!(lang, "now-unreported")),
+        Finding::None => {
+            let lanes = &view.matrix.lanes;
+            plain(if lanes.iter().any(|lane| lane.standing == Standing::Unknown) {
+                text!(lang, "now-no-lookups")
+            } else if lanes.iter().any(|lane| lane.is_gone()) {
+                text!(lang, "now-repaired")
+            } else if view.headline.tables == 0 {
+                text!(lang, "now-healthy")
+            } else {
+                text!(lang, "now-healthy-tiflash")
+            })
+        }
+    }
+}
+
+/// Whether a replica that dead learners block was set after they died: AVAILABLE never returns to 0
+/// by itself.
+pub(super) fn awaits_replica(view: &ClusterView, finding: &Finding) -> bool {
+    let Finding::DeadLearners { tables, .. } = finding else { return false };
+    view.tables.iter().any(|table| !table.available && tables.contains(&table.name))
+}
+
+fn has_destroyed_learners(view: &ClusterView) -> bool {
+    let recovery = &view.pd.recovery;
+    recovery.stage == RecoveryStage::Finished
+        && recovery.stages.contains(&RecoveryStage::TombstoneTiFlashLearner)
+}
+
+fn stage(view: &ClusterView, lang: Lang) -> String {
+    match view.pd.recovery.stage {
+        RecoveryStage::Idle | RecoveryStage::CollectReport => text!(lang, "now-collect"),
+        RecoveryStage::TombstoneTiFlashLearner => text!(lang, "now-destroy"),
+        RecoveryStage::ForceLeaderForCommitMerge | RecoveryStage::ForceLeader => {
+            text!(lang, "now-force")
+        }
+        RecoveryStage::DemoteFailedVoter => text!(lang, "now-demote"),
+        RecoveryStage::CreateEmptyRegion => text!(lang, "now-create-empty"),
+        RecoveryStage::ExitForceLeader | RecoveryStage::Finished | RecoveryStage::Failed => {
+            text!(lang, "now-exit-force")
+        }
+    }
+}
+
+fn missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
+    let row = view.tables.iter().find(|table| table.id == id).expect("a finding names a table");
+    let table = short_name(&row.name);
+    if row.held.is_some() {
+        text!(lang, "now-tiflash-held", table)
+    } else if row.replica_count <= usable(view, Engine::TiFlash) {
+        text!(lang, "now-tiflash-coming", table)
+    } else if has_destroyed_learners(view) {
+        text!(lang, "now-learners-removed", table)
+    } else {
+        text!(lang, "now-tiflash-no-store", table)
+    }
+}
+
+fn lost_members(view: &ClusterView, lang: Lang) -> Sentence {
+    let lanes = &view.matrix.lanes;
+    if let Some(lane) = lanes.iter().find(|lane| lane.is_stopped() && !lane.is_gone()) {
+        let store = lane.store;
+        let text = match lane.standing == Standing::Known(StoreStatus::Down) {
+            true => text!(lang, "now-down", store),
+            false => text!(lang, "now-store-out", store),
+        };
+        return asking(text, Question::Process(store));
+    }
+    let room = usable(view, Engine::TiFlash);
+    let mut wanted = view.tables.iter().filter(|table| table.is_wanted());
+    if view.pd.max_replicas <= usable(view, Engine::TiKv) {
+        plain(text!(lang, "now-replacing"))
+    } else if let Some(table) = wanted.clone().find(|table| room < table.replica_count) {
+        asking(missing_tiflash(view, table.id, lang), Question::FewStores)
+    } else if let Some(table) = wanted.next_back().filter(|_| has_destroyed_learners(view)) {
+        asking(text!(lang, "now-tiflash-back"), Question::Table(table.id))
+    } else {
+        asking(text!(lang, "now-few-stores"), Question::FewStores)
+    }
+}

@@ -1,0 +1,135 @@
+//! The playground as a visitor uses it: suggestions, the pace, refusals and Undo.
+
+use sim::StoreId;
+use view::guide::{Allowed, Awaited, Suggestion};
+use view::picture::Target as Part;
+
+use super::*;
+use crate::model::guide::GuideMsg;
+use crate::model::menu::MenuMsg;
+
+fn playground() -> Model {
+    let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
+    let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
+    model.mode = Mode::Playground;
+    replay(&mut model);
+    send(&mut model, Msg::Guide(GuideMsg::Start));
+    model
+}
+
+fn press(model: &mut Model, name: &str) {
+    send(model, Msg::Guide(GuideMsg::Press(name.to_owned(), None)));
+}
+
+fn touch(model: &mut Model, part: Part) {
+    for effect in model.touch(part, 0, Some((7, 9))).effects {
+        if let Effect::Then(msg) = effect {
+            send(model, msg);
+        }
+    }
+}
+
+/// Watches until `done`. Returns the first cluster's sentence for each tenth of a second.
+pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<String> {
+    let mut sentences = Vec::new();
+    while !done(model) {
+        send(model, Msg::Frame(100.0));
+        while model.work() {}
+        model.end_frame();
+        sentences.push(model.guide.sentences[0].text.clone());
+        assert!(sentences.len() < 2_000, "{}: {:?}", model.guide.headline, sentences.last());
+    }
+    sentences
+}
+
+fn follow(model: &mut Model) -> Vec<String> {
+    press(model, "suggestion");
+    watch(model, |model| model.guide.bar.suggestion != Some(Suggestion::Watch))
+}
+
+#[test]
+fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
+    let mut model = playground();
+    assert!(model.guide.headline.contains("simulator"));
+    let seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
+    assert!(seen.len() < 600, "{} tenths of a second", seen.len());
+    for stage in ["gives up", "destroys them", "forces the survivor", "take the vote"] {
+        assert!(20 <= seen.iter().filter(|it| it.contains(stage)).count(), "{stage}");
+    }
+    let headline = "Replicas set to 1: in 8.5.2, stock never gets its TiFlash replica.";
+    assert_eq!(model.guide.headline, headline);
+}
+
+#[test]
+fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
+    let mut model = playground();
+    let mut before = Vec::new();
+    while matches!(model.guide.bar.suggestion, Some(Suggestion::Do(_))) {
+        before.push(model.run().record().inputs.len());
+        follow(&mut model);
+        assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);
+    }
+    assert_eq!(model.guide.history.taken.len(), 7);
+    for inputs in before.into_iter().rev() {
+        send(&mut model, Msg::Branch(BranchMsg::Undo));
+        replay(&mut model);
+        assert_eq!(model.run().record().inputs.len(), inputs);
+    }
+    assert!(!model.can_undo() && model.guide.headline.contains("simulator"));
+}
+
+#[test]
+fn an_idle_page_runs_in_real_time_and_rests_until_it_is_touched() {
+    let mut model = playground();
+    let start = model.run().now();
+    let tenths = watch(&mut model, |model| !model.wants_frames()).len() as u64;
+    assert!(tenths <= 1_200 && model.run().now().since(start) <= 100 * tenths, "{tenths}");
+    touch(&mut model, Part::Entity(EntityRef::Pd));
+    assert!(model.wants_frames());
+}
+
+#[test]
+fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
+    let mut model = playground();
+    touch(&mut model, Part::Switch(StoreId(1)));
+    let seen = watch(&mut model, |model| model.guide.pace.awaited.is_some_and(Awaited::is_long));
+    assert!(20 <= seen.iter().filter(|it| it.contains("won the election")).count());
+    let due = model.guide.pace.awaited.and_then(Awaited::due);
+    send(&mut model, Msg::Guide(GuideMsg::Skip));
+    frame(&mut model);
+    assert_eq!(Some(model.frame.at), due);
+    assert!(model.guide.sentences[0].text.starts_with("Store 1 is Down"));
+}
+
+#[test]
+fn a_write_opens_its_region_in_slow_motion() {
+    let mut model = playground();
+    press(&mut model, "action:write");
+    assert_eq!(model.opened_region(), Some(RegionId(30)));
+    let seen = watch(&mut model, |model| model.guide.sentences[0].text.contains("committed"));
+    assert!((20..60).contains(&seen.len()), "{}", seen.len());
+}
+
+#[test]
+fn a_refusal_appears_at_the_click() {
+    let mut model = playground();
+    type_line(&mut model, "stop pd");
+    touch(&mut model, Part::Entity(EntityRef::Store(StoreId(1))));
+    send(&mut model, MenuMsg::Type("scale".to_owned()).into());
+    send(&mut model, MenuMsg::Choose(None).into());
+    let menu = model.overlays.menu.expect("PD does not answer");
+    let refused = menu.note.and_then(|note| note.refused).map(|(line, _)| line);
+    assert_eq!((menu.place.at, refused.as_deref()), (Some((7, 9)), Some("pd-ctl store delete 1")));
+}
+
+#[test]
+fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
+    let mut model = playground();
+    touch(&mut model, Part::Stores(vec![StoreId(5), StoreId(503)]));
+    let menu = model.overlays.menu.take().expect("a zone has a menu");
+    let labels = Vec::from_iter(menu.items.iter().map(|item| item.label()));
+    assert_eq!(labels, ["Stop dc2", "TiKV 5", "TiFlash 503"]);
+    model.allowed = Allowed::parse("write");
+    touch(&mut model, Part::Switch(StoreId(5)));
+    assert!(!model.can_undo() && model.overlays.menu.is_some_and(|menu| menu.items.is_empty()));
+}
