@@ -1,13 +1,13 @@
 //! What a run looks like in other formats, as recorded in `tests/exports`, and what names that mean
 //! harm come to there.
 
+use figure::drawing::export as svg;
 use scenario::{Run, Saved, Scenario};
 use sim::{Millis, Release};
 use tests::golden;
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
-use view::export::svg::svg;
 use view::words::narration::Names;
 use view::{ClusterView, Lang, Projector};
 

@@ -2,11 +2,11 @@
 
 use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
+use figure::drawing::export as svg;
 use sim::{Millis, Release};
 use view::export::itf::itf;
 use view::export::mermaid::mermaid;
 use view::export::shiviz::shiviz;
-use view::export::svg::svg;
 use view::words::narration::Names;
 use view::{ClusterView, Projector};
 

@@ -11,13 +11,9 @@ pub mod control;
 pub mod tools;
 pub mod words;
 pub mod state;
-pub mod glyphs;
-pub mod graph;
 pub mod guide;
 pub mod inspect;
-pub mod layout;
 pub mod picture;
-pub mod replicas;
 pub mod why;
 
 pub use state::cluster_view::ClusterView;

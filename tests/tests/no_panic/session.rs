@@ -2,17 +2,18 @@
 
 use std::fmt;
 
+use figure::drawing::{self, Panel};
 use scenario::{Outcome, Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
 use sim::{Advisor, Cluster, EventId, Millis, Release};
 use view::control::actions;
 use view::export::summary::WorldSummary;
-use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz, svg::svg};
-use view::graph::{flight, heat, map::Map, raft::RaftLine};
+use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
 use view::inspect::beliefs;
 use view::inspect::{Focus, Tab, inspect};
-use view::replicas::Replicas;
+use view::picture::{self, Detail, Size, Traffic, heat};
+use view::state::replicas::Replicas;
 use view::tools::answer;
 use view::tools::log::FoldedLog;
 use view::why::{self, Question};
@@ -124,12 +125,9 @@ impl Session {
 
         phrases::headline(&view.headline, &view.affected, lang);
         Replicas::of(&view);
-        Map::of(matrix, &matrix.rows, &view.tables);
         heat::cells(&matrix.rows, &Default::default());
-        flight::dots(cluster, 0.0);
         for row in matrix.rows.iter() {
             beliefs::beliefs(matrix, row, lang);
-            RaftLine::of(cluster, row.region);
         }
         for form in view::control::build::FORMS {
             drop(form.request(&form.values(&view), &view));
@@ -147,6 +145,15 @@ impl Session {
             store: view.matrix.lanes.iter().cycle().nth(nth).map(|lane| lane.store),
             table: tables.into_iter().cycle().nth(nth),
         };
+        let open = focus.region.filter(|_| nth.is_multiple_of(2));
+        let shown = picture::Focus { open, ..Default::default() };
+        let size = Size { width: 20 * nth as u32, height: 100 * (nth as u32 % 7) };
+        let picture =
+            picture::compose(&[(view, &Detail::of(cluster, open))], &shown, size).remove(0);
+        Traffic::default().advance(cluster, 16.0, &picture);
+        let panel =
+            Panel { heading: String::new(), picture: picture.into(), sentence: String::new() };
+        drawing::svg_file("session", &[panel], lang);
         for entity in [
             None,
             Some(EntityRef::Pd),
@@ -165,7 +172,7 @@ impl Session {
     fn export(&mut self) {
         let view = self.project();
         let (cluster, names) = (self.cluster(), Names::of_cluster(self.cluster()));
-        svg(&view, "session", self.lang);
+        drawing::export(&view, "session", self.lang);
         itf("session", [&view].into_iter());
         mermaid(cluster.events(), Millis::ZERO, cluster.now(), &names, self.lang);
         shiviz(cluster.events(), cluster.now(), &names);

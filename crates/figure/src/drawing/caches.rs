@@ -19,10 +19,17 @@ pub(super) fn draw(pen: &Pen<'_>) -> Html {
         if is_emphasized { rows::emphasized_columns(pen, band) } else { Html::default() },
         pen.text(classes!("p-strong", size), 1.0, line_y(pen, 0), lang.text("picture-cache")),
     ];
-    let notes = [
-        ["picture-cache-what", "picture-cache-what-short"],
-        ["picture-cache-age", "picture-cache-age-short"],
-    ];
+    // Narrow cards have only a sign for these states, so the notes explain it.
+    let entries = || pen.picture.columns.iter().flat_map(|column| &column.cache);
+    let mut notes = Vec::new();
+    if layout.is_narrow && entries().any(|one| matches!(one.state, CacheState::Retrying(_))) {
+        notes.push(["picture-cache-sign-retry"; 2]);
+    }
+    if layout.is_narrow && entries().any(|one| one.state == CacheState::Blacklisted) {
+        notes.push(["picture-cache-sign-blacklisted"; 2]);
+    }
+    notes.push(["picture-cache-what", "picture-cache-what-short"]);
+    notes.push(["picture-cache-age", "picture-cache-age-short"]);
     for (line, keys) in (1..layout.cache_lines).zip(notes) {
         let note = pen.fit(&keys.map(|key| lang.text(key)), layout.gutter);
         parts.push(pen.text("p-small p-soft", 1.0, line_y(pen, line) + 1.0, &note));
@@ -66,9 +73,13 @@ fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
 /// The other store's ID, then the time left of its address, or what is done without one.
 fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
     let (em, id) = (pen.em, entry.target.to_string());
+    let mut running = pen.picture.columns.iter().filter(|column| column.is_running);
     let (tone, sign) = match entry.state {
         CacheState::Retrying(_) => ("p-broken", Some("↻")),
         CacheState::Asking => ("p-message", Some("?")),
+        CacheState::Blacklisted if running.any(|one| one.stores.contains(&entry.target)) => {
+            ("p-broken", Some("✕"))
+        }
         CacheState::Blacklisted => ("p-soft", Some("✕")),
         CacheState::Dialing => ("p-warn", None),
         CacheState::Settled => ("p-soft", None),
@@ -78,7 +89,7 @@ fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
     let name = |text: &str| pen.text(classes!(size, tone), area.left, y, text);
     if let Some(sign) = sign {
         let state = words::cache_state(entry, pen.lang);
-        let state = pen.fit(&[&state, sign, ""], 1.2 * (area.width - used(&id)));
+        let state = pen.fit(&[&state, sign, ""], 1.28 * (area.width - used(&id).max(used("000"))));
         let state = pen.text(classes!("p-tiny", "p-end", tone), area.right(), y, &state);
         return group("", [name(&id), state]);
     }

@@ -36,6 +36,15 @@ pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
         let shape = group("", [voter, ring("p-ring p-ink", 0.0, 0.0, 11.0, 0.4)]);
         items.push(item(framed(shape), ["legend-leads-some", "legend-leads-some-means"]));
     }
+    let rows = || pictures.iter().flat_map(|picture| picture.rows());
+    let dashed = |class: &'static str| framed(circle(class, 0.0, 0.0, 11.0));
+    if rows().any(|row| !row.stale_in_pd.is_empty()) {
+        items
+            .push(item(dashed("p-dashed p-warn p-wanted"), ["legend-stale", "legend-stale-means"]));
+    }
+    if rows().any(|row| !row.wanted.is_empty()) {
+        items.push(item(dashed("p-dashed p-whole p-wanted"), ["legend-goal", "legend-goal-means"]));
+    }
     let dot = framed(circle("p-mark p-message", 0.0, 0.0, 5.5));
     items.push(html! { <li>{ dot }<b>{ lang.text("picture-message") }</b></li> });
     html! { <ul class="picture-legend">{ for items }</ul> }

@@ -9,8 +9,11 @@ use super::{opened, words};
 
 pub(super) fn draw(pen: &Pen<'_>, moving: Option<&[Dot]>) -> Html {
     let (mut shapes, mut labels) = (Vec::new(), Vec::new());
-    let mut taken: Vec<Area> = Vec::new();
-    for dot in moving.unwrap_or(&pen.picture.arrows) {
+    // Of equal messages only one is named: that on the highest arc, which has the most room.
+    let mut dots = moving.unwrap_or(&pen.picture.arrows).to_vec();
+    dots.sort_by_key(|dot| position(pen, dot.route, 0.5).1 as u32);
+    let mut taken: Vec<(Area, Content)> = Vec::new();
+    for dot in &dots {
         let ((x, y), way) = (position(pen, dot.route, dot.progress), direction(dot.route));
         let tone = tone_class(dot.content);
         if dot.content == Content::Snapshot {
@@ -19,8 +22,8 @@ pub(super) fn draw(pen: &Pen<'_>, moving: Option<&[Dot]>) -> Html {
         }
         if let Some(text) = label(pen, dot) {
             let area = pen.pill_area(x, y, &text);
-            if taken.iter().all(|other| !area.overlaps(*other)) {
-                taken.push(area);
+            if taken.iter().all(|(other, said)| !area.overlaps(*other) && *said != dot.content) {
+                taken.push((area, dot.content));
                 labels.push(pen.pill(tone, area, &text));
                 continue;
             }
@@ -28,7 +31,8 @@ pub(super) fn draw(pen: &Pen<'_>, moving: Option<&[Dot]>) -> Html {
         let is_heartbeat = matches!(dot.content, Content::Heartbeat | Content::HeartbeatResponse);
         shapes.push(match moving {
             Some(_) => {
-                let radius = if is_heartbeat { 0.18 } else { 0.29 } * pen.em;
+                let size = if dot.content == Content::Snapshot { 0.5 } else { 0.29 };
+                let radius = if is_heartbeat { 0.18 } else { size } * pen.em;
                 circle(classes!("p-dot", tone), x, y, radius)
             }
             None => path(classes!("p-arrow", tone), arrow(x, y, way, 0.28 * pen.em)),
@@ -43,7 +47,8 @@ fn tone_class(content: Content) -> &'static str {
 
 /// The name of a message of the opened Region, or of a snapshot, while it is clear of the marks.
 fn label(pen: &Pen<'_>, dot: &Dot) -> Option<String> {
-    let is_named = matches!(dot.route, Route::Arc(..)) || dot.content == Content::Snapshot;
+    let is_named = matches!(dot.route, Route::Arc(..))
+        || dot.content == Content::Snapshot && 9.0 * pen.em < pen.layout.column;
     if !is_named || !(0.15..0.85).contains(&dot.progress) {
         return None;
     }

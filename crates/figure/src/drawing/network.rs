@@ -6,7 +6,7 @@ use view::state::links::LinkFault;
 use view::words::phrases;
 use yew::{Html, classes};
 
-use super::pen::{Area, Pen, arc, group, path, px};
+use super::pen::{Area, Pen, group, path, px};
 use super::words;
 
 pub(super) fn draw(pen: &Pen<'_>) -> Html {
@@ -25,11 +25,17 @@ pub(super) fn draw(pen: &Pen<'_>) -> Html {
             let inset = layout.card() / 4.0;
             (layout.x(link.ends.0) + inset, layout.x(link.ends.1) - inset)
         };
-        for (from, to) in links.iter().map(ends) {
-            let rise = (0.55 * band.height).min((to - from) / 3.0);
-            parts.push(arc(classes!("p-dashed", tone), from, to, band.bottom(), rise));
-        }
-        let ((from, to), text) = (ends(&links[0]), words::link(links[0].fault, pen.lang));
+        // All links with one fault share a line, so that many of them make no tangle.
+        let bend = layout.card() / 4.0;
+        let (low, high) = (px(band.bottom()), px(band.middle()));
+        let bridge = |(from, to): (f64, f64)| {
+            let [from, up, down, to] = [from, from + bend, to - bend, to].map(px);
+            format!("M{from} {low}Q{from} {high} {up} {high}H{down}Q{to} {high} {to} {low}")
+        };
+        parts.push(path(classes!("p-link", tone), links.iter().map(ends).map(bridge).collect()));
+        let shortest = links.iter().min_by_key(|link| link.ends.1 - link.ends.0);
+        let ((from, to), text) =
+            (ends(shortest.unwrap_or(&links[0])), words::link(links[0].fault, pen.lang));
         let area = pen.pill_area(f64::midpoint(from, to), band.middle(), &text);
         if labels.iter().all(|(_, other, _)| !area.overlaps(*other)) {
             labels.push((tone, area, text));
@@ -57,12 +63,16 @@ fn pd_link_class(column: &Column) -> yew::Classes {
 fn lookup(pen: &Pen<'_>, lookup: &Lookup) -> (&'static str, Area, String) {
     let (tone, answer) = match &lookup.answer {
         Ok(address) => ("p-message", address.clone()),
-        Err((error, count)) => {
-            ("p-broken", format!("{} × {count}", phrases::resolve_error(Some(*error), pen.lang)))
+        Err(error) => {
+            let error = phrases::resolve_error(Some(*error), pen.lang);
+            let tone = if lookup.logged < lookup.failures { "p-warn" } else { "p-broken" };
+            (tone, format!("{error} × {}", lookup.failures))
         }
     };
     let text = text!(pen.lang, "picture-lookup", store = lookup.target, answer);
-    let text = pen.fit(&[&text], pen.layout.width - 2.0 * pen.em);
+    let counted = text!(pen.lang, "picture-lookup-logged", lookup = text, lines = lookup.logged);
+    let long = if lookup.answer.is_err() { &counted } else { &text };
+    let text = pen.fit(&[long, &text], pen.layout.width - 2.0 * pen.em);
     let (x, y) = (pen.layout.x(lookup.column), pen.layout.network.middle());
     let offset = pen.pill_area(x, y, &text).width / 2.0 + 0.6 * pen.em;
     let x = if pen.layout.width < 2.0 * x { x - offset } else { x + offset };

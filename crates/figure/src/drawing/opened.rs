@@ -73,8 +73,11 @@ fn edges(pen: &Pen<'_>, Opened { row, .. }: &Opened) -> Html {
     let Some(leader) = row.members.iter().find(leads) else { return group("", []) };
     let others = row.members.iter().filter(|member| !leads(member) && member.mark != Mark::Stray);
     let edge = |member: &Member| {
-        let is_silent = member.mark.is_silent() || member.is_cut_off;
-        let class = if is_silent { "p-dashed p-broken" } else { "p-edge" };
+        let class = match (member.is_harmful || member.is_cut_off, member.mark.is_silent()) {
+            (true, _) => "p-dashed p-broken",
+            (false, true) => "p-dashed p-dim",
+            (false, false) => "p-edge",
+        };
         let (from, to) = (pen.layout.x(leader.column), pen.layout.x(member.column));
         arc(class, from, to, row.band.middle(), rise(pen, leader.column, member.column))
     };
@@ -93,15 +96,23 @@ fn replica(pen: &Pen<'_>, opened: &Opened, member: &Member, lines: &Lines, radiu
         true => lang.text("picture-candidate"),
         false => lang.text(words::mark(member.mark)[0]),
     };
+    let leader =
+        opened.row.members.iter().find(|one| one.mark == Mark::Leader).map(|one| one.store);
+    let is_led_awake = opened.logs.iter().any(|log| Some(log.store) == leader && !log.is_asleep);
     let long = match log {
-        Some(ReplicaLog { is_asleep: true, .. }) => text!(lang, "picture-asleep", role),
+        // Followers stop their timers under a busy leader too, which is not worth a word.
+        Some(ReplicaLog { is_asleep: true, .. })
+            if member.mark != Mark::Learner && !is_led_awake =>
+        {
+            text!(lang, "picture-asleep", role)
+        }
         Some(ReplicaLog { timer: Some((ticks @ 3.., timeout)), .. }) => {
             text!(lang, "picture-timer", role, seconds = timeout.saturating_sub(*ticks))
         }
         _ if member.mark == Mark::Learner => lang.text("picture-learner-long").to_owned(),
         Some(_) | None => role.to_owned(),
     };
-    let tone = if member.mark.is_silent() { "p-broken" } else { "p-ink" };
+    let tone = if member.is_harmful { "p-broken" } else { "p-ink" };
     let mut parts = vec![line(tone, lines.role, &[&long, role, ""])];
     match log {
         Some(log) => {

@@ -53,7 +53,7 @@ fn states(pen: &Pen<'_>, band: Band) -> Html {
         let name = words::standing(columns[first].standing, pen.lang);
         let class = classes!("p-small", "p-middle", state_class(&columns[first]));
         let (width, y) = (width_in_ems(name) * SMALL * pen.em, band.middle());
-        if width <= pen.layout.column - 2.0 {
+        if width <= pen.layout.card() - 4.0 {
             parts.extend(
                 (first..=last).map(|at| pen.text(class.clone(), pen.layout.x(at), y, name)),
             );

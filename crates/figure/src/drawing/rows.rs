@@ -60,6 +60,10 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
     let room = ((block.band.height / line + 0.3) as usize).max(1) - 1;
     let is_broken = room == 0 && status.iter().any(|line| !line.is_fine);
     if room < status.len() {
+        // Of a healthy table, TiFlash says more than its writes.
+        if status.iter().all(|line| line.is_fine) {
+            status.reverse();
+        }
         status.sort_by_key(|line| line.is_fine);
         status.truncate(room);
     }
@@ -120,10 +124,19 @@ fn edges(pen: &Pen<'_>, row: &Row) -> Html {
         return Html::default();
     };
     let (from, to) = (reached().next().map_or(right, x), reached().next_back().map_or(right, x));
-    let dashed = if row.is_failing { "p-dashed p-broken" } else { "p-dashed p-faint" };
+    let harmful = || members().filter(|one| !is_led || one.is_harmful || one.is_cut_off).map(x);
+    let (first, last) = (harmful().fold(from, f64::min), harmful().fold(to, f64::max));
+    let (faint, broken) = ("p-dashed p-faint", "p-dashed p-broken");
+    let stretches = [
+        (faint, left, first),
+        (broken, first, from),
+        ("p-edge", from, to),
+        (broken, to, last),
+        (faint, last, right),
+    ];
     let offsets: &[f64] = if row.regions.len() == 1 { &[0.0] } else { &[-1.5, 1.5] };
     let mut lines = Vec::new();
-    for (class, from, to) in [(dashed, left, from), ("p-edge", from, to), (dashed, to, right)] {
+    for (class, from, to) in stretches {
         let offsets = offsets.iter().filter(|_| from < to);
         lines.extend(offsets.map(|offset| horizontal(class, from, to, row.band.middle() + offset)));
     }
@@ -160,8 +173,10 @@ fn mark(pen: &Pen<'_>, row: &Row, member: &Member, x: f64, radius: f64) -> Html 
     let (column, y) = (&pen.picture.columns[member.column], row.band.middle());
     let tone = match member.mark == Mark::Learner && column.engine != Engine::TiFlash {
         true => "p-dim",
-        false => marks::tone_class(member.mark, row.is_failing),
+        false => marks::tone_class(member.mark, member.is_harmful),
     };
+    let is_minor = member.mark == Mark::Dead && !member.is_harmful;
+    let radius = if is_minor { (0.55 * radius).max(5.0) } else { radius };
     // The edge must not show through a hollow mark.
     let is_hollow =
         !matches!(member.mark, Mark::Follower | Mark::Learner | Mark::Dead | Mark::Down);

@@ -147,7 +147,10 @@ pub(super) fn status(block: &Block, lang: Lang) -> Vec<Status> {
     let writes = lang.text("picture-writes");
     let long = if block.accepts_writes { writes } else { lang.text("picture-writes-fail") };
     let mut lines = vec![line(block.accepts_writes, long, writes)];
-    if let Some((percent, is_ready)) = block.tiflash {
+    // TiFlash reads need the leader, so 100% would mislead where that is missing.
+    if let Some((percent, is_ready)) = block.tiflash
+        && (block.accepts_writes || !is_ready)
+    {
         lines.push(line(is_ready, &format!("TiFlash {percent}%"), "TiFlash"));
     }
     if let count @ 1.. = block.lost_writes {

@@ -1,4 +1,4 @@
-//! A run in the formats of other tools: an SVG, a Mermaid sequence diagram, an ITF trace and a log
+//! A run in the formats of other tools: a Mermaid sequence diagram, an ITF trace and a log
 //! for ShiViz.
 //!
 //! Names that users choose (zones, tables, addresses) are escaped for each format, and characters
@@ -10,7 +10,6 @@ pub mod itf;
 pub mod mermaid;
 pub mod participants;
 pub mod shiviz;
-pub mod svg;
 
 /// Longer names are cut, in characters.
 const LONGEST_NAME: usize = 120;

@@ -106,8 +106,12 @@ pub struct Lookup {
     pub column: usize,
     /// The store that it asks for.
     pub target: StoreId,
-    /// The address, or the error and how often the lookup has failed.
-    pub answer: Result<String, (GetStoreError, u64)>,
+    /// The address, or the error.
+    pub answer: Result<String, GetStoreError>,
+    /// How often the lookup has failed.
+    pub failures: u64,
+    /// How many log lines the failures have caused. Releases differ in this.
+    pub logged: u64,
 }
 
 impl Lookup {
@@ -131,7 +135,9 @@ impl Lookup {
         Some(Lookup {
             column: running(&columns.list, store.into())?,
             target,
-            answer: answer.cloned().map_err(|error| (error, arc.map_or(1, |arc| arc.count))),
+            answer: answer.cloned(),
+            failures: arc.map_or(0, |arc| arc.count),
+            logged: arc.map_or(0, |arc| arc.logged),
         })
     }
 }

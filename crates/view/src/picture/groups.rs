@@ -83,9 +83,21 @@ pub(super) fn plan<'a>(
         return place(blocks, Vec::new(), layout);
     }
     let groups = grouped(false);
-    let levels = [Urgency::Healthy, Urgency::Degraded, Urgency::Differs, Urgency::Named];
+    let levels =
+        [Urgency::Healthy, Urgency::Degraded, Urgency::Differs, Urgency::Failing, Urgency::Named];
     if let Some(blocks) = levels.into_iter().map(|least| by_table(&groups, least)).find(fits) {
         return place(blocks, Vec::new(), layout);
+    }
+    for least in [Urgency::Failing, Urgency::Named] {
+        // The urgent rows keep the names of their tables, even if the others are only counted.
+        let (urgent, rest): (Vec<_>, Vec<_>) =
+            groups.iter().cloned().partition(|group| least <= group.urgency);
+        let blocks = by_table(&urgent, Urgency::Healthy);
+        let rows = urgent.len() + 1;
+        let is_low = room < 8.0 * LOWEST_ROW;
+        if is_low && 1 < rows && rows as f64 * LOWEST_ROW + blocks.len() as f64 * GAP <= room {
+            return place(blocks, rest, layout);
+        }
     }
     let mut shown = across_tables(groups.iter());
     let most = (((room - GAP) / LOWEST_ROW) as usize).clamp(1, MOST_ROWS);

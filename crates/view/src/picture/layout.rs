@@ -24,7 +24,7 @@ impl Size {
     fn font(self) -> f64 {
         let (width, height) = self.drawn();
         let by_width = (width / 43.0).max((width / 29.0).min(13.0));
-        by_width.min(height / 28.0).clamp(11.0, 24.0).round()
+        by_width.min(height / 31.5).clamp(11.0, 24.0).round()
     }
 
     /// The width of the names left of the stores.
@@ -113,6 +113,7 @@ impl Layout {
         let cache_lines = match (focus.part() == Some(&Part::Caches), is_open, is_low) {
             (true, false, false) => 5,
             (true, ..) => 3,
+            (false, ..) if height < 21.0 * em => 0,
             (false, true, _) if height < 34.0 * em => 0,
             (false, false, false) if 31.0 * em < height => 4,
             (false, false, false) => 3,

@@ -6,8 +6,10 @@
 
 mod caches;
 mod columns;
+pub mod filter;
 mod focus;
 mod groups;
+pub mod heat;
 mod layout;
 mod mark;
 mod opened;
@@ -21,7 +23,6 @@ mod tests;
 use sim::traffic::Message;
 use sim::{Cluster, RegionId};
 
-pub use crate::graph::{filter, heat};
 use crate::{ClusterView, EntityRef};
 pub use caches::{CacheEntry, CacheState, Lookup};
 pub use columns::{Column, ColumnLink};

@@ -14,12 +14,12 @@ pub enum PdActivity {
     Silent,
     /// Unsafe recovery is in this stage, its n-th.
     Recovery(RecoveryStage, usize),
+    /// Unsafe recovery has failed, and Regions are not repaired yet.
+    RecoveryFailed,
     /// A TiFlash replica is missing, and a dead learner takes its place on this running store.
     LearnerInTheWay(StoreId),
     /// It runs this operator, and this many in all.
     Operators(OperatorName, RegionId, usize),
-    /// Unsafe recovery has failed, and Regions are still without a leader.
-    RecoveryFailed,
     /// Regions have no leader that could carry out an operator.
     NoLeader,
     /// It finds no way to repair a Region.
@@ -31,16 +31,18 @@ pub enum PdActivity {
 impl PdActivity {
     pub(super) fn of(view: &ClusterView) -> PdActivity {
         let pd = &view.pd;
+        let is_troubled =
+            0 < view.headline.leaderless || 0 < view.headline.dead_peers && pd.operators.is_empty();
         if !pd.is_serving {
             PdActivity::Silent
         } else if view.is_recovering() {
             PdActivity::Recovery(pd.recovery.stage, pd.recovery.stages.len())
+        } else if pd.recovery.stage == RecoveryStage::Failed && is_troubled {
+            PdActivity::RecoveryFailed
         } else if let Some(store) = learner_in_the_way(view) {
             PdActivity::LearnerInTheWay(store)
         } else if let Some(first) = pd.operators.first() {
             PdActivity::Operators(first.name, first.region, pd.operators.len())
-        } else if 0 < view.headline.leaderless && pd.recovery.stage == RecoveryStage::Failed {
-            PdActivity::RecoveryFailed
         } else if 0 < view.headline.leaderless {
             PdActivity::NoLeader
         } else {

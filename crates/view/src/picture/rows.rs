@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use sim::sorted::SortedSet;
+use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use super::columns::Columns;
@@ -66,6 +67,8 @@ pub struct Member {
     pub leads: usize,
     /// Whether the link from the leader is cut.
     pub is_cut_off: bool,
+    /// Whether its silence costs the Region its majority or a replica.
+    pub is_harmful: bool,
 }
 
 /// The Regions that have no row.
@@ -153,13 +156,19 @@ impl Source<'_> {
         }
         let mut marks: Vec<(usize, Mark)> = Mark::all(first).collect();
         marks.sort_by_key(|(lane, mark)| (self.columns.of_lane[*lane], *mark));
+        let (is_failing, accepts_writes) =
+            (is_failing(first, matrix), matrix.accepts_writes(first));
         let member = |(lane, mark): (usize, Mark)| {
             let (column, store) = (self.columns.of_lane[lane], matrix.lanes[lane].store);
             let mark = mark.without_leader();
             // In a folded card, the first voter stands for all its leaders.
             let leads = if mark == Mark::Follower { std::mem::take(&mut led[column]) } else { 0 };
             let is_cut = |leader| matrix.link(leader, store) == Some(LinkFault::Cut);
+            let is_spare = accepts_writes
+                && matrix.lanes[lane].is_stopped()
+                && matrix.lanes[lane].engine == Engine::TiKv;
             Member {
+                is_harmful: mark.is_silent() && is_failing && !is_spare,
                 column,
                 store,
                 mark: if leads == regions.len() { Mark::Leader } else { mark },

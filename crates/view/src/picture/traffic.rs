@@ -194,7 +194,10 @@ fn route(message: &Message, picture: &Picture) -> Option<Route> {
 pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
     let mut latest = sim::sorted::SortedMap::new();
     let recent = cluster.traffic().since(0).filter(|message| is_recent(message, cluster.now()));
-    for message in recent.filter(|message| !is_answer(message.content)) {
+    // A snapshot is drawn as a replica that fills, which is wrong once it has arrived.
+    let is_over =
+        |one: &Message| one.content == Content::Snapshot && one.arrives_at <= cluster.now();
+    for message in recent.filter(|message| !is_answer(message.content) && !is_over(message)) {
         let kept = latest.entry(edge(message)).or_insert(*message);
         if importance(kept.content) <= importance(message.content) {
             *kept = *message;
@@ -203,12 +206,12 @@ pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
     latest.into_values().collect()
 }
 
-/// The messages as arrows. In rows, heartbeats would only be clutter.
+/// The messages as arrows. Outside the opened Region, heartbeats would only be clutter.
 pub(super) fn arrows(messages: &[Message], picture: &Picture) -> Vec<Dot> {
     let arrow = |message: &Message| {
         let (route, content) = (route(message, picture)?, message.content);
         let progress = match route {
-            Route::Row(..) if importance(content) == 0 => return None,
+            Route::Row(..) | Route::ToPd(_) if importance(content) == 0 => return None,
             // Half a column before the receiver, where no mark is.
             Route::Row(from, to, _) => 1.0 - 0.38 / from.abs_diff(to) as f64,
             Route::Arc(..) | Route::ToPd(_) | Route::FromPd(_) => 0.5,

@@ -13,16 +13,8 @@ use crate::words::marks as words;
 
 /// More cells than this are never drawn.
 pub const MOST_CELLS: usize = 1_200;
-/// The most rows that the matrix draws one by one, and the most cells that they may have.
-const MATRIX_ROWS: usize = 150;
-const MATRIX_CELLS: usize = 4_000;
 /// The least and the most a cell may be wide and high, in pixels.
 const SIZE: (f64, f64) = (9.0, 92.0);
-
-/// Whether the matrix can draw so many rows.
-pub fn fits_matrix(rows: usize, lanes: usize) -> bool {
-    rows <= MATRIX_ROWS && rows * lanes <= MATRIX_CELLS
-}
 
 /// Neighbouring regions of one table.
 #[derive(Clone, Debug, PartialEq, Eq)]
