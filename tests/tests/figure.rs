@@ -1,11 +1,13 @@
 //! What the figure says of each incident fits what there is to see, in both languages.
 
-use figure::{Half, Story, Task, picture};
+use figure::moment::Format;
+use figure::{Half, Moment, Story, Task};
 use scenario::story::{Health, Look, Subject};
 use scenario::{Run, Saved, Scenario, Text, library};
-use tests::golden;
-use view::Lang;
-use view::replicas::Mark;
+use view::guide::{self, Verdict};
+use view::picture::{Detail, Picture, compose};
+use view::state::replicas::Mark;
+use view::{Lang, Projector};
 
 /// The most words of a sentence, and the most Chinese characters.
 const WORDS: usize = 20;
@@ -22,6 +24,8 @@ fn each_story_fits_its_run() {
             for half in &moment.halves {
                 check_half(half, &place, &mut faults);
             }
+            check_pictures(moment, &place, &mut faults);
+            check_live(moment, &story.addresses[at], &place, &mut faults);
         }
         if !story.task.as_ref().is_some_and(begins_there) {
             faults.push(format!("{}: the link does not lead to the exercise", story.id));
@@ -39,24 +43,82 @@ fn each_story_fits_its_run() {
 }
 
 #[test]
-fn the_readme_shows_how_the_incident_ends() {
-    let story = Story::tell(&library::load("tikv-18440").expect("it is in the library"));
-    let last = story.moments.last().expect("it has steps");
-    let picture = picture::svg(last, Some(story.opening.get(Lang::En)), Lang::En);
-    golden::compare("../pictures/incident.svg", &picture);
+fn a_story_without_a_difference_is_no_comparison() {
+    for (releases, clusters) in [("releases 8.5.8", 1), ("", 2)] {
+        let text = format!(
+            "scenario scale-in\n{releases}\nstore 1,2,3,4 tikv\ntable shop.orders regions 4\n\
+             step\nlook all on 3\nload all 1/s\nwait 10s\n\
+             step\npd-ctl store delete 3\nwait until store 3 is Tombstone\n"
+        );
+        let story = Story::tell(&Scenario::parse("own.scn", &text).expect("it is valid"));
+        assert!(!story.is_comparison(), "{releases}");
+        let mut faults = Vec::new();
+        for (moment, address) in story.moments.iter().zip(&story.addresses) {
+            assert_eq!(opened(address).worlds().len(), clusters);
+            check_live(moment, address, releases, &mut faults);
+        }
+        assert!(faults.is_empty(), "{faults:?}");
+    }
+}
+
+/// The run that the lab opens at an address.
+fn opened(address: &str) -> Run {
+    let saved = match address.strip_prefix('#') {
+        Some(link) => Saved::from_link(link).ok(),
+        None => Saved::from_query(address).ok().flatten(),
+    };
+    let saved = saved.expect(address);
+    Run::replay(saved.scenario, &saved.record).expect(address)
 }
 
 /// Whether the lab opens at the beginning of the exercise.
 fn begins_there(task: &Task) -> bool {
-    let saved = match task.address.strip_prefix('#') {
-        Some(link) => Saved::from_link(link).ok(),
-        None => Saved::from_query(&task.address).ok().flatten(),
+    let run = opened(&task.address);
+    let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_solved());
+    is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
+}
+
+/// The run at a step's address has the time, members and verdict that the story shows.
+fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<String>) {
+    let run = opened(address);
+    if run.now() != moment.at || !run.is_idle() {
+        faults.push(format!("{place}: the live run is not at the end of this step"));
+    }
+    let views = run.worlds().iter().map(|world| Projector::default().project(&world.cluster));
+    let (views, detail) = (Vec::from_iter(views), Detail::default());
+    let size = Format::Wide.size(moment);
+    let clusters: Vec<_> = views.iter().map(|view| (view, &detail)).collect();
+    let (live, shown) = (compose(&clusters, &moment.focus(0), size), moment.pictures(size));
+    let members = |picture: &Picture| {
+        let mut members = Vec::new();
+        for row in picture.rows() {
+            let marks = row.members.iter().map(|one| (one.store, one.mark.without_leader()));
+            members.extend(row.regions.iter().map(|id| (*id, Vec::from_iter(marks.clone()))));
+        }
+        members.sort();
+        members
     };
-    let run = saved.and_then(|saved| Run::replay(saved.scenario, &saved.record).ok());
-    run.is_some_and(|run| {
-        let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_solved());
-        is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
-    })
+    for (at, view) in views.iter().enumerate() {
+        // Releases that look alike share the first half.
+        let side = at.min(moment.halves.len() - 1);
+        if Verdict::of(view) != moment.halves[side].verdict {
+            faults.push(format!("{place}: live cluster {at} has another verdict"));
+        }
+        if members(&live[at]) != members(&shown[side]) {
+            faults.push(format!("{place}: live cluster {at} has other members"));
+        }
+    }
+}
+
+/// Every format shows Regions, and opens the one that the step names.
+fn check_pictures(moment: &Moment, place: &str, faults: &mut Vec<String>) {
+    for format in Format::ALL {
+        let picture = &moment.pictures(format.size(moment))[0];
+        let opened = picture.opened.as_ref().map(|opened| opened.row.regions[0]);
+        if opened != moment.focus(0).open || picture.rows().all(|row| row.members.is_empty()) {
+            faults.push(format!("{place}: {format:?} lacks the Regions that the step is about"));
+        }
+    }
 }
 
 fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
@@ -71,7 +133,7 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
         if about != [None] && about != both {
             faults.push(format!("{place}: one `look` for both releases, or one for each"));
         }
-        if step.looks.first().is_none_or(|look| look.sentence.en.is_empty()) {
+        if step.looks.iter().any(|look| look.sentence.en.is_empty()) {
             faults.push(format!("{place}: says nothing"));
         }
     }
@@ -114,15 +176,14 @@ fn check_half(half: &Half, place: &str, faults: &mut Vec<String>) {
     if matches!(half.outcome(), Some((Health::Whole, _))) && half.is_broken() {
         faults.push(format!("{place}: called whole, but something there is broken"));
     }
-    let names = half.replicas.tables.iter().map(|table| &*table.name);
-    let meant = names.filter(|name| half.is_row_meant(name)).flat_map(|name| {
-        let stores = half.look.iter().flat_map(|look| &look.stores);
-        stores.filter_map(move |store| half.replicas.mark(name, *store))
-    });
+    let is_healthy = half.verdict.health == guide::Health::Healthy;
+    if matches!(half.outcome(), Some((Health::Broken, _))) && is_healthy {
+        faults.push(format!("{place}: called broken, but the verdict is healthy"));
+    }
     let is_about_tables =
         half.look.as_ref().is_some_and(|look| matches!(look.subject, Subject::Tables(_)));
     if is_about_tables
-        && meant.into_iter().all(|mark| mark == Mark::Nothing)
+        && half.meant().all(|(.., mark)| mark == Mark::Nothing)
         && half.outcome().is_none()
     {
         faults.push(format!("{place}: points at nothing"));

@@ -4,7 +4,7 @@ use scenario::story::{Exercise, Look, Subject};
 use scenario::{Condition, Text};
 use sim::StoreId;
 use text::{Lang, text};
-use view::replicas::{Mark, Replicas};
+use view::state::replicas::{Mark, Replicas};
 use view::words::phrases;
 
 /// Points at what the goals of an exercise are about, and says them.
@@ -50,17 +50,17 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
 /// The stores with replicas that have to change, or else all that have some of these tables.
 fn concerned(exercise: &Exercise, tables: &[String], replicas: &Replicas) -> Vec<StoreId> {
     let goals: Vec<&Condition> = exercise.goals.iter().map(|goal| &goal.condition).collect();
-    let wanted = replicas.in_way_of(&goals);
+    let wanted = replicas.wanted(&goals);
     let has_some = |at: usize| {
         let mut named =
             replicas.tables.iter().filter(|table| tables.iter().any(|name| **name == *table.name));
-        named.any(|table| table.marks[at] != Mark::Nothing)
+        named.any(|table| table.regions.iter().any(|(_, marks)| marks[at] != Mark::Nothing))
     };
     let is_of_tiflash = goals.iter().any(|goal| matches!(goal, Condition::Available(_)));
     let columns = replicas.stores.iter().enumerate();
     let concerned = columns.filter(|(at, column)| match wanted.is_empty() {
         true => has_some(*at) && (column.is_tiflash || !is_of_tiflash),
-        false => wanted.iter().any(|(_, wanted)| wanted == at),
+        false => wanted.iter().any(|(_, wanted)| *wanted == column.store),
     });
     concerned.map(|(_, column)| column.store).collect()
 }

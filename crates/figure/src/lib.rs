@@ -1,16 +1,19 @@
-//! The figure that tells an incident: one picture of tables and stores, one sentence about it, step
-//! by step.
+//! The HTML that the static pages and the live page share: the picture of a cluster, its verdict,
+//! and the parts around them.
 //!
-//! [`Story::tell`] plays a scenario in both of its releases and keeps what there is to see after
-//! each step. [`moment`](figure::moment) draws one such [`Moment`], [`marks`] explains its marks.
+//! [`Story::tell`] plays a scenario and keeps a [`Moment`] after each step, which [`moment`] draws.
 
-pub mod figure;
+pub mod action_bar;
+pub mod drawing;
 mod goals;
-pub mod marks;
-pub mod picture;
+pub mod header;
+pub mod moment;
 mod render;
+pub mod screen;
 pub mod story;
 pub mod terms;
+pub mod verdict;
 
+pub use moment::release;
 pub use render::render;
 pub use story::{Cure, Half, Moment, Story, Task};

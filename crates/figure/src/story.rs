@@ -1,4 +1,4 @@
-//! A scenario as a story: what there is to see after each step, in both releases.
+//! A scenario as a story: what there is to see after each step, in each of its releases.
 
 use std::rc::Rc;
 
@@ -10,11 +10,13 @@ use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, RegionId, Release, StoreId};
 use text::{Lang, text};
-use view::replicas::{Mark, Replicas, StoreColumn};
+use view::guide::{self, Verdict};
+use view::picture::{self, Detail, Emphasis, Focus, Part, Picture, Size};
+use view::state::replicas::{Mark, Replicas, StoreColumn};
 use view::why::{Path, Question};
 use view::words::narration::Names;
 use view::words::phrases;
-use view::{ClusterView, Projector};
+use view::{ClusterView, EntityRef, Projector};
 
 use crate::goals;
 
@@ -22,15 +24,17 @@ use crate::goals;
 const REAL_PROGRAMS: [&str; 6] = ["curl", "pd-ctl", "pd-recover", "pd-server", "tikv-ctl", "tiup"];
 
 /// What happened, step by step, why, and what helps.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct Story {
+    /// The scenario that it tells.
+    pub scenario: Scenario,
     /// The scenario's ID.
     pub id: String,
     /// Its name.
     pub title: Text,
     /// What came of it, in one sentence.
     pub opening: Text,
-    /// The release with the fault, and the one without it.
+    /// Its release, or the release with the bug and the one with the fix.
     pub releases: scenario::Releases,
     /// What there is to see after each step.
     pub moments: Vec<Moment>,
@@ -45,7 +49,7 @@ pub struct Story {
 }
 
 /// What a reader is asked to repair, or to prevent.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct Task {
     /// Whether it begins before the story has ended, where the failure can still be prevented.
     pub is_early: bool,
@@ -56,7 +60,7 @@ pub struct Task {
 }
 
 /// What there is to see after a step.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct Moment {
     /// When the step was done.
     pub at: Millis,
@@ -72,12 +76,20 @@ pub struct Moment {
 }
 
 /// The picture of one release, or of several that are the same.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct Half {
     /// The releases.
     pub releases: Vec<Release>,
     /// What there is on each store.
     pub replicas: Rc<Replicas>,
+    /// The state of the cluster.
+    pub view: ClusterView,
+    /// The health of the whole cluster.
+    pub verdict: Verdict,
+    /// The Raft logs and messages that the view does not record.
+    detail: Rc<Detail>,
+    /// The replicas that an exercise asks for.
+    wanted: Vec<(RegionId, StoreId)>,
     /// What to look at.
     pub look: Option<Look>,
     /// How that came about, from the first cause on.
@@ -85,7 +97,7 @@ pub struct Half {
 }
 
 /// A cure, and how the faulty release stood after it.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone)]
 pub struct Cure {
     /// Its name.
     pub title: Text,
@@ -104,11 +116,11 @@ pub struct Cure {
 }
 
 impl Story {
-    /// Plays the scenario in both of its releases, and each of its cures in the faulty one.
+    /// Plays the scenario in each of its releases, and each of its cures in the first.
     pub fn tell(scenario: &Scenario) -> Story {
         let mut run = run(scenario, &scenario.releases);
         let mut projectors = [Projector::default(), Projector::default()];
-        let (mut moments, mut records) = (Vec::new(), Vec::new());
+        let (mut moments, mut addresses) = (Vec::new(), Vec::new());
         while let Some(step) = run.start_next_step() {
             run.finish_script();
             let worlds = run.worlds().iter().zip(&mut projectors);
@@ -116,7 +128,8 @@ impl Story {
                 Half::of(world, &projector.project(&world.cluster), &scenario.steps[step].looks)
             });
             moments.push(Moment::of(&scenario.steps[step], run.now(), halves.collect()));
-            records.push(run.record().clone());
+            // The record has no later step, so the live cluster continues from exactly here.
+            addresses.push(address(scenario, run.record()));
         }
         if let Some(last) = moments.last_mut() {
             let expected = (0..run.worlds().len()).filter_map(|world| run.expectation(world));
@@ -124,11 +137,9 @@ impl Story {
             last.is_as_expected = Some(last.is_as_expected.unwrap_or(true) && is_met);
         }
         keep_new_causes(&mut moments);
-        keep_unread(&mut moments);
-        leave_out_passing(&mut moments);
-        put_last(&mut moments);
         let optional = (0..scenario.steps.len()).filter(|step| scenario.steps[*step].optional);
         Story {
+            scenario: scenario.clone(),
             id: scenario.id.clone(),
             title: scenario.title.clone(),
             opening: scenario.opening.clone(),
@@ -136,9 +147,14 @@ impl Story {
             causes: scenario.causes.clone(),
             task: scenario.exercise.as_ref().map(|exercise| Task::of(scenario, exercise)),
             cures: optional.map(|step| Cure::attempt(scenario, step, moments.last())).collect(),
-            addresses: addresses(scenario, &moments, &records),
+            addresses,
             moments,
         }
+    }
+
+    /// Whether it shows two releases side by side at some step.
+    pub fn is_comparison(&self) -> bool {
+        self.moments.iter().any(|moment| 1 < moment.halves.len())
     }
 }
 
@@ -146,7 +162,11 @@ impl Moment {
     /// One picture will do while the releases look the same and the step says the same of both.
     fn of(step: &Step, at: Millis, mut halves: Vec<Half>) -> Moment {
         let first = &halves[0];
-        let is_same = |half: &Half| half.replicas == first.replicas && half.look == first.look;
+        let is_same = |half: &Half| {
+            half.look == first.look
+                && half.verdict == first.verdict
+                && picture::look_alike(&half.view, &first.view)
+        };
         if halves.iter().all(is_same) {
             let releases = halves.iter().flat_map(|half| half.releases.clone()).collect();
             halves.truncate(1);
@@ -158,23 +178,35 @@ impl Moment {
         Moment { at, title: step.title.clone(), more: step.text.clone(), halves, is_as_expected }
     }
 
-    /// The Regions of a table in the order of their keys. Neighbours that look the same, in both
-    /// releases, share a row.
-    pub fn regions(&self, table: &str) -> Vec<Vec<RegionId>> {
-        let mut groups: Vec<Vec<RegionId>> = Vec::new();
-        let look = |region| self.halves.iter().map(move |half| half.replicas.marks(table, region));
-        for half in &self.halves {
-            let regions = half.replicas.table(table).into_iter().flat_map(|table| &table.regions);
-            for (region, _) in regions {
-                let is_listed = groups.iter().flatten().any(|listed| listed == region);
-                match groups.last_mut() {
-                    _ if is_listed => {}
-                    Some(last) if look(last[0]).eq(look(*region)) => last.push(*region),
-                    Some(_) | None => groups.push(vec![*region]),
-                }
-            }
+    /// The picture of each half. They are composed together, so that their rows align.
+    pub fn pictures(&self, size: Size) -> Vec<Rc<Picture>> {
+        let clusters: Vec<_> = self.halves.iter().map(|half| (&half.view, &*half.detail)).collect();
+        let picture = |side| picture::compose(&clusters, &self.focus(side), size).swap_remove(side);
+        (0..clusters.len()).map(picture).map(Rc::new).collect()
+    }
+
+    /// What a half emphasizes. The subject decides the layout, so it is that of the first `look`.
+    pub fn focus(&self, side: usize) -> Focus {
+        let half = &self.halves[side];
+        let looks = || self.halves.iter().filter_map(|half| half.look.as_ref());
+        let subject = looks().next().map(|look| &look.subject);
+        let stores = half.look.as_ref().map(|look| look.stores.clone()).unwrap_or_default();
+        let has_all_stores = half.replicas.stores.iter().all(|one| stores.contains(&one.store));
+        let part = subject.and_then(|subject| match subject {
+            // To emphasize everything would only tint the picture.
+            Subject::Tables(names) if names.is_empty() && has_all_stores => None,
+            Subject::Tables(names) => Some(Part::Tables(names.clone())),
+            Subject::States => Some(Part::Pd),
+            Subject::Lookups => Some(Part::Caches),
+            Subject::Routes => None,
+        });
+        Focus {
+            open: looks().find_map(|look| look.open),
+            selected: (subject == Some(&Subject::Routes)).then_some(EntityRef::Pd),
+            emphasis: part.map(|part| Emphasis { part, stores }),
+            wanted: half.wanted.clone(),
+            ..Focus::default()
         }
-        groups
     }
 }
 
@@ -185,6 +217,10 @@ impl Half {
         let mut half = Half {
             releases: world.release.into_iter().collect(),
             replicas: Rc::new(Replicas::of(view)),
+            view: view.clone(),
+            verdict: Verdict::of(view),
+            detail: Rc::new(Detail::of(&world.cluster, looks.iter().find_map(|look| look.open))),
+            wanted: Vec::new(),
             look,
             why: Vec::new(),
         };
@@ -192,19 +228,13 @@ impl Half {
         half
     }
 
-    /// Whether it shows a running cluster, which can be changed, and not the releases of a story.
-    pub fn is_live(&self) -> bool {
-        self.releases.is_empty()
-    }
-
-    /// Whether the sentence speaks of this cell: a table, by its name, on a store.
-    pub fn is_meant(&self, table: &str, column: usize) -> bool {
-        let Some(look) = &self.look else { return false };
-        self.is_row_meant(table) && look.stores.contains(&self.replicas.stores[column].store)
+    /// The sentence about the picture; empty if the scenario has none.
+    pub fn sentence(&self, lang: Lang) -> &str {
+        self.look.as_ref().map_or("", |look| look.sentence.get(lang))
     }
 
     /// Whether the sentence speaks of this table.
-    pub fn is_row_meant(&self, table: &str) -> bool {
+    fn is_row_meant(&self, table: &str) -> bool {
         let subject = self.look.as_ref().map(|look| &look.subject);
         matches!(subject, Some(Subject::Tables(names))
             if names.is_empty() || names.iter().any(|name| name == table))
@@ -215,11 +245,12 @@ impl Half {
         self.look.as_ref()?.outcome.as_ref().map(|(health, text)| (*health, text))
     }
 
-    /// Whether the release stands as its scenario says. What PD says of stores is no judgement.
+    /// Whether the release stands as its scenario says.
     fn is_as_expected(&self) -> Option<bool> {
-        let (health, _) = self.outcome()?;
-        let is_judged = !matches!(self.look.as_ref()?.subject, Subject::States);
-        is_judged.then(|| self.is_broken() == (health == Health::Broken))
+        Some(match self.outcome()?.0 {
+            Health::Broken => self.verdict.health != guide::Health::Healthy,
+            Health::Whole => !self.is_broken(),
+        })
     }
 
     /// Whether something that the sentence speaks of is broken.
@@ -231,22 +262,16 @@ impl Half {
         match look.subject {
             Subject::Tables(_) => self.meant().any(|(.., mark)| mark.is_broken()),
             Subject::Lookups => self.replicas.stores.iter().any(has_failed_lookup),
+            Subject::Routes => self.view.matrix.rows.iter().any(|row| {
+                let mut cells = row.cells.iter().zip(&self.replicas.stores);
+                cells.any(|(cell, one)| look.stores.contains(&one.store) && cell.is_misbelieved())
+            }),
             Subject::States => false,
         }
     }
 
-    /// The same with nothing but the tables and stores that the sentence speaks of.
-    #[must_use]
-    pub fn excerpt(&self) -> Half {
-        let is_meant = |column: &StoreColumn| {
-            self.look.as_ref().is_some_and(|look| look.stores.contains(&column.store))
-        };
-        let replicas = self.replicas.only(is_meant, |table| self.is_row_meant(&table.name));
-        Half { replicas: Rc::new(replicas), ..self.clone() }
-    }
-
     /// The Regions that the sentence speaks of, each with a store and what is there.
-    fn meant(&self) -> impl Iterator<Item = (RegionId, StoreId, Mark)> {
+    pub fn meant(&self) -> impl Iterator<Item = (RegionId, StoreId, Mark)> {
         let tables = self.replicas.tables.iter().filter(|table| self.is_row_meant(&table.name));
         let regions = tables.flat_map(|table| &table.regions);
         regions.flat_map(|(region, marks)| {
@@ -269,14 +294,16 @@ impl Half {
                 Some(match mark {
                     Mark::Dead => Question::Member(region, store),
                     Mark::Leaderless => self.blacklisted().unwrap_or(Question::Leader(region)),
-                    Mark::Awaited | Mark::TiFlash(0..4) => Question::Repair(region),
-                    Mark::Nothing | Mark::Replica | Mark::Behind | Mark::TiFlash(_) => return None,
+                    Mark::Awaited => Question::Repair(region),
+                    Mark::Nothing | Mark::Replica | Mark::Behind | Mark::TiFlash => return None,
                 })
             }
             Subject::States => Some(Question::Record(store)),
+            Subject::Routes => None,
             Subject::Lookups => {
                 let column = self.replicas.stores.iter().find(|column| column.store == store)?;
-                Some(Question::Resolve(store, *column.lookups.first()?))
+                let failing = column.lookups.first().map(|to| Question::Resolve(store, *to));
+                failing.or_else(|| self.blacklisted())
             }
         }
     }
@@ -394,29 +421,16 @@ impl Task {
         let world = &run.worlds()[0];
         let mut half = Half::of(world, &Projector::default().project(&world.cluster), &[]);
         half.look = Some(goals::look(exercise, &half.replicas));
+        let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
+        half.wanted = half.replicas.wanted(&goals);
         let (title, more) = (exercise.title.clone(), Text::default());
-        let mut start =
-            Moment { at: run.now(), title, more, halves: vec![half], is_as_expected: None };
-        put_last(std::slice::from_mut(&mut start));
+        let start = Moment { at: run.now(), title, more, halves: vec![half], is_as_expected: None };
         Task {
             is_early: exercise.before.is_some(),
             start,
             address: address(scenario, run.record()),
         }
     }
-}
-
-/// The address of each moment. A scenario outside the library has to travel in a link.
-fn addresses(scenario: &Scenario, moments: &[Moment], records: &[Record]) -> Vec<String> {
-    if !scenario::library::has(scenario) {
-        return records.iter().map(|record| address(scenario, record)).collect();
-    }
-    let query = |(step, moment): (usize, &Moment)| {
-        // The next step begins in the millisecond in which this one ends.
-        let is_last = step + 1 == moments.len();
-        format!("?incident={}&at={}", scenario.id, moment.at.0.saturating_sub(u64::from(!is_last)))
-    };
-    moments.iter().enumerate().map(query).collect()
 }
 
 /// A run as an address of the lab. Its steps follow one another, whatever the speed there.
@@ -437,66 +451,6 @@ fn keep_new_causes(moments: &mut [Moment]) {
         } else {
             known.push(half.why.clone());
         }
-    }
-}
-
-/// While no store runs, nobody says what there is on the disks: the members are those of the moment
-/// before, and none of them answers.
-fn keep_unread(moments: &mut [Moment]) {
-    for at in 1..moments.len() {
-        let (before, after) = moments.split_at_mut(at);
-        for half in &mut after[0].halves {
-            if !half.replicas.stores.iter().all(|store| store.is_stopped) {
-                continue;
-            }
-            let mut halves = before[at - 1].halves.iter();
-            let earlier = halves.find(|one| one.releases.contains(&half.releases[0]));
-            let Some(earlier) = earlier else { continue };
-            let mut replicas = Replicas::clone(&half.replicas);
-            replicas.tables.clone_from(&earlier.replicas.tables);
-            replicas.stop_all();
-            half.replicas = Rc::new(replicas);
-        }
-    }
-}
-
-/// Leaves out the members on lost stores that PD removes before the story ends, unless a sentence
-/// speaks of them.
-fn leave_out_passing(moments: &mut [Moment]) {
-    let Some((last, before)) = moments.split_last_mut() else { return };
-    for half in before.iter_mut().flat_map(|moment| &mut moment.halves) {
-        let ends: Vec<&Half> = last
-            .halves
-            .iter()
-            .filter(|end| end.releases.iter().any(|release| half.releases.contains(release)))
-            .collect();
-        let meant = half.look.as_ref().map_or(&[][..], |look| &look.stores);
-        let mut replicas = Replicas::clone(&half.replicas);
-        replicas.leave_out(|store, table, mark| {
-            let remains = |end: &&Half| end.replicas.mark(table, store) == Some(Mark::Dead);
-            let returns = |end: &&Half| !end.replicas.is_stopped(store);
-            let stays = ends.iter().any(|end| remains(end) || returns(end));
-            mark == Mark::Dead && !meant.contains(&store) && !stays
-        });
-        half.replicas = Rc::new(replicas);
-    }
-}
-
-/// Puts the tables that a sentence names below the others, next to it; in every moment, so that
-/// no row moves.
-fn put_last(moments: &mut [Moment]) {
-    let looks = moments.iter().flat_map(|moment| &moment.halves).flat_map(|half| &half.look);
-    let named: Vec<String> = looks
-        .flat_map(|look| match &look.subject {
-            Subject::Tables(names) => names.as_slice(),
-            Subject::States | Subject::Lookups => &[],
-        })
-        .cloned()
-        .collect();
-    for half in moments.iter_mut().flat_map(|moment| &mut moment.halves) {
-        let mut replicas = Replicas::clone(&half.replicas);
-        replicas.tables.sort_by_key(|table| named.iter().any(|name| *name == *table.name));
-        half.replicas = Rc::new(replicas);
     }
 }
 

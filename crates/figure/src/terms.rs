@@ -4,10 +4,16 @@ use text::Lang;
 use view::words::glossary::{Entry, GLOSSARY};
 use yew::{Html, html};
 
-/// The terms that sentences of a story use and newcomers do not know, longer ones first, and those
+/// The terms that sentences of a story use and newcomers do not know, and those
 /// that have a Chinese name in TiDB's documentation, by its key. What else is in the glossary are
 /// also common words.
-const EXPLAINED: [(&str, Option<&str>); 17] = [
+const EXPLAINED: [(&str, Option<&str>); 23] = [
+    ("address-cache", Some("name-address-cache")),
+    ("blacklist", Some("name-blacklist")),
+    ("dead-peer", None),
+    ("follower", None),
+    ("raft", None),
+    ("tikv", None),
     ("tiflash", Some("name-tiflash")),
     ("unsafe-recovery", None),
     ("placement-rule", Some("name-placement-rule")),

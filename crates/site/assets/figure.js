@@ -18,16 +18,19 @@ const begin = () => {
     const value = asked.get(name);
     return value === null || known.includes(value) ? value : unknown(name, value, known);
   };
-  // Documentation asks for its own release: `8.5`, `v7.5.1`. The fault is in all before the second one.
-  const isSecond = ([first, second]) => {
-    const value = asked.get("release");
-    if ([null, first, second].includes(value)) return value === second;
-    const parts = /^v?(\d+)\.(\d+)(?:\.(\d+))?$/.exec(value);
-    if (!parts) return unknown("release", value, [first, second]);
-    const number = ([, major, minor, patch = 999]) => (major * 1000 + Number(minor)) * 1000 + Number(patch);
-    const fixed = /^(\d+)\.(\d+)\.(\d+)$/.exec(second);
-    return fixed !== null && number(fixed) <= number(parts);
+  // Documentation asks for its own release, such as `8.5` or `v7.5.1`. Its side was simulated.
+  const isSecond = (releases) => {
+    const name = asked.get("release")?.replace(/^v/, "");
+    if (name === undefined) return false;
+    const sides = new Map(Object.entries(JSON.parse(document.body.dataset.sides ?? "{}")));
+    const line = /^(\d+\.\d+)(\.\d+)?$/.exec(name)?.[1];
+    if (!sides.has(name) && !line) unknown("release", name, releases);
+    return (sides.get(name) ?? sides.get(line)) === 1;
   };
+  const actions = document.body.dataset.actions?.split(",") ?? [];
+  for (const name of asked.get("actions")?.split(",") ?? []) {
+    if (name && !actions.includes(name)) unknown("actions", name, actions);
+  }
   choice("theme", ["light", "dark"]);
   const lang = choice("lang", ["en", "zh"]);
   if (lang && !document.documentElement.lang.startsWith(lang)) {
@@ -78,19 +81,16 @@ const begin = () => {
     explain(term);
   });
   addEventListener("keydown", ({ key }) => key === "Escape" && closeOthers(null));
-  // What opens below the buttons may be out of sight.
-  document.addEventListener("toggle", ({ target }) => {
-    if (target.open && target.matches(".doors details")) target.lastChild.scrollIntoView({ block: "nearest" });
-  }, true);
 
   for (const story of document.querySelectorAll(".story")) {
     const find = (selector) => story.querySelector(selector);
     const all = (selector) => [...story.querySelectorAll(selector)];
     const [steps, dots, headline] = [all(".step"), all(".steps li a"), find("h1")];
     const [back, go, stage] = [".back", ".go", ".stage"].map(find);
-    const causes = document.getElementById("causes");
-    // In full screen the causes and cures are one step more.
-    const ending = Object.assign(document.createElement("div"), { className: "ending" });
+    const causes = document.querySelector("#causes, #cures");
+    const hasEndingSlide = () => document.fullscreenElement === story || document.body.matches(".embedded");
+    // In full screen and in a frame the causes and cures are one step more.
+    const ending = Object.assign(document.createElement("div"), { className: "ending", tabIndex: 0 });
     for (const part of document.querySelectorAll("#causes, #cures")) {
       const copy = part.cloneNode(true);
       copy.removeAttribute("id");
@@ -98,13 +98,15 @@ const begin = () => {
     }
     story.append(ending);
     // 0 is what came of it all: the last moment under the story's own headline.
-    let at = 0;
+    const first = Number(story.dataset.first);
+    let at = first;
 
     const show = (to) => {
-      at = Math.min(Math.max(to, 0), steps.length);
+      at = Math.min(Math.max(to, first), steps.length);
       const shown = steps.at(at - 1);
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
+      story.dispatchEvent(new Event("step"));
       headline.classList.toggle("unseen", at !== 0);
       shown.querySelector("h2").hidden = at === 0;
       dots.forEach((dot, index) => {
@@ -112,23 +114,31 @@ const begin = () => {
         if (index === at - 1) dot.setAttribute("aria-current", "step");
         else dot.removeAttribute("aria-current");
       });
-      back.disabled = at === 0;
+      back.disabled = at === first;
+      const count = find(".step-count");
+      count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}`;
       const isLast = at === steps.length;
       go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
       go.hidden = isLast && !causes;
-      const said = shown.querySelectorAll("h2, caption, .say");
-      find("[role=status]").textContent = at === 0 ? "" : [...said].map((one) => one.textContent.replace(/[^.?!。？！]$/, "$&.")).join(" ");
+      const said = shown.querySelectorAll("h2, .half h3, .verdict, .say");
+      find(":scope > [role=status]").textContent = at === 0 ? "" : [...said].map((one) => one.textContent.replace(/[^.?!。？！]$/, "$&.")).join(" ");
     };
     const move = (by) => {
       const isOver = story.matches(".ended");
-      if (document.fullscreenElement === story && at === steps.length && (isOver || 0 < by)) {
-        story.classList.toggle("ended", 0 < by && causes !== null);
+      if (hasEndingSlide() && at === steps.length && (isOver || 0 < by)) {
+        show(at);
+        if (0 < by && causes) {
+          story.classList.add("ended");
+          go.hidden = true;
+          back.disabled = false;
+          ending.focus({ preventScroll: true });
+        }
         return;
       }
       show(at + by);
       if (story.getBoundingClientRect().top < 0) story.scrollIntoView();
       channel.postMessage({ id: story.dataset.story, at, isNotes });
-      history.replaceState(null, "", at === 0 ? location.pathname : `#step-${at}`);
+      history.replaceState(null, "", at === 0 ? location.pathname + location.search : `#step-${at}`);
     };
     const complain = () => {
       for (const problem of problems.splice(0)) {
@@ -152,19 +162,15 @@ const begin = () => {
     // Where there is room for one release only, the headings of both are the switch between them.
     const choose = (second) => {
       story.toggleAttribute("data-second", second);
-      all(".switch button").forEach((button, index) => {
+      all(".sides button").forEach((button, index) => {
         button.setAttribute("aria-pressed", (index % 2 === 1) === second);
       });
     };
-    all(".switch button").forEach((button, index) => (button.onclick = () => choose(index % 2 === 1)));
+    all(".sides button").forEach((button, index) => (button.onclick = () => choose(index % 2 === 1)));
 
-    story.addEventListener("change", ({ target }) => {
-      const table = target.closest("tbody").dataset.table;
-      all(`[data-table="${CSS.escape(table)}"] input`).forEach((box) => (box.checked = target.checked));
-    });
     // On a stage the lab opens over the story, at the same moment. The next key of a clicker leads
     // back to the story as it was left: here, or by a message from the lab.
-    const lab = find(".lab");
+    const lab = find("dialog.lab");
     story.addEventListener("click", (event) => {
       const link = event.target.closest('a[href*="?incident="], a[href*="#v"]');
       if (!link || !(document.fullscreenElement || document.getElementById("packed-lab"))) return;
@@ -184,7 +190,7 @@ const begin = () => {
         if (["PageDown", "PageUp"].includes(event.key)) lab.close();
         return;
       }
-      if (event.target.matches("input, textarea") || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (event.target.matches("input, textarea, select") || event.ctrlKey || event.metaKey || event.altKey) return;
       const onStage = document.fullscreenElement === story;
       if (onStage && (story.matches(".black") || ["b", "."].includes(event.key))) {
         story.classList.toggle("black");
@@ -209,11 +215,12 @@ const begin = () => {
     back.onclick = () => move(-1);
     go.onclick = () => {
       const isLast = at === steps.length || steps.length === 1;
-      if (isLast && !document.fullscreenElement) causes.scrollIntoView();
+      if (isLast && causes && !hasEndingSlide()) causes.scrollIntoView();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
+    story.addEventListener("fullscreenchange", () => show(at));
     story.classList.add("live");
     choose(isSecond(story.dataset.releases.split(" ")));
     show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));

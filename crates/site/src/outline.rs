@@ -3,7 +3,7 @@
 use std::fmt::{self, Write as _};
 
 use text::Lang;
-use view::replicas::Mark;
+use view::state::replicas::Mark;
 
 use figure::story::{Half, Moment, Story};
 
@@ -47,15 +47,20 @@ fn write_half(out: &mut String, half: &Half, lang: Lang) -> fmt::Result {
         write!(out, "{:>6}", format!("{}{lost}", store.store))?;
     }
     writeln!(out)?;
+    let meant: Vec<_> = half.meant().collect();
     for table in &half.replicas.tables {
-        write!(out, "   {:<12}", table.name.rsplit('.').next().unwrap_or_default())?;
-        for (at, mark) in table.marks.iter().enumerate() {
-            let sign = sign(*mark);
-            let is_meant = half.is_meant(&table.name, at);
-            write!(out, "{:>6}", if is_meant { format!("[{sign}]") } else { format!("{sign} ") })?;
+        writeln!(out, "   {}", table.name)?;
+        for (region, marks) in &table.regions {
+            write!(out, "     {:<10}", region.0)?;
+            for (column, mark) in half.replicas.stores.iter().zip(marks) {
+                let is_meant = meant.contains(&(*region, column.store, *mark));
+                let (before, after) = if is_meant { ('[', ']') } else { (' ', ' ') };
+                write!(out, "   {before}{}{after}", sign(*mark))?;
+            }
+            writeln!(out)?;
         }
-        writeln!(out)?;
     }
+    writeln!(out, "   {:?}: {}", half.verdict.health, half.verdict.finding(lang))?;
     if let Some(look) = &half.look {
         writeln!(out, "   {look}\n   “{}”", look.sentence.get(lang))?;
     }
@@ -68,8 +73,7 @@ fn sign(mark: Mark) -> char {
         Mark::Replica => '●',
         Mark::Behind => '◐',
         Mark::Leaderless => '○',
-        Mark::TiFlash(4..) => '◆',
-        Mark::TiFlash(_) => '◈',
+        Mark::TiFlash => '◆',
         Mark::Awaited => '◇',
         Mark::Dead => '✕',
     }

@@ -1,44 +1,33 @@
 ### The static pages and their figure
 
-## Marks of replicas
-
-mark-replica = replica
-mark-behind = replica that waits for a snapshot
-mark-leaderless = replica without a leader
-mark-tiflash = TiFlash replica
-mark-tiflash-partly = TiFlash replica, incomplete
-mark-awaited = TiFlash replica missing
-mark-dead = does not answer, but is still a member
-
-## The figure’s table
-
-figure-store = store
-figure-zone = { $name }
-figure-zone-stopped = { $name }, stopped
-figure-index = { $region } index
-figure-states = state in PD
-figure-no-record = none
-figure-lookups = unknown stores
-
 ## Figure
 
-figure-same = The same so far
 figure-both = { $first } and { $second }
 figure-before = TiKV before { $next }
 figure-master = Master branch
 figure-proposed = Proposed fix
-figure-regions = { $count } Regions
 figure-more = More
 figure-why = Why?
 figure-what-happened = In order:
+figure-simulation = Simulation · { $title }
+figure-steps = Steps
+figure-step-count = { $count ->
+    [one] 1 step
+   *[other] { $count } steps
+}
+figure-live = Try it live
+figure-live-cluster = Live cluster
+figure-live-loading = Starting the simulation…
+figure-live-ready = The cluster runs on from this step.
+figure-live-return = Back to the story (Esc)
 figure-back = Back
 figure-next = Next
-figure-begin = Show me why
+figure-begin = Start the story
 figure-unknown = The address asks for { $asked }. There is: { $known }
 figure-step = Step { $step } of { $count }
 figure-full-screen = Full screen
-figure-lab = Open this moment in the lab
-figure-return = Back to the incident (Page Down)
+figure-lab = Open in the lab
+figure-return = Back to the story (Page Down)
 cure-seconds = { $result } after { $count } s
 cure-minutes = { $result } after { $count } min
 cure-works = Helps
@@ -52,7 +41,6 @@ cure-load-on = Let the clients write again
 cure-add-stores = Scale out: add store { $stores }
 cure-metrics = See the metrics of the address lookups
 cure-wait-until = Wait until this holds: { $goal }
-site-incidents = Incidents
 site-lab = Lab
 site-causes = Why it came to this
 site-cures = What you can do now, simulated on { $release }
@@ -62,25 +50,6 @@ site-simulated = Everything here was simulated, with TiKV’s own Raft library a
 site-repair = Repair the cluster
 site-prevent = Prevent the failure
 site-own-cluster = Or stop the stores of a healthy cluster, one by one
-site-embed = In your documentation
-site-embed-picture = A picture that links to the incident works wherever Markdown does:
-site-embed-frame = A frame shows the figure itself. Add ?step=3, ?theme=dark or ?lang=zh to its address:
-embed-choose = Choose what it shows
-embed-step = Step
-embed-theme = Theme
-embed-system = as the reader’s system
-embed-light = light
-embed-dark = dark
-embed-language = Language
-embed-release = Release in narrow columns
-embed-both = the first
-embed-column = Column
-embed-wide = 640 px or wider
-embed-narrow = narrower
-embed-markdown = Markdown: a picture that links to the incident
-embed-html = HTML: the figure itself
-embed-preview = Preview
-embed-close = Close
 notes-as-expected = ✓ The simulation still does what this step says
 notes-not-as-expected = ✕ The simulation no longer does what this step says
 site-offline = Make available offline
@@ -92,3 +61,12 @@ site-not-copied = The browser does not allow copying here
 site-missing = There is no such page. These are the incidents:
 site-source = Source:
 site-what-helps = Causes and cures
+
+## Glossary
+
+term-tikv = The distributed key-value store that holds the data of the TiDB database. It splits the data into Regions and replicates each with Raft.
+term-raft = The protocol that keeps the replicas of a Region equal. The leader appends each write to a log; the write is committed once a majority of the voters has it.
+term-follower = A voter that is not the leader. It copies the leader’s log, and can be elected if the leader fails.
+term-address-cache = The addresses of other stores that a store has received from PD. An entry is valid for 60 s; after that, a new connection needs a new lookup.
+name-address-cache = address cache
+name-blacklist = blacklist

@@ -6,13 +6,14 @@ use anyhow::{Context, Result, ensure};
 use figure::Story;
 use scenario::library;
 use serde_json::{Value, json};
+use tests::keys::{ENTER, ESCAPE, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project};
 use view::Lang;
 
 use crate::access::Axe;
 
-/// The front page, seen from the lab.
-const FRONT: &str = "../index.html";
+/// The main story, seen from the lab.
+const STORY: &str = "../incidents/tikv-18440.html";
 /// Where the figure changes its form: a desk, a frame, a phone.
 const SIZES: [(u32, u32); 3] = [(1280, 800), (700, 420), (390, 844)];
 
@@ -21,7 +22,7 @@ fn shown(browser: &Browser) -> Result<Value> {
     let script = "const seen = all => [...document.querySelectorAll(all)]
             .filter(one => one.checkVisibility({ visibilityProperty: true }))
             .map(one => one.innerText);
-        const releases = seen('.story caption, .story .switch button');
+        const releases = seen('.story .half h3, .story .sides button');
         return [seen('.story h1, .moment h2')[0], releases.length];";
     browser.execute(script, &[])
 }
@@ -34,7 +35,7 @@ fn press(browser: &Browser, button: &str) -> Result<()> {
 fn story_is_stepped_through_without_webassembly() -> Result<()> {
     let browser = Browser::blank("story")?;
     browser.requests()?;
-    browser.visit(FRONT)?;
+    browser.visit(STORY)?;
     browser.find(".live")?;
     let outcome = shown(&browser)?;
     press(&browser, ".go")?;
@@ -42,7 +43,7 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     ensure!(first != outcome, "the first step looks like the outcome: {first}");
     press(&browser, ".go")?;
     ensure!(browser.execute("return location.hash", &[])? == json!("#step-2"), "in the address");
-    browser.press('\u{e00e}')?; // PageUp, as a clicker sends it.
+    browser.press(PAGE_UP)?;
     ensure!(shown(&browser)? == first, "one goes back to the same step");
     browser.visit("../incidents/tikv-18440.html?step=5&theme=dark")?;
     ensure!(browser.execute("return document.documentElement.dataset.theme", &[])? == "dark");
@@ -95,7 +96,10 @@ fn no_step_scrolls_in_a_frame() -> Result<()> {
                     return [page.scrollWidth - innerWidth, page.scrollHeight - innerHeight];";
                 let over = browser.execute(over, &[])?;
                 ensure!(over == json!([0, 0]), "{page}, {width} px, step {step}: {over} px over");
-                browser.press('\u{e00f}')?;
+                for part in [".now .picture-legend", ".step-count"] {
+                    ensure!(!browser.find(part)?.text()?.is_empty(), "{page}, {width} px: {part}");
+                }
+                browser.press(PAGE_DOWN)?;
             }
         }
     }
@@ -110,13 +114,16 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
     const isText = node => node.nodeType === Node.TEXT_NODE && node.data.trim();
     const isSmall = one => parseFloat(getComputedStyle(one).fontSize)
         < (one.closest('.say') ? 24 : 20);
-    const texts = seen('*:not(.unseen)').filter(one => [...one.childNodes].some(isText));
+    const texts = seen('h1, .steps *, .now *:not(svg *)')
+        .filter(one => [...one.childNodes].some(isText));
+    const [picture] = seen('.now .picture');
     const bottoms = seen('.say').map(one => one.getBoundingClientRect().bottom);
     const tops = seen('.steps button, .doors a').map(one => one.getBoundingClientRect().top);
     return [
         story.clientWidth < story.scrollWidth && 'too wide',
         story.clientHeight < story.scrollHeight && 'too high',
         Math.min(...tops) < Math.max(...bottoms) && 'a sentence under the buttons',
+        picture.getBoundingClientRect().height < innerHeight / 2 && 'a small picture',
         ...texts.filter(isSmall).map(one => `small: ${one.textContent}`),
     ].filter(Boolean).join(', ');";
 
@@ -135,7 +142,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
                 let wrong = browser.execute(ON_STAGE, &[])?;
                 ensure!(wrong == "", "{page}, {width} px, step {step}: {wrong}");
             }
-            browser.press('\u{e00f}')?;
+            browser.press(PAGE_DOWN)?;
         }
     }
     Ok(())
@@ -173,16 +180,16 @@ fn picture_in_documentation_becomes_the_figure_whatever_the_page_around_it_does(
         const step = page?.querySelector('.live .now #step-5');
         return step ? page.defaultView.getComputedStyle(step).display : null;";
     browser.wait_until("the figure at its fifth step", || {
-        Ok(browser.execute(shown, &[])? == json!("block"))
+        Ok(browser.execute(shown, &[])? == json!("flex"))
     })?;
     ensure!(browser.execute("return document.querySelector('iframe').title", &[])? != "");
     Ok(())
 }
 
 #[test]
-fn speaker_leaves_for_the_lab_and_returns_with_a_clickers_key() -> Result<()> {
+fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
     let browser = Browser::blank("story-stage")?;
-    browser.visit("../incidents/tikv-18440.html")?;
+    browser.visit(STORY)?;
     leave_and_return(&browser).context("on the site")?;
     // The same from one file, with nothing beside it and no server.
     let scenario = library::load("tikv-18440").context("the incident is in the library")?;
@@ -195,32 +202,60 @@ fn speaker_leaves_for_the_lab_and_returns_with_a_clickers_key() -> Result<()> {
     outcome
 }
 
-/// In full screen, opens the lab at the third step, comes back, and goes on to the ending.
+/// In full screen, starts a store at the third step, comes back, and goes on to the ending.
 fn leave_and_return(browser: &Browser) -> Result<()> {
     browser.find(".live .stage")?.click()?;
     let is_full = "return document.fullscreenElement !== null";
     browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
     for _ in 0..3 {
-        browser.press('\u{e00f}')?;
+        browser.press(PAGE_DOWN)?;
     }
-    let link = browser.find(".now a[href*='?incident=']")?;
-    let address = link.attribute("href")?.context("the lab has an address")?;
-    let (_, moment) = address.split_once("&at=").context("the address names a moment")?;
-    link.click()?;
-    browser.within(".lab iframe", || {
-        browser.wait_until("the lab at this moment", || {
-            Ok(browser.test_id("elapsed")?.attribute("data-ms")?.as_deref() == Some(moment))
-        })
-    })?;
-    // The lab's frame has the focus.
-    browser.press('\u{e00f}')?;
-    browser.wait_until("the story again", || Ok(browser.count(".lab[open], .lab iframe")? == 0))?;
+    browser.click_at(".now .for-wide [data-target='switch:1']")?;
+    wait_for_live_switches(browser, [(1, true), (2, false)])?;
+    // The frame has the focus.
+    browser.press(PAGE_DOWN)?;
+    browser.wait_for_count(".story iframe", 0)?;
+    browser.find(".now .to-lab")?.click()?;
+    browser.within("dialog.lab iframe", || browser.test_id("elapsed").map(drop))?;
+    browser.press(PAGE_DOWN)?;
+    browser.wait_for_count(".story iframe", 0)?;
     ensure!(browser.execute(is_full, &[])? == true, "the screen is full no more");
     ensure!(browser.count(".now #step-3")? == 1, "the story is where it was left");
     for _ in 3..=browser.count(".story .step")? {
-        browser.press('\u{e00f}')?;
+        browser.press(PAGE_DOWN)?;
     }
     let ending = browser.find(".ended .ending")?.text()?;
     ensure!(ending.contains("Why it came to this"), "the talk ends with {ending:?}");
+    Ok(())
+}
+
+/// Waits until the live cluster covers the story, with these stores running or stopped.
+fn wait_for_live_switches(browser: &Browser, stores: [(u64, bool); 2]) -> Result<()> {
+    browser.find("[data-detour=shown]")?;
+    browser.within(".detour-frame", || {
+        stores.iter().try_for_each(|(store, runs)| {
+            browser.find(&format!("[data-target='switch:{store}'][aria-checked={runs}]")).map(drop)
+        })
+    })
+}
+
+#[test]
+fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
+    let browser = Browser::blank("story-live")?;
+    browser.resize(700, 420)?;
+    browser.visit("../embed/pd-6107.html?theme=dark&actions=switch")?;
+    browser.find(".live .steps .go")?.click()?;
+    let switch = ".now .for-low [data-target='switch:4']";
+    browser.focus(switch)?;
+    browser.press(ENTER)?;
+    wait_for_live_switches(&browser, [(4, false), (3, false)])?;
+    let options = "html[data-theme=dark][data-actions=switch]";
+    browser.within(".detour-frame", || browser.find(options).map(drop))?;
+    browser.press(ESCAPE)?;
+    browser.wait_for_count(".story iframe", 0)?;
+    browser.find(&format!("{switch}[aria-checked=true]:focus"))?;
+    (0..3).try_for_each(|_| press(&browser, ".go"))?;
+    let ending = browser.find(".ended .ending")?.text()?;
+    ensure!(ending.contains("Why it came to this"), "the story ends with {ending:?}");
     Ok(())
 }

@@ -49,13 +49,15 @@ pub struct Look {
     pub sentence: Text,
 }
 
-/// The rows of the figure that a sentence is about.
+/// The part of the picture that a sentence is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// The replicas of these tables; of all, if none is named.
     Tables(Vec<String>),
     /// What PD's record of each store says.
     States,
+    /// Where PD's Region cache differs from the replicas on the stores.
+    Routes,
     /// The stores whose address each store requests from PD without success.
     Lookups,
 }
@@ -106,7 +108,7 @@ impl Exercise {
 }
 
 impl Look {
-    /// `look [RELEASE] TABLES on STORES [open REGION]`; `states` or `lookups` may replace tables.
+    /// `look [RELEASE] TABLES on STORES [open REGION]`, or another [`Subject`] in place of tables.
     pub(super) fn read(mut words: Words<'_>) -> Result<Look, ParseError> {
         let what = "expect-look";
         let release = words.peek().and_then(|word| Release::from_name(word.text));
@@ -117,6 +119,7 @@ impl Look {
         let subject = match word.text {
             "all" => Subject::Tables(Vec::new()),
             "states" => Subject::States,
+            "routes" => Subject::Routes,
             "lookups" => Subject::Lookups,
             names => {
                 let names = names.split(',').map(|text| table_name(Word { text, ..word }));
@@ -161,6 +164,7 @@ impl fmt::Display for Look {
             Subject::Tables(names) if names.is_empty() => f.write_str("all")?,
             Subject::Tables(names) => write!(f, "{}", List(names))?,
             Subject::States => f.write_str("states")?,
+            Subject::Routes => f.write_str("routes")?,
             Subject::Lookups => f.write_str("lookups")?,
         }
         write!(f, " on {}", List(&self.stores))?;

@@ -6,6 +6,7 @@ pub mod cluster_view;
 pub mod entity;
 pub mod gauges;
 pub mod project;
+pub mod replicas;
 pub mod timeline;
 pub mod marks;
 pub mod links;

@@ -24,18 +24,28 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     GLOSSARY.iter().find(|entry| entry.id == id)
 }
 
+/// All entries in the order in which a glossary lists them.
+pub fn alphabetical() -> Vec<&'static Entry> {
+    let mut entries: Vec<&Entry> = GLOSSARY.iter().collect();
+    entries.sort_by_key(|entry| entry.term.to_lowercase());
+    entries
+}
+
 const fn entry(id: &'static str, term: &'static str, key: &'static str) -> Entry {
     Entry { id, term, key }
 }
 
 /// All entries, the basic ones first.
-pub const GLOSSARY: [Entry; 42] = [
+pub const GLOSSARY: [Entry; 46] = [
+    entry("tikv", "TiKV", "term-tikv"),
+    entry("raft", "Raft", "term-raft"),
     entry("store", "store", "term-store"),
     entry("region", "Region", "term-region"),
     entry("replica", "replica", "term-replica"),
     entry("tiflash", "TiFlash replica", "term-tiflash"),
     entry("peer", "peer", "term-peer"),
     entry("leader", "leader", "term-leader"),
+    entry("follower", "follower", "term-follower"),
     entry("voter", "voter", "term-voter"),
     entry("learner", "learner", "term-learner"),
     entry("quorum", "quorum", "term-quorum"),
@@ -60,6 +70,7 @@ pub const GLOSSARY: [Entry; 42] = [
     entry("tombstone", "Tombstone", "term-tombstone"),
     entry("erased", "erased store", "term-erased"),
     entry("resolver", "address resolver", "term-resolver"),
+    entry("address-cache", "address cache", "term-address-cache"),
     entry("resolve-loop", "resolve loop", "term-resolve-loop"),
     entry("blacklist", "blacklist", "term-blacklist"),
     entry("unsafe-recovery", "unsafe recovery", "term-unsafe-recovery"),

@@ -1,11 +1,10 @@
-//! The replicas of each table by store: what the figure shows. A row per table, which opens into
-//! its Regions; a column per store.
+//! The replicas of each table by store, to check the goals of exercises and the claims of stories.
 
 use std::rc::Rc;
 
 use commands::Condition as Goal;
 use sim::store::Engine;
-use sim::{RegionId, StoreId, TableId};
+use sim::{RegionId, StoreId};
 
 use crate::state::cluster_view::{
     AskState, Cell, ClusterView, Condition, Lane, Matrix, Process, RegionRow, Shape, Standing,
@@ -27,8 +26,6 @@ pub struct Replicas {
 pub struct StoreColumn {
     /// Its ID.
     pub store: StoreId,
-    /// Its label `zone`; empty without one.
-    pub zone: String,
     /// Whether it is one of TiFlash.
     pub is_tiflash: bool,
     /// Whether its process is stopped.
@@ -44,19 +41,15 @@ pub struct StoreColumn {
 /// A table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableReplicas {
-    /// Its ID.
-    pub id: TableId,
     /// `db.name`.
     pub name: Rc<str>,
-    /// What it has on each store.
-    pub marks: Vec<Mark>,
     /// Its Regions by key, each with what it has on each store.
     pub regions: Vec<(RegionId, Vec<Mark>)>,
     /// Those of them that have only indexes, and so no TiFlash replica.
     pub indexes: Vec<RegionId>,
 }
 
-/// What a table or a Region has on a store.
+/// What a Region has on a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
     /// Nothing, and nothing is missing.
@@ -67,16 +60,13 @@ pub enum Mark {
     Behind,
     /// A replica of a Region without a leader.
     Leaderless,
-    /// A TiFlash replica, or so many quarters of one while it is being added.
-    TiFlash(u8),
-    /// No TiFlash replica where TiDB waits for one.
+    /// A TiFlash replica with its data.
+    TiFlash,
+    /// A TiFlash replica that is missing, or still without its data.
     Awaited,
     /// A member that will not answer: its store is lost, or has no such peer.
     Dead,
 }
-
-/// A whole TiFlash replica.
-const WHOLE: u8 = 4;
 
 impl Mark {
     /// Whether something is wrong here.
@@ -87,12 +77,9 @@ impl Mark {
     /// Whether it has to change for a condition to hold.
     fn is_in_way_of(self, goal: &Goal, table: &str) -> bool {
         match goal {
-            Goal::Available(name) => {
-                let is_missing = matches!(self, Mark::TiFlash(0..WHOLE) | Mark::Awaited);
-                name == table && (is_missing || self == Mark::Dead)
-            }
+            Goal::Available(name) => name == table && matches!(self, Mark::Awaited | Mark::Dead),
             Goal::Healthy(name) => {
-                let is_whole = matches!(self, Mark::Nothing | Mark::Replica | Mark::TiFlash(WHOLE));
+                let is_whole = matches!(self, Mark::Nothing | Mark::Replica | Mark::TiFlash);
                 name == table && !is_whole
             }
             Goal::AllLed => self == Mark::Leaderless,
@@ -114,9 +101,7 @@ impl Replicas {
     pub fn of(view: &ClusterView) -> Replicas {
         let matrix = &*view.matrix;
         let empty = |table: &TableRow| TableReplicas {
-            id: table.id,
             name: table.name.clone(),
-            marks: Vec::new(),
             regions: Vec::new(),
             indexes: Vec::new(),
         };
@@ -129,29 +114,18 @@ impl Replicas {
                 table.indexes.extend(row.is_index.then_some(row.region));
             }
         }
-        for table in &mut tables {
-            table.marks = (0..matrix.lanes.len()).map(|lane| table.sum(lane)).collect();
-        }
         let stores = matrix.lanes.iter().map(|lane| StoreColumn::of(lane, matrix)).collect();
         Replicas { stores, tables }
     }
-}
 
-impl Replicas {
     /// A table by its name.
-    pub fn table(&self, name: &str) -> Option<&TableReplicas> {
+    fn table(&self, name: &str) -> Option<&TableReplicas> {
         self.tables.iter().find(|table| *table.name == *name)
-    }
-
-    /// What a Region of a table has on each store; `None` if there is no such Region.
-    pub fn marks(&self, table: &str, region: RegionId) -> Option<&[Mark]> {
-        let mut regions = self.table(table)?.regions.iter();
-        regions.find(|(id, _)| *id == region).map(|(_, marks)| marks.as_slice())
     }
 
     /// The replicas that have to change for these conditions to hold, each by its Region and the
     /// place of its store. What is on stopped stores follows, if there is anything else.
-    pub fn in_way_of(&self, goals: &[&Goal]) -> Vec<(RegionId, usize)> {
+    fn in_way_of(&self, goals: &[&Goal]) -> Vec<(RegionId, usize)> {
         let mut found = Vec::new();
         for table in &self.tables {
             let is_in_way =
@@ -169,7 +143,7 @@ impl Replicas {
                 continue;
             }
             let regions = table.regions.iter().filter(|(id, _)| !table.indexes.contains(id));
-            let without = regions.filter(|(_, marks)| !marks.contains(&Mark::TiFlash(WHOLE)));
+            let without = regions.filter(|(_, marks)| !marks.contains(&Mark::TiFlash));
             for (region, _) in without {
                 let places = self.stores.iter().enumerate();
                 let places = places.filter(|(_, store)| store.is_tiflash && !store.is_stopped);
@@ -187,11 +161,17 @@ impl Replicas {
         found
     }
 
+    /// The replicas that have to change for these conditions to hold.
+    pub fn wanted(&self, goals: &[&Goal]) -> Vec<(RegionId, StoreId)> {
+        let places = self.in_way_of(goals).into_iter();
+        places.map(|(region, at)| (region, self.stores[at].store)).collect()
+    }
+
     /// In how many Regions a condition holds, and how many it is about; `None` where it is about
     /// something else. What PD has yet to remove from a stopped store does not keep a TiFlash
     /// replica from being available.
     pub fn progress(&self, goal: &Goal) -> Option<(usize, usize)> {
-        // Regions outside tables are not shown, but they have leaders, too.
+        // Regions outside tables are not listed, but they have leaders, too.
         if matches!(goal, Goal::AllLed) {
             return None;
         }
@@ -209,7 +189,7 @@ impl Replicas {
                 !is_available || !table.indexes.contains(region)
             };
             let is_open = |(_, marks): &&(RegionId, Vec<Mark>)| {
-                let is_missing = is_available && !marks.contains(&Mark::TiFlash(WHOLE));
+                let is_missing = is_available && !marks.contains(&Mark::TiFlash);
                 let mut marks = marks.iter().enumerate();
                 is_missing
                     || marks
@@ -226,65 +206,9 @@ impl Replicas {
     /// store. PD adds none there.
     pub fn is_blocked(&self, goal: &Goal) -> bool {
         let Goal::Available(name) = goal else { return false };
-        let marks = self.table(name).into_iter().flat_map(|table| &table.marks);
-        marks.zip(&self.stores).any(|(mark, store)| *mark == Mark::Dead && !store.is_stopped)
-    }
-
-    /// Whether a store's process is stopped.
-    pub fn is_stopped(&self, store: StoreId) -> bool {
-        self.stores.iter().any(|column| column.store == store && column.is_stopped)
-    }
-
-    /// What a table has on a store.
-    pub fn mark(&self, table: &str, store: StoreId) -> Option<Mark> {
-        let column = self.stores.iter().position(|column| column.store == store)?;
-        Some(self.table(table)?.marks[column])
-    }
-
-    /// Only these stores and tables, without their Regions.
-    #[must_use]
-    pub fn only(
-        &self,
-        is_store: impl Fn(&StoreColumn) -> bool,
-        is_table: impl Fn(&TableReplicas) -> bool,
-    ) -> Replicas {
-        let kept: Vec<usize> =
-            (0..self.stores.len()).filter(|at| is_store(&self.stores[*at])).collect();
-        let tables = self.tables.iter().filter(|table| is_table(table));
-        let tables = tables.map(|table| TableReplicas {
-            id: table.id,
-            name: table.name.clone(),
-            marks: kept.iter().map(|at| table.marks[*at]).collect(),
-            regions: Vec::new(),
-            indexes: Vec::new(),
-        });
-        Replicas {
-            stores: kept.iter().map(|at| self.stores[*at].clone()).collect(),
-            tables: tables.collect(),
-        }
-    }
-
-    /// Takes every member for one that does not answer.
-    pub fn stop_all(&mut self) {
-        let tables = self.tables.iter_mut();
-        let marks = tables.flat_map(|table| {
-            table.regions.iter_mut().map(|(_, marks)| marks).chain([&mut table.marks])
-        });
-        for mark in marks.flatten().filter(|mark| **mark != Mark::Nothing) {
-            *mark = Mark::Dead;
-        }
-    }
-
-    /// Leaves out the marks for which `is_out` holds, by store, table and what the table has there.
-    pub fn leave_out(&mut self, is_out: impl Fn(StoreId, &str, Mark) -> bool) {
-        for (column, store) in self.stores.iter().enumerate() {
-            for table in &mut self.tables {
-                if is_out(store.store, &table.name, table.marks[column]) {
-                    table.marks[column] = Mark::Nothing;
-                    table.regions.iter_mut().for_each(|(_, marks)| marks[column] = Mark::Nothing);
-                }
-            }
-        }
+        let regions = self.table(name).into_iter().flat_map(|table| &table.regions);
+        let mut marks = regions.flat_map(|(_, marks)| marks.iter().zip(&self.stores));
+        marks.any(|(mark, store)| *mark == Mark::Dead && !store.is_stopped)
     }
 }
 
@@ -297,7 +221,6 @@ impl StoreColumn {
         };
         StoreColumn {
             store: lane.store,
-            zone: lane.zone.clone(),
             is_tiflash: lane.engine == Engine::TiFlash,
             is_stopped: lane.process == Process::Stopped,
             standing: lane.standing,
@@ -312,25 +235,6 @@ impl TableReplicas {
     fn has(&self, region: RegionId) -> bool {
         self.regions.iter().any(|(id, _)| *id == region)
     }
-
-    /// What the table has on a store: the worst of its Regions, and how much of TiFlash is there.
-    fn sum(&self, lane: usize) -> Mark {
-        let each = || self.regions.iter().map(|(_, marks)| marks[lane]);
-        let worst = each().max().unwrap_or(Mark::Nothing);
-        if !matches!(worst, Mark::TiFlash(_) | Mark::Awaited) {
-            return worst;
-        }
-        let quarters = each().filter_map(|mark| match mark {
-            Mark::TiFlash(quarters) => Some(usize::from(quarters)),
-            Mark::Awaited => Some(0),
-            Mark::Nothing | Mark::Replica | Mark::Behind | Mark::Leaderless | Mark::Dead => None,
-        });
-        let (regions, sum) = quarters.fold((0, 0), |(count, sum), one| (count + 1, sum + one));
-        match (sum, u8::try_from(sum / regions).unwrap_or(WHOLE)) {
-            (0, _) => Mark::Awaited,
-            (_, part) => Mark::TiFlash(part.max(1)),
-        }
-    }
 }
 
 fn marks(row: &RegionRow, lanes: &[Lane]) -> Vec<Mark> {
@@ -338,7 +242,7 @@ fn marks(row: &RegionRow, lanes: &[Lane]) -> Vec<Mark> {
 }
 
 /// What a Region has on a store.
-pub(crate) fn mark(row: &RegionRow, cell: &Cell, lane: &Lane) -> Mark {
+fn mark(row: &RegionRow, cell: &Cell, lane: &Lane) -> Mark {
     let is_tiflash = lane.engine == Engine::TiFlash;
     if cell.member.is_none() {
         let is_awaited = row.short && is_tiflash && lane.process == Process::Running;
@@ -349,8 +253,8 @@ pub(crate) fn mark(row: &RegionRow, cell: &Cell, lane: &Lane) -> Mark {
     let is_behind = matches!(cell.condition, Condition::Uninitialised | Condition::Pending);
     match cell.condition.is_dead() {
         true => Mark::Dead,
-        false if is_tiflash && is_behind => Mark::TiFlash(0),
-        false if is_tiflash => Mark::TiFlash(WHOLE),
+        false if is_tiflash && is_behind => Mark::Awaited,
+        false if is_tiflash => Mark::TiFlash,
         false if row.states.has(State::Leaderless) || is_forced => Mark::Leaderless,
         false if is_behind => Mark::Behind,
         false => Mark::Replica,

@@ -1,0 +1,122 @@
+//! The steps of a story, and the controls that lead through them.
+
+use figure::{Story, moment, terms};
+use scenario::Text;
+use text::{Lang, text};
+use yew::{Html, classes, html};
+
+use crate::pages::{Place, rendered};
+
+/// The moments of a story, already rendered. Their pictures take most of the time of rendering a
+/// site, so a story's page and its page for frames share them.
+pub(crate) fn moments(story: &Story, lang: Lang) -> Vec<Html> {
+    let render = |(one, step)| rendered(moment::moment(one, &format!("step-{step}"), true, lang));
+    let texts = story.moments.iter().zip(1..).map(render);
+    texts.map(|text| Html::from_html_unchecked(text.into())).collect()
+}
+
+/// All steps; the script shows one at a time. A comparison opens on its outcome, which is step 0.
+pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let count = story.moments.len();
+    let (first, shown) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
+    let (title, opening) = (story.title.get(lang), story.opening.get(lang));
+    html! {
+        <article class="story" data-story={story.id.clone()} data-first={first}
+            data-releases={story.releases.names().join(" ")}>
+            <p class="story-name">{ text!(lang, "figure-simulation", title) }</p>
+            <h1 class={(!story.is_comparison()).then_some("unseen")}>
+                { if opening.is_empty() { title } else { opening } }
+            </h1>
+            // The controls come first, so that Tab reaches them before the parts of the picture.
+            { controls(story, lang) }
+            <div class="moments">
+                { for moments.iter().zip(1..).map(|(one, step)| html! {
+                    <div class={classes!("step", (step == shown).then_some("now"))}>
+                        { one.clone() }
+                        { doors(story, step - 1, place) }
+                    </div>
+                }) }
+            </div>
+            <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
+                data-loading={lang.text("figure-live-loading")}
+                data-ready={lang.text("figure-live-ready")}>
+                <button type="button" class="go">{ lang.text("figure-live-return") }</button>
+                <p aria-live="polite"></p>
+            </div>
+            <p class="unseen" role="status"></p>
+            <dialog class="lab" aria-label={lang.text("figure-lab")}>
+                <button type="button">{ lang.text("figure-return") }</button>
+            </dialog>
+        </article>
+    }
+}
+
+fn controls(story: &Story, lang: Lang) -> Html {
+    let count = story.moments.len();
+    html! {
+        <nav class="steps" aria-label={lang.text("figure-steps")}>
+            <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>
+            <ol>
+                { for (1..=count).map(|step| html! {
+                    <li><a href={format!("#step-{step}")}
+                        aria-label={text!(lang, "figure-step", step, count)}></a></li>
+                }) }
+            </ol>
+            <span class="step-count" data-all={text!(lang, "figure-step-count", count)}></span>
+            <button type="button" class="go" data-begin={lang.text("figure-begin")}
+                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}>
+                { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
+            </button>
+            <button type="button" class="stage" aria-label={lang.text("figure-full-screen")}>
+                <svg viewBox="0 0 24 24" width="18" height="18" aria-hidden="true">
+                    <path d="M2 9V2h7M15 2h7v7M22 15v7h-7M9 22H2v-7" fill="none"
+                        stroke="currentColor" stroke-width="2.5" />
+                </svg>
+            </button>
+        </nav>
+    }
+}
+
+/// The links below a step: its explanation, and the same moment live or in the lab.
+fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
+    let (lang, moment) = (place.lang, &story.moments[step]);
+    let lab = place.lab_at(&story.addresses[step]);
+    let expected = moment.is_as_expected.map(|is_as_expected| match is_as_expected {
+        true => "notes-as-expected",
+        false => "notes-not-as-expected",
+    });
+    let more = moment.more.get(lang);
+    let causes = moment.halves.iter().map(|half| &half.why).find(|why| !why.is_empty());
+    // Before the first step nothing has happened that would explain it.
+    let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
+    let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
+    html! {
+        <div class="doors">
+            if !more.is_empty() || causes.is_some() {
+                <details>
+                    <summary>
+                        { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
+                    </summary>
+                    <div tabindex="0">
+                        <p>{ terms::linked_with_code(more) }</p>
+                        if let Some(causes) = causes {
+                            <h3>{ lang.text("figure-what-happened") }</h3>
+                            <ol>
+                                { for causes.iter().map(cause) }
+                            </ol>
+                        }
+                    </div>
+                </details>
+            }
+            <button type="button" class="to-live">{ lang.text("figure-live") }</button>
+            <a class="to-lab" href={lab} target={place.is_embedded.then_some("_blank")}
+                data-open={moment.focus(0).open.map(|region| region.to_string())}>
+                { lang.text("figure-lab") }
+            </a>
+            if let Some(expected) = expected {
+                <p class="expected">{ lang.text(expected) }</p>
+            }
+        </div>
+    }
+}
