@@ -2,47 +2,42 @@
 //! TiKV; every word comes from `view`.
 
 mod above;
-pub(crate) mod page;
-mod share;
-mod side;
-mod world;
 mod beliefs;
 mod build;
 mod charts;
 mod console;
-mod filter;
-mod flights;
-mod header;
-mod heat;
-mod inspect;
-mod just_happened;
-mod knobs;
-mod lanes;
 mod deferred;
 mod exercise;
-mod legend;
+mod filter;
+mod guide;
+mod header;
+mod heat;
+mod heat_signs;
+mod inspect;
+mod instruments;
+mod just_happened;
+mod knobs;
+pub(crate) mod live_picture;
 mod log;
-mod map;
-mod map_gestures;
-mod marks;
-mod matrix;
 mod menu;
 mod notices;
+pub(crate) mod page;
 mod palette;
-mod pd_strip;
-mod peers;
-mod resolver_row;
-mod row;
+mod region_table;
 mod settings;
+mod share;
 mod sheet;
+mod side;
 mod steps;
 mod tables;
 mod term;
 mod time_bar;
+mod time_labels;
 mod time_line;
+mod time_tools;
 mod time_marks;
-mod twin;
 mod why;
+mod world;
 
 use yew::{Callback, Html, KeyboardEvent, html};
 
@@ -76,9 +71,4 @@ fn with_code(text: &str) -> Html {
 /// Whether a key is pressed with another that makes it the browser's.
 fn is_for_browser(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
-}
-
-/// The colour of a table, by its place.
-fn hue_class(place: usize) -> &'static str {
-    ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"][place % 6]
 }

@@ -3,28 +3,25 @@
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use sim::{RegionId, StoreId, TableId};
-use view::EntityRef;
 use view::Lang;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement,
-    MouseEvent, ResizeObserver,
+    Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
 };
 
 pub(crate) mod crash;
 mod overlays;
 pub(crate) mod share;
 pub(crate) mod storage;
-mod tips;
+pub(crate) mod screen;
 
 pub(crate) use overlays::{
-    Focus, Gesture, Gestures, has_command_key, on_gesture, place, reveal, select_part,
+    Focus, Gesture, Gestures, has_command_key, on_gesture, place, point_above, reveal, select_part,
 };
-pub(crate) use tips::explain_terms;
 
 use crate::model::Theme;
+use crate::model::keys::Keystroke;
 
 /// The element of an id.
 pub(crate) fn element(id: &str) -> Option<Element> {
@@ -91,17 +88,6 @@ pub(crate) fn set_motion(less: bool) {
     set_on_document("data-motion", if less { "less" } else { "auto" });
 }
 
-/// The key of what one does to open a menu: fingers have no right button.
-pub(crate) fn menu_gesture() -> &'static str {
-    if system_asks("(pointer: coarse)") { "gesture-touch" } else { "gesture-mouse" }
-}
-
-/// Whether the page is the lab of a site, with the incidents beside it.
-pub(crate) fn is_on_site() -> bool {
-    let path = web_sys::window().and_then(|window| window.location().pathname().ok());
-    path.is_some_and(|path| path.ends_with("/lab/"))
-}
-
 fn system_asks(query: &str) -> bool {
     let answer = web_sys::window().and_then(|window| window.match_media(query).ok()).flatten();
     answer.is_some_and(|answer| answer.matches())
@@ -123,51 +109,9 @@ pub(crate) fn next_frame(callback: impl FnOnce(f64) + 'static) -> AnimationFrame
     request_animation_frame(callback)
 }
 
-/// The width and height inside the first matrix's box: within its border, and beside a scroll bar
-/// where there is one. The height is told as if there were none, or bars would come and go.
-pub(crate) fn matrix_size() -> Option<(f64, f64)> {
-    let area = element("matrix-0")?;
-    let border = 2.0 * f64::from(area.client_top());
-    let height = area.get_bounding_client_rect().height() - border;
-    let width = f64::from(area.client_width());
-    (1.0 < width).then(|| (width, height.floor()))
-}
-
 /// Calls back after so many milliseconds; dropped, it does not.
 pub(crate) fn deferred(ms: u32, callback: impl FnOnce() + 'static) -> Timeout {
     Timeout::new(ms, callback)
-}
-
-/// The watch over the size of a box. Dropped, it ends.
-pub(crate) struct BoxWatch {
-    observer: ResizeObserver,
-    _callback: Closure<dyn FnMut()>,
-}
-
-impl Drop for BoxWatch {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
-}
-
-/// Calls back whenever the box of the first matrix gets another size, whatever the cause. The
-/// browser has laid the page out by then: to measure costs nothing.
-pub(crate) fn on_matrix_resize(callback: impl FnMut() + 'static) -> Option<BoxWatch> {
-    let callback = Closure::wrap(Box::new(callback) as Box<dyn FnMut()>);
-    let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
-    observer.observe(&element("matrix-0")?);
-    Some(BoxWatch { observer, _callback: callback })
-}
-
-/// A key that was pressed where it has no meaning of its own.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Keystroke {
-    /// The browser's name for it.
-    pub(crate) key: String,
-    /// Whether it was pressed with Control or Command.
-    pub(crate) with_control: bool,
-    /// Whether it was pressed with Shift.
-    pub(crate) with_shift: bool,
 }
 
 /// Calls back for each key that is pressed where it has no meaning of its own: not in a field, not
@@ -182,8 +126,8 @@ pub(crate) fn on_key(
         let Some(event) = event.dyn_ref::<web_sys::KeyboardEvent>() else { return };
         let with_control = event.ctrl_key() || event.meta_key();
         let (key, with_shift) = (event.key(), event.shift_key());
-        if key == "Escape" {
-            fold_up();
+        if key == "Escape" && fold_up() {
+            return;
         }
         // The browser closes a popover by Escape, wherever the focus is.
         let has_popover = || document_has(":popover-open");
@@ -192,7 +136,8 @@ pub(crate) fn on_key(
         {
             return;
         }
-        if callback(Keystroke { key, with_control, with_shift }) {
+        let is_full_screen = screen::is_full_screen();
+        if callback(Keystroke { key, with_control, with_shift, is_full_screen }) {
             event.prevent_default();
         }
     });
@@ -205,9 +150,11 @@ fn document_has(selector: &str) -> bool {
 }
 
 /// Closes what was unfolded over the page or beside it. Its summary gets the focus that was in it.
-fn fold_up() {
-    let open = "details:is(.knobs, .whole-legend, .to-try)[open]";
+/// Returns whether anything was open.
+fn fold_up() -> bool {
+    let open = "details:is(.knobs, .whole-legend, .turn .to-try)[open]";
     let first = || gloo_document()?.query_selector(open).ok()?;
+    let was_open = first().is_some();
     while let Some(details) = first() {
         let had_focus = details.matches(":focus-within").unwrap_or(false);
         let _ = details.remove_attribute("open");
@@ -215,6 +162,7 @@ fn fold_up() {
             let _ = summary.unchecked_ref::<HtmlElement>().focus();
         }
     }
+    was_open
 }
 
 /// Whether the key does something to the element that has the focus.
@@ -265,40 +213,11 @@ fn sheet() -> Option<HtmlDialogElement> {
     element("keys-sheet")?.dyn_into().ok()
 }
 
-/// The thing under the pointer, by the attributes of the elements that contain it:
-/// `data-store` within `data-region` is a peer, each alone what it says.
-pub(crate) fn thing_under(event: &Event) -> Option<EntityRef> {
-    let target: Element = event.target()?.dyn_into().ok()?;
-    let number = |element: Element, name: &str| element.get_attribute(name)?.parse::<u64>().ok();
-    let within = |selector: &str| target.closest(selector).ok().flatten();
-    let nearest = within("[data-store], [data-region], [data-table-id], [data-pd]")?;
-    if nearest.has_attribute("data-pd") {
-        return Some(EntityRef::Pd);
-    }
-    if let Some(table) = number(nearest.clone(), "data-table-id") {
-        return Some(EntityRef::Table(TableId(table)));
-    }
-    let region = within("[data-region]").and_then(|row| number(row, "data-region"));
-    match (region.map(RegionId), number(nearest, "data-store").map(StoreId)) {
-        (Some(region), Some(store)) => Some(EntityRef::Peer(region, store)),
-        (Some(region), None) => Some(EntityRef::Region(region)),
-        (None, store) => store.map(EntityRef::Store),
-    }
-}
-
 /// Where a pointer is within the element of an id, in pixels from its upper left corner.
 pub(crate) fn point_in(event: &MouseEvent, id: &str) -> Option<(f64, f64)> {
     let area = element(id)?.get_bounding_client_rect();
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
     Some((x - area.left(), y - area.top()))
-}
-
-/// Has an element hear of a pointer until it is up, wherever it goes.
-pub(crate) fn hold_pointer(id: &str, pointer: i32) {
-    if let Some(element) = element(id) {
-        // One that is up already cannot be held, and needs not.
-        let _ = element.set_pointer_capture(pointer);
-    }
 }
 
 /// What an input field or a choice holds, from the event that it changed.
@@ -329,7 +248,7 @@ pub(crate) fn blur(event: &web_sys::KeyboardEvent) {
 /// Gives the focus to an element, or to the open inspector where that is gone or hidden: it is
 /// never lost.
 pub(crate) fn focus(id: &str) {
-    for id in [id, "sheet"] {
+    for id in [id, "sheet", "screen"] {
         let Some(element) = element(id) else { continue };
         if let Some(element) = element.dyn_ref::<HtmlElement>() {
             let _ = element.focus();

@@ -1,4 +1,4 @@
-//! The page: two worlds side by side, drawn with Yew.
+//! The live page: playground, lab and embedded cluster, drawn with Yew.
 //!
 //! `model` is the page's whole logic and knows no browser; `effects` holds every call to the
 //! browser; `components` turn view data into elements, one file each.
@@ -7,6 +7,7 @@ mod app;
 mod components;
 mod effects;
 mod model;
+mod opening;
 
 use text::Lang;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -15,5 +16,5 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub fn start(tag: &str) {
     effects::crash::report_panics();
-    app::begin(Lang::from_tag(tag));
+    opening::begin(Lang::from_tag(tag));
 }

@@ -9,6 +9,7 @@ pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod exercise;
 pub(crate) mod graph;
+pub(crate) mod guide;
 mod history;
 pub(crate) mod inspect;
 pub(crate) mod console_offers;
@@ -18,6 +19,9 @@ pub(crate) mod menu;
 pub(crate) mod palette;
 mod palette_match;
 mod playback;
+pub(crate) mod keys;
+pub(crate) mod pictures;
+pub(crate) mod screen;
 pub(crate) mod runs;
 mod saving;
 pub(crate) mod session;
@@ -36,6 +40,7 @@ use scenario::{Query, Request, RunInput, RunLimit, Text, library};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
+use view::guide::Allowed;
 use view::state::cluster_view::{ClusterView, differing_rows};
 use view::state::timeline::Frame;
 use view::words::knob::Knob;
@@ -47,12 +52,16 @@ use build::{Build, BuildMsg};
 pub(crate) use console::{Console, ConsoleMsg};
 use exercise::{Exercise, ExerciseMsg};
 pub(crate) use graph::{Graph, GraphMsg};
+use guide::{Guide, GuideMsg};
 use inspect::{Side, SideMsg};
 pub(crate) use overlays::{OverlayMsg, Overlays};
+use pictures::Pictures;
 use playback::Playback;
 pub(crate) use runs::Runs;
 use saving::Saving;
 pub(crate) use saving::SavingMsg;
+use screen::Screen;
+pub(crate) use screen::{Mode, ScreenMsg};
 #[cfg(test)]
 use session::OnReady;
 use session::{Session, WorldKnobs};
@@ -114,22 +123,22 @@ pub(crate) enum Msg {
     Select(Option<EntityRef>),
     /// Point at a thing, or no longer.
     Hover(Option<EntityRef>),
-    /// Move the held region by so many rows.
-    Walk(i64),
     /// Something in the region graph.
     Graph(GraphMsg),
-    /// Another language, theme, filter or shape of the matrix.
+    /// Another language, theme, filter or view.
     Prefer(Preference),
     /// Something in the side panel.
     Side(SideMsg),
-    /// The box of the matrix got this size.
-    Resized(f64, f64),
+    /// Something about the screen and its pictures.
+    Screen(ScreenMsg),
     /// Something about the page's address.
     Address(AddressMsg),
     /// Something about sharing.
     Share(ShareMsg),
     /// Something about the stored runs.
     Saving(SavingMsg),
+    /// A suggestion or an offered action.
+    Guide(GuideMsg),
     /// The notice was read.
     CloseNotice,
 }
@@ -195,8 +204,8 @@ pub(crate) enum Preference {
     Motion(bool),
     /// With this much of the log.
     Log(LogFilter),
-    /// The matrix as a picture or a table.
-    Matrix(MatrixForm),
+    /// The Regions as a picture, a heatmap or a table.
+    View(ViewForm),
     /// With keys of one character, or without.
     Shortcuts(bool),
 }
@@ -223,19 +232,15 @@ pub(crate) enum LogFilter {
     All,
 }
 
-/// How the matrix is shown.
+/// How the Regions are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum MatrixForm {
-    /// By table, as in the figure; a table opens into its regions.
-    Replicas,
-    /// As a picture, with the table for screen readers.
+pub(crate) enum ViewForm {
+    /// As the live picture.
     #[default]
     Picture,
-    /// As a map.
-    Map,
     /// As a strip of cells that stand for several regions each.
     Heat,
-    /// As a table for everybody.
+    /// As a table.
     Table,
 }
 
@@ -250,6 +255,14 @@ pub(crate) enum Effect {
     AddressApplied,
     /// Send this back, after the effects before it.
     Then(Msg),
+    /// Send this back in a turn of its own, when all earlier messages have had their effects.
+    Later(Msg),
+    /// Move the focus into the picture.
+    FocusPicture,
+    /// Post this word to the embedding page.
+    TellParent(&'static str),
+    /// Open this address in a new tab.
+    OpenTab(String),
     /// Remember a preference.
     Remember(&'static str, String),
     /// Give the focus to the element of this id, once it is drawn.
@@ -314,6 +327,7 @@ pub(crate) struct Model {
     /// The incidents that can be opened: their ids and titles.
     pub(crate) incidents: Rc<[(&'static str, Text)]>,
     pub(crate) runs: Runs,
+    pub(crate) guide: Guide,
     pub(crate) playback: Playback,
     pub(crate) settings: Settings,
     pub(crate) selected: Option<EntityRef>,
@@ -324,8 +338,11 @@ pub(crate) struct Model {
     pub(crate) overlays: Overlays,
     pub(crate) lang: Lang,
     pub(crate) graph: Graph,
-    /// Unknown until the page is shown.
-    pub(crate) matrix_size: Option<(f64, f64)>,
+    pub(crate) mode: Mode,
+    /// The actions that the author of an embedded cluster offers.
+    pub(crate) allowed: Allowed,
+    pub(crate) screen: Screen,
+    pictures: Pictures,
     /// What lies over the page.
     pub(crate) sheet: Option<Sheet>,
     /// The forms for building a cluster.
@@ -361,6 +378,8 @@ pub(crate) enum Notice {
     Quiet,
     /// The run cannot go on.
     Limit(RunLimit),
+    /// The exercise is suspended, because the first cluster no longer has this release.
+    ExerciseNeeds(Release),
     /// jq could not be downloaded.
     JqMissing,
 }
@@ -401,8 +420,12 @@ impl Model {
             overlays: Overlays::default(),
             lang: Lang::default(),
             graph: Graph::default(),
-            matrix_size: None,
+            mode: Mode::default(),
+            allowed: Allowed::default(),
+            screen: Screen::default(),
+            pictures: Pictures::default(),
             sheet: None,
+            guide: Guide::default(),
             build: Build::default(),
             exercise: Exercise::default(),
             notice: None,
@@ -430,13 +453,6 @@ impl Model {
     /// Whether the scenario has steps that are taken in turn, not only some to try.
     pub(crate) fn has_course(&self) -> bool {
         self.run().scenario().has_course()
-    }
-
-    /// How the matrix is shown. Who came for the exercise alone sees the figure of the story again.
-    pub(crate) fn matrix_form(&self) -> MatrixForm {
-        let is_exercise = self.frame.worlds.len() == 1 && self.shows_exercise();
-        let usual = if is_exercise { MatrixForm::Replicas } else { MatrixForm::default() };
-        self.settings.matrix_form.unwrap_or(usual)
     }
 
     /// The view of a world at the moment that is shown.
@@ -496,6 +512,7 @@ impl Model {
             }
         }
         self.frame = frame;
+        self.find_split();
         self.graph.look(&self.frame.worlds, &self.differing);
         self.tell();
     }
@@ -504,6 +521,7 @@ impl Model {
     fn tell(&mut self) {
         self.story.update(self.runs.on_screen(), &self.frame, self.lang, self.settings.log_filter);
         self.inspect();
+        self.refresh_guide();
     }
 }
 

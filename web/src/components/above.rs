@@ -21,7 +21,12 @@ pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
             aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K"
             title={lang.text("palette-hint")}
             onclick={sends(send, PaletteMsg::Toggle.into())}>
-            { lang.text("palette") }<kbd aria-hidden="true">{ keys }</kbd>
+            <span class="unseen">{ lang.text("palette") }</span>
+            <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
+                <path fill="none" stroke="currentcolor" stroke-width="1.6"
+                    d="M1.5 5.2a3.7 3.7 0 1 0 7.4 0a3.7 3.7 0 1 0-7.4 0M8 8l4 4" />
+            </svg>
+            <small aria-hidden="true">{ keys }</small>
         </button>
     }
 }

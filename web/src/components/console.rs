@@ -7,8 +7,8 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes
 use super::above::held_button;
 use super::sends;
 use super::side::why_button;
-use super::when;
 use super::world::{all_names, name};
+use super::{when, with_code};
 use crate::app::typed;
 use crate::effects;
 use crate::model::console::{Entry, EntryKind};
@@ -28,29 +28,34 @@ pub(crate) struct Props {
 }
 
 /// The console's panel.
-pub(crate) struct ConsolePanel;
+pub(crate) struct ConsolePanel {
+    /// Whether it takes the place of the other instruments, for wide output.
+    is_large: bool,
+}
 
 impl Component for ConsolePanel {
     type Message = ();
     type Properties = Props;
 
     fn create(_ctx: &Context<Self>) -> ConsolePanel {
-        ConsolePanel
+        ConsolePanel { is_large: false }
+    }
+
+    fn update(&mut self, _ctx: &Context<Self>, (): ()) -> bool {
+        self.is_large = !self.is_large;
+        true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, worlds, target, send, .. } = ctx.props();
+        let Props { lang, console, worlds, target, send, held } = ctx.props();
+        let last = console.answered_from.unwrap_or(usize::MAX).min(console.entries.len());
+        let entry =
+            |at: usize| answer(&console.entries[at], format!("why-entry-{at}"), *lang, send);
         html! {
-            <section class="console" aria-label={lang.text("console")}>
-                <div class="answers" id="answers" role="log" tabindex="0"
-                    data-testid="console-output"
-                    aria-label={lang.text("console")}>
-                    { for console.entries.iter().enumerate().map(|(at, entry)| {
-                        answer(entry, format!("why-entry-{at}"), *lang, send)
-                    }) }
-                </div>
-                { last_answer(console, *lang, send) }
-                <div class="prompt">
+            <section class={classes!("console", self.is_large.then_some("large"))}
+                aria-label={lang.text("console")}>
+                <div class="console-head">
+                    <h3>{ lang.text("console") }</h3>
                     if 1 < *worlds {
                         <div class="segments" role="group"
                             aria-label={lang.text("console-clusters")}>
@@ -60,6 +65,20 @@ impl Component for ConsolePanel {
                             }) }
                         </div>
                     }
+                    { held_button(held, *lang, send) }
+                    <button type="button" class="quiet" data-testid="console-size"
+                        onclick={ctx.link().callback(|_| ())}>
+                        { lang.text(if self.is_large { "console-shrink" } else { "console-grow" }) }
+                    </button>
+                </div>
+                <div class="answers" id="answers" role="log" aria-live="off" tabindex="0"
+                    data-testid="console-output" aria-label={lang.text("console-answer")}>
+                    { for (0..last).map(entry) }
+                    <div role="status" data-testid="last-answer">
+                        { for (last..console.entries.len()).map(entry) }
+                    </div>
+                </div>
+                <div class="prompt">
                     { self.field(ctx.props()) }
                     // As one child, there or not: a list that grows would have Yew make its
                     // neighbour, the field, anew, and take the focus from it.
@@ -70,7 +89,6 @@ impl Component for ConsolePanel {
                         onclick={sends(send, Msg::Console(ConsoleMsg::Submit))}>
                         { lang.text("console-run") }
                     </button>
-                    { held_button(&ctx.props().held, *lang, send) }
                 </div>
             </section>
         }
@@ -170,35 +188,6 @@ pub(super) fn help_line(completion: &Completion, lang: Lang) -> Html {
     }
 }
 
-/// How many bytes the longest answer has that takes itself away.
-const BRIEF: usize = 80;
-
-/// What was answered last, until it is read or the console is looked into.
-fn last_answer(console: &Console, lang: Lang, send: &Callback<Msg>) -> Html {
-    let answered = console.answered_from.and_then(|from| console.entries.get(from..));
-    let Some(entries) = answered.filter(|entries| !entries.is_empty()) else {
-        return Html::default();
-    };
-    // What says no more than that it was done takes itself away; read aloud it is anyhow.
-    let is_brief = entries.iter().all(|e| e.kind == EntryKind::Done && e.text.len() < BRIEF);
-    html! {
-        <div class={classes!("last-answer", is_brief.then_some("brief"))} role="status"
-            data-testid="last-answer" key={console.entries.len()}>
-            <div class="last-entries" role="group" tabindex="0"
-                aria-label={lang.text("console-answer")}>
-                { for entries.iter().enumerate().map(|(at, entry)| {
-                    answer(entry, format!("why-last-{at}"), lang, send)
-                }) }
-            </div>
-            <button type="button" aria-label={lang.text("close")} title={lang.text("close")}
-                onclick={send.reform(|_| {
-                    effects::focus("held-open");
-                    Msg::Console(ConsoleMsg::CloseAnswer)
-                })}>{ "✕" }</button>
-        </div>
-    }
-}
-
 /// What a key means in the field. Tab goes on where there is nothing to complete.
 fn key(event: KeyboardEvent, is_offering: bool, is_pointed: bool) -> Option<Msg> {
     let msg = match event.key().as_str() {
@@ -208,7 +197,7 @@ fn key(event: KeyboardEvent, is_offering: bool, is_pointed: bool) -> Option<Msg>
         "ArrowUp" => ConsoleMsg::Older,
         "ArrowDown" => ConsoleMsg::Newer,
         "Escape" => {
-            // Its answers lie over the clusters as long as it has the focus.
+            // Without the focus in the field, the page's keys work again.
             if !is_offering {
                 effects::blur(&event);
             }
@@ -232,11 +221,7 @@ fn choice(target: Target, label: String, chosen: Target, send: &Callback<Msg>) -
 
 /// `id` is that of the button that asks for the causes of a refusal.
 fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
-    let class = classes!(
-        "answer",
-        (entry.kind == EntryKind::Refused).then_some("refused"),
-        entry.world.map(|_| "of-world"),
-    );
+    let class = classes!("answer", (entry.kind == EntryKind::Refused).then_some("refused"),);
     html! {
         <div {class}>
             <span class="asked">
@@ -245,7 +230,7 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
             </span>
             { answered(if entry.filter.is_some() { "…" } else { &entry.text }) }
             if let Some(right) = entry.right {
-                <p class="right">{ lang.text(right) }</p>
+                <p class="right">{ with_code(lang.text(right)) }</p>
             }
             { for entry.asked.map(|asked| why_button(id, asked, &entry.line, lang, send)) }
         </div>

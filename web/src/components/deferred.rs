@@ -16,9 +16,6 @@ pub(crate) struct Props {
     /// has no time to draw all at once and to answer as well.
     #[prop_or_default]
     pub(crate) after: u32,
-    /// What is seen until then.
-    #[prop_or_default]
-    pub(crate) poster: Html,
     /// What is read.
     pub(crate) children: Html,
 }
@@ -93,6 +90,6 @@ impl Component for Deferred {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let p = ctx.props();
-        if 0 < self.waits { p.poster.clone() } else { p.children.clone() }
+        if 0 < self.waits { Html::default() } else { p.children.clone() }
     }
 }

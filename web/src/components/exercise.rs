@@ -3,7 +3,7 @@
 use scenario::story::{Exercise, Health};
 use scenario::{Attempt, Condition, Line, Step};
 use text::text;
-use view::replicas::Replicas;
+use view::state::replicas::Replicas;
 use view::words::phrases;
 use yew::{Callback, Html, classes, html};
 
@@ -11,9 +11,8 @@ use super::sends;
 use super::steps::to_try;
 use super::with_code;
 use super::world::{name, target_name};
-use crate::effects;
 use crate::model::exercise::ExerciseMsg;
-use crate::model::{MatrixForm, Model, Msg, ShareMsg};
+use crate::model::{Model, Msg, ShareMsg};
 
 /// The panel, from the end of the story on.
 pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
@@ -34,7 +33,7 @@ pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
             </section>
         };
     };
-    let is_solved = attempt.is_solved();
+    let is_solved = is_settled(model, &attempt);
     let hints = if is_solved { 0 } else { model.exercise.hints };
     html! {
         <section class={classes!("turn", is_solved.then_some("solved"))} data-testid="exercise"
@@ -76,6 +75,11 @@ pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
         </section>
     }
+}
+
+/// Whether the goals are met, and no Region is still electing a leader.
+fn is_settled(model: &Model, attempt: &Attempt) -> bool {
+    attempt.is_solved() && !model.guide.verdict(0).is_electing()
 }
 
 /// The goals, and what was harmed on the way.
@@ -166,7 +170,7 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
             </>
         };
     }
-    if attempt.is_solved() {
+    if is_settled(model, attempt) {
         let shown = match model.share.copied.filter(|_| !model.share.is_open) {
             Some(true) => "share-copied",
             Some(false) => "share-not-copied",
@@ -183,12 +187,6 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
     match attempt.useless_step.map(|step| &steps[step]) {
         Some(step) => html! { <p>{ with_code(step.text.get(lang)) }</p> },
         None if attempt.is_idle => html! { <p>{ lang.text("exercise-idle") }</p> },
-        None => {
-            let gesture = lang.text(match model.matrix_form() == MatrixForm::Replicas {
-                true => "gesture-select",
-                false => effects::menu_gesture(),
-            });
-            html! { <p class="mute">{ text!(lang, "exercise-how", gesture) }</p> }
-        }
+        None => html! { <p class="mute">{ lang.text("exercise-how") }</p> },
     }
 }

@@ -1,9 +1,9 @@
-//! The field above the worlds that finds regions: what is typed, chips for the usual words, and
+//! The field that finds regions: what is typed, chips for the usual words, and
 //! how many were found.
 
 use text::text;
 use view::Lang;
-use view::graph::filter::{self, DIFFERS};
+use view::picture::filter::{self, DIFFERS};
 use view::state::marks::State;
 use view::words::marks as words;
 use yew::{Callback, Html, classes, html};
@@ -14,8 +14,8 @@ use crate::effects;
 use crate::model::graph::FIELD;
 use crate::model::{GraphMsg, Model, Msg};
 
-/// The field, its chips and what came of it.
-pub(crate) fn filter_bar(model: &Model, send: &Callback<Msg>) -> Html {
+/// The field with the switch of `views` beside it, its chips and what came of it.
+pub(crate) fn filter_bar(model: &Model, views: Html, send: &Callback<Msg>) -> Html {
     let (lang, graph) = (model.lang, &model.graph);
     let (found, all) = graph.found;
     let oninput = send
@@ -43,6 +43,7 @@ pub(crate) fn filter_bar(model: &Model, send: &Callback<Msg>) -> Html {
                     aria-describedby="filter-said" {oninput} {onkeydown} />
                 <kbd aria-hidden="true">{ "/" }</kbd>
             </label>
+            { views }
             <div class="chips" role="group" aria-label={lang.text("filter")}>
                 { for graph.counts.iter().map(|(word, count)| chip(model, word, *count, send)) }
             </div>

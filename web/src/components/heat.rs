@@ -6,18 +6,17 @@ use std::rc::Rc;
 
 use sim::RegionId;
 use text::text;
-use view::graph::heat::{HeatCell, HeatLayout, Range, cells};
+use view::picture::heat::{HeatCell, HeatLayout, Range, cells};
 use view::state::cluster_view::RegionRow;
 use view::state::marks::State;
 use view::{EntityRef, Lang};
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
-use super::marks::{state_class, state_sign};
+use super::heat_signs::{state_class, state_sign};
+use super::is_for_browser;
 use super::sends;
-use super::{hue_class, is_for_browser};
 use crate::effects;
 use crate::model::{GraphMsg, Msg};
-use view::layout::px;
 
 /// Pixels for the line above the strip and its gaps.
 const HEAD: f64 = 40.0;
@@ -125,7 +124,7 @@ impl Component for Heat {
                     onmousemove={pointing(ctx, &id, self.layout)}
                     onmouseleave={ctx.link().callback(|_| Pointing::At(None))}
                     onwheel={self.wheel(ctx, &id)}>
-                    { for (0..6).map(|hue| self.of_table(hue)) }
+                    { for (0..2).map(|hue| self.of_table(hue)) }
                     { for State::ALL.into_iter().map(|state| self.of_state(state)) }
                     <path class="heat-differs" d={self.outlines(|cell| cell.differs)} />
                     { self.names(p) }
@@ -166,10 +165,10 @@ impl Heat {
         }
     }
 
-    /// The cells of a table in its colour.
+    /// The cells of every second table, which share a shade.
     fn of_table(&self, hue: usize) -> Html {
-        let d = self.squares(|cell| cell.hue % 6 == hue);
-        html! { <path class={classes!("heat-table", hue_class(hue))} key={hue} {d} /> }
+        let d = self.squares(|cell| cell.hue % 2 == hue);
+        html! { <path class={classes!("heat-table", (hue == 1).then_some("odd"))} key={hue} {d} /> }
     }
 
     /// The cells whose worst state this is, with its sign where there is room.
@@ -254,10 +253,11 @@ impl Heat {
             rows.into_iter().any(|row| Some(row.region) == held)
         });
         // What is under it, so that a context menu finds its region.
-        let region = cell.and_then(|cell| p.rows.get(cell.first)).map(|row| row.region.to_string());
+        let region = cell.and_then(|cell| p.rows.get(cell.first));
+        let target = region.map(|row| format!("region:{}", row.region));
         html! {
             <rect class="heat-cursor" id={format!("{id}-cursor")} role="option"
-                aria-selected={is_held.to_string()} data-region={region}
+                aria-selected={is_held.to_string()} data-target={target}
                 aria-label={cell.map(|cell| cell.text(&p.rows, p.lang))}
                 x={px(x - 0.5)} y={px(y - 0.5)} width={side.clone()} height={side} />
         }
@@ -347,4 +347,27 @@ fn keys(ctx: &Context<Heat>) -> Callback<yew::KeyboardEvent> {
         }
         pointing
     })
+}
+
+/// A length with one decimal. Integer formatting keeps the float printer out of the download.
+fn px(length: f64) -> String {
+    let tenths = (length.abs() * 10.0).round() as u64;
+    format!("{}{}.{}", if length < 0.0 { "-" } else { "" }, tenths / 10, tenths % 10)
+}
+
+/// The meaning of the cells' colors and signs.
+pub(super) fn legend(lang: Lang) -> Html {
+    let item = |state: State| {
+        html! {
+            <li class={classes!("heat-state", state_class(state))}>
+                <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
+                    <path class="heat-fill" d="M-7 -7h14v14h-14z" />
+                    <path class="heat-sign" d={format!("M0 0{}", state_sign(state))} />
+                </svg>
+                { view::words::marks::state(state, lang) }
+            </li>
+        }
+    };
+    let states = State::ALL.into_iter().filter(|state| *state != State::Learner);
+    html! { <ul class="heat-legend">{ for states.map(item) }</ul> }
 }

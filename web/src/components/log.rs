@@ -79,7 +79,7 @@ fn world_log(lang: Lang, world: usize, log: &[LogEntry], lines: u64) -> Html {
 }
 
 /// Lines have no keys: a new one changes texts and not the page's tree.
-fn entry(entry: &LogEntry) -> Html {
+pub(super) fn entry(entry: &LogEntry) -> Html {
     let class = match entry.level {
         Level::Info => "line",
         Level::Warn => "line warn",

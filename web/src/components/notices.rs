@@ -1,4 +1,4 @@
-//! The notices above the time bar.
+//! The notices above the clusters.
 
 use text::text;
 use yew::{Callback, Html, html};
@@ -68,6 +68,10 @@ fn status(model: &Model) -> Option<(String, Action)> {
         Notice::Limit(limit) => (limit.text(lang), afresh),
         // It is said beside the clock, so that the page does not move.
         Notice::Quiet => return None,
+        Notice::ExerciseNeeds(release) => {
+            let resume = ("resume-exercise", "exercise-resume", Msg::SetRelease(0, release));
+            (text!(lang, "exercise-needs-release", release), resume)
+        }
         Notice::JqMissing => {
             let again = ("try-again", "try-again", Msg::Console(ConsoleMsg::FilterAgain));
             (plain("download-failed"), again)

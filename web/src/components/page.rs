@@ -1,61 +1,142 @@
-//! The whole page, put together.
+//! The whole page. Playground, lab and embedded cluster share one layout.
 
+use std::rc::Rc;
+
+use figure::header::folder;
+use figure::screen::{Screen, legend, screen};
+use view::guide::Allowed;
 use yew::{Callback, Html, classes, html};
 
 use super::above::{above, is_covered};
-use super::console::ConsolePanel;
 use super::deferred::Deferred;
-use super::exercise::exercise;
-use super::filter::filter_bar;
 use super::header::header;
-use super::legend::Legend;
+use super::instruments::{has_panel, instruments};
+use super::live_picture::DotFeed;
 use super::notices::notices;
 use super::settings::settings;
 use super::share::share_dialog;
-use super::side::side;
-use super::steps::steps;
+use super::steps::next_button;
 use super::term::Glossary;
 use super::time_bar::time_bar;
-use super::world::world;
-use crate::model::{Model, Msg};
+use super::world::{release_name, switch, world};
+use super::{guide, heat, sends};
+use crate::model::{Mode, Model, Msg, ScreenMsg, ViewForm};
 
 /// The page as the model has it.
-pub(crate) fn page(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, worlds) = (model.lang, model.frame.worlds.len());
-    let may_wait = model.playback.is_scrubbed;
+pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Html {
+    let (lang, is_embedded) = (model.lang, model.mode == Mode::Embed);
+    let class = classes!(
+        "app",
+        is_embedded.then_some("embedded"),
+        has_panel(model).then_some("with-panel"),
+        model.has_switch().then_some("with-switch"),
+    );
     html! {
-        <div class="app">
-            <a class="skip" href="#world-0">{ lang.text("skip-to-clusters") }</a>
-            <Deferred {may_wait}>{ header(model, send) }</Deferred>
-            { share_dialog(model, send) }
-            <Deferred {may_wait}>{ steps(model, send) }</Deferred>
-            if model.shows_exercise() {
-                { exercise(model, send) }
+        <div {class} data-testid="live">
+            if !is_embedded {
+                <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
+                { header(model, send) }
             }
-            <main class="stage" aria-label={lang.text("matrix")}>
-              <Deferred {may_wait}>{ filter_bar(model, send) }</Deferred>
-              <div class={worlds_class(worlds)}>
-                { for (0..worlds).map(|index| world(model, index, send)) }
-              </div>
-            </main>
-            <Legend {lang} form={model.matrix_form()} send={send.clone()} />
-            { side(model, send) }
-            <footer class="foot">
-                { notices(model, send) }
-                { time_bar(model, send) }
-                <ConsolePanel {lang} console={model.console.clone()} held={model.held_name()}
-                    {worlds} target={model.target()} send={send.clone()} />
-            </footer>
-            if is_covered(model) {
-                { above(model, send) }
+            { screen(rows(model, feed, send)) }
+            if has_panel(model) { { instruments(model, send) } }
+            if is_covered(model) { { above(model, send) } }
+            if !is_embedded {
+                { share_dialog(model, send) }
+                { settings(model, send) }
+                <Deferred may_wait={false} after=4><Glossary {lang} /></Deferred>
             }
-            { settings(model, send) }
-            <Deferred may_wait={false} after=4><Glossary {lang} /></Deferred>
+            <p class="unseen" role="status" data-testid="outcome">{ announcement(model) }</p>
+            <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
     }
 }
 
-/// How the worlds lie beside each other.
-fn worlds_class(worlds: usize) -> yew::Classes {
-    classes!("worlds", (2 < worlds).then_some("many"), (worlds == 3).then_some("three"))
+/// Equal runs have equal fingerprints, which tests compare with those of the command line.
+fn fingerprints(model: &Model) -> Html {
+    let codes = model.frame.worlds.iter().enumerate().map(|(index, view)| {
+        let id = format!("fingerprint-{index}");
+        html! { <code data-testid={id}>{ format!("{:016x}", view.fingerprint) }</code> }
+    });
+    codes.collect()
+}
+
+/// The offered actions. In an incident, its next step takes the place of the suggestion.
+fn actions(model: &Model, send: &Callback<Msg>) -> Html {
+    let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
+    html! {
+        <>
+            if model.has_course() && model.mode != Mode::Embed && !is_exercise {
+                { next_button(model, send) }
+            }
+            { guide::actions(model, send) }
+        </>
+    }
+}
+
+fn rows(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Screen {
+    let shown = model.shown_worlds();
+    let pictures: Vec<_> = shown.iter().filter_map(|it| Some(&**model.picture(*it)?)).collect();
+    Screen {
+        headline: guide::headline(model),
+        notices: notices(model, send),
+        switch: switch(model, send),
+        clusters: shown.iter().map(|index| world(model, *index, feed, send)).collect(),
+        legend: match model.view_form() {
+            ViewForm::Picture => legend(&pictures, model.lang),
+            ViewForm::Heat => heat::legend(model.lang),
+            ViewForm::Table => Html::default(),
+        },
+        actions: actions(model, send),
+        links: links(model, send),
+        time: time_bar(model, send),
+    }
+}
+
+/// The links to the start, to the story, and into the lab or out of it.
+fn links(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, root) = (model.lang, model.screen.root.as_deref());
+    let (key, msg, is_open) = match model.mode {
+        Mode::Playground => ("lab-open", ScreenMsg::ToggleLab, Some("false")),
+        Mode::Lab => ("lab-close", ScreenMsg::ToggleLab, Some("true")),
+        Mode::Embed if root.is_some() && model.allowed == Allowed::default() => {
+            ("lab-open", ScreenMsg::OpenInLab, None)
+        }
+        Mode::Embed => return Html::default(),
+    };
+    let story =
+        model.screen.story.as_ref().filter(|_| model.mode != Mode::Embed && model.is_playground());
+    html! {
+        <>
+            if model.mode == Mode::Lab || model.mode == Mode::Playground && model.can_undo() {
+                <button type="button" class="screen-link" data-testid="restart"
+                    onclick={sends(send, Msg::Restart)}>{ lang.text("start-again") }</button>
+            }
+            if let Some((root, story)) = root.zip(story) {
+                <a class="screen-link" data-testid="open-story"
+                    href={format!("{root}{}incidents/{story}.html", folder(lang))}>
+                    { lang.text("lab-story") }
+                </a>
+            }
+            <button type="button" class="screen-link" data-testid="toggle-lab"
+                aria-expanded={is_open} onclick={sends(send, msg.into())}>
+                { lang.text(key) }
+            </button>
+        </>
+    }
+}
+
+/// The verdicts for screen readers. Findings contain counts that change too often to be read out
+/// while time passes.
+fn announcement(model: &Model) -> String {
+    if model.runs.shown.is_replaying() {
+        return String::new();
+    }
+    let sentence = |index: usize| {
+        let (lang, verdict) = (model.lang, model.guide.verdict(index));
+        let is_paused = !model.playback.clock.is_playing();
+        let finding =
+            if is_paused { format!("{}. ", verdict.finding(lang)) } else { String::new() };
+        format!("{}: {}. {finding}", release_name(model, index), verdict.health.text(lang))
+    };
+    (0..model.frame.worlds.len()).map(sentence).collect()
 }

@@ -1,9 +1,9 @@
 //! What can lie over the page: the keys; branches and bookmarks; the forms.
 
 use view::Lang;
+use view::guide::Verdict;
 use view::state::branches::differences;
 use view::words::clock::Elapsed;
-use view::words::phrases;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::build::forms;
@@ -183,7 +183,10 @@ fn outcome(row: &BranchRow, model: &Model) -> Html {
     let ends = end
         .worlds
         .iter()
-        .map(|view| phrases::headline(&view.headline, &view.affected, lang))
+        .map(|view| {
+            let verdict = Verdict::of(view);
+            format!("{} · {}", verdict.health.text(lang), verdict.finding(lang))
+        })
         .enumerate();
     html! {
         <>

@@ -1,6 +1,5 @@
-//! The side panel: one inspector at a time behind tabs, and the answer to *Why?*
+//! The inspectors, one at a time behind tabs.
 
-use text::text;
 use view::Lang;
 use view::inspect::Tab;
 use view::inspect::beliefs::{Belief, beliefs};
@@ -16,8 +15,6 @@ use super::log::LogPanel;
 use super::sends;
 use super::tables::tables;
 use super::when;
-use super::why::WhyPanel;
-use crate::effects;
 use crate::model::inspect::{SideMsg, tab_id};
 use crate::model::{Model, Msg};
 
@@ -25,18 +22,15 @@ use crate::model::{Model, Msg};
 pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, open) = (model.lang, model.side.tab);
     html! {
-        <aside class="side" aria-label={lang.text("inspect-inspectors")} data-testid="side">
+        <section class="side" aria-label={lang.text("inspect-inspectors")} data-testid="side">
             { tabs(open, model.side.pinned, lang, send) }
-            if model.side.answer.is_some() {
-                { answer(model, send) }
-            }
             <div class="tab-sheet" id="sheet" role="tabpanel" tabindex="-1"
                 aria-labelledby={tab_id(open)} data-tab={open.tag()}>
                 <Deferred may_wait={model.playback.is_scrubbed} after=3>
                     { sheet(model, open, send) }
                 </Deferred>
             </div>
-        </aside>
+        </section>
     }
 }
 
@@ -97,16 +91,6 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The answer to *Why?*
-fn answer(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, worlds) = (model.lang, model.frame.worlds.len());
-    html! {
-        if let Some(answer) = &model.side.answer {
-            <WhyPanel {lang} answer={answer.clone()} {worlds} send={send.clone()} />
-        }
-    }
-}
-
 /// The open inspector.
 fn inspector(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
@@ -133,7 +117,7 @@ fn nothing_yet(model: &Model) -> String {
     let lang = model.lang;
     match model.has_course() {
         true => lang.text("no-event-yet-incident").to_owned(),
-        false => text!(lang, "no-event-yet", gesture = lang.text(effects::menu_gesture())),
+        false => lang.text("no-event-yet").to_owned(),
     }
 }
 

@@ -1,16 +1,10 @@
 //! The steps of the incident: one at a time, or all.
 
 use scenario::Step;
-use sim::event::RecoveryStage;
-use sim::store::Engine;
-use text::text;
-use view::{ClusterView, Lang};
 use yew::{Callback, Html, classes, html};
 
 use super::sends;
 use super::with_code;
-use super::world::{headline, name};
-use crate::effects;
 use crate::model::exercise::turn_start;
 use crate::model::{Model, Msg};
 
@@ -19,49 +13,36 @@ pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <nav class="steps" aria-label={lang.text("steps")}>
-            <div class="course">
-                <ol>{ chips(model, false, send) }</ol>
-                <div>
-                    { next_button(model, send) }
-                    if model.has_course() {
-                        <button type="button" data-testid="play-all"
-                            onclick={sends(send, Msg::PlayAll)}>
-                            { lang.text("play-all") }
-                        </button>
-                    }
-                    <button type="button" data-testid="restart"
-                        onclick={sends(send, Msg::Restart)}>
-                        { lang.text("start-again") }
-                    </button>
+            if model.has_course() {
+                <div class="course">
+                    <ol>{ chips(model, false, send) }</ol>
+                    <button type="button" data-testid="play-all"
+                        onclick={sends(send, Msg::PlayAll)}>{ lang.text("play-all") }</button>
                 </div>
-            </div>
+            }
             { caption(model) }
             // In the exercise it is beside the goals.
             if !model.is_in_exercise() {
                 { to_try(model, send) }
             }
-            <p class="unseen" role="status" data-testid="outcome">{ outcome(model) }</p>
         </nav>
     }
 }
 
-/// What there is to be done next: a step, or in a cluster without a course a store to be stopped.
-fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
+/// The button that plays the next step.
+pub(super) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, run) = (model.lang, model.runs.on_screen().run());
-    let (next, store) = (model.next_done().or_else(|| run.next_step()), model.next_store());
-    let is_over = next.is_none() && store.is_none();
-    let word = match store {
-        _ if !is_over && model.is_opening() => lang.text("steps-begin").to_owned(),
-        Some((store, false)) => text!(lang, "stop-store", store),
-        Some((store, true)) => text!(lang, "start-store", store),
-        None if is_over && run.is_idle() => lang.text("steps-done").to_owned(),
-        None => lang.text("next-step").to_owned(),
-    };
+    let is_over = model.next_done().or_else(|| run.next_step()).is_none();
+    let word = lang.text(match is_over {
+        false if model.is_opening() => "steps-begin",
+        true if run.is_idle() => "steps-done",
+        true | false => "next-step",
+    });
     html! {
         // Not disabled at the end: the focus would be lost.
-        <button type="button" class="primary" data-testid="next-step"
+        <button type="button" class="primary next-step" data-testid="next-step"
             aria-disabled={is_over.to_string()} onclick={sends(send, Msg::Step(None))}>
-            { word }{ " ▸" }
+            { word }
         </button>
     }
 }
@@ -91,17 +72,7 @@ pub(super) fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// How the clusters are doing, for those who do not see it; it is said when time stands.
-fn outcome(model: &Model) -> String {
-    if model.is_opening() || model.playback.clock.is_playing() || model.is_replaying() {
-        return String::new();
-    }
-    let worlds = model.frame.worlds.iter().enumerate();
-    let shown = worlds.map(|(at, view)| format!("{}: {}.", name(at), headline(view, model.lang)));
-    shown.collect::<Vec<_>>().join(" ")
-}
-
-/// What the step is about that is shown, or how a cluster without a course is doing.
+/// The title and the text of the shown step.
 fn caption(model: &Model) -> Html {
     let (lang, steps) = (model.lang, &model.runs.on_screen().run().scenario().steps);
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
@@ -109,43 +80,12 @@ fn caption(model: &Model) -> Html {
         // What the step says was true before.
         Some(_) if is_solved => (lang.text("exercise-reached").to_owned(), String::new()),
         Some(step) => (step.title.get(lang).to_owned(), step.text.get(lang).to_owned()),
-        None => standing(model.world(0), lang),
+        None => return Html::default(),
     };
     html! {
         <p class="caption" aria-live="polite">
             <strong>{ title }</strong>{ " " }{ with_code(&text) }
         </p>
-    }
-}
-
-/// Whether the Regions of a cluster without a course can do without its failed stores, and what
-/// helps if not.
-fn standing(view: &ClusterView, lang: Lang) -> (String, String) {
-    let rows = &view.matrix.rows;
-    let lost = rows.iter().filter(|row| !row.has_majority()).count();
-    let has_recovered = view.pd.recovery.stage == RecoveryStage::Finished;
-    let failed = view.matrix.lanes.iter().filter(|lane| lane.can_return());
-    let failed: Vec<String> = failed.map(|lane| lane.store.to_string()).collect();
-    let both =
-        |title: &'static str, more| (lang.text(title).to_owned(), lang.text(more).to_owned());
-    match lost {
-        _ if view.is_recovering() => both("own-recovering", "own-recovering-more"),
-        0 if has_recovered => both("own-recovered", "own-recovered-more"),
-        0 if failed.is_empty() => both("own-running", "own-running-more"),
-        0 => both("own-stopped", "own-stopped-more"),
-        lost => {
-            let title = text!(lang, "own-lost", lost, all = rows.len());
-            let mut running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
-            let has_tikv = running.any(|lane| lane.engine == Engine::TiKv);
-            let more = match has_tikv && !failed.is_empty() {
-                true => {
-                    let gesture = lang.text(effects::menu_gesture());
-                    text!(lang, "own-lost-more", gesture, stores = failed.join(","))
-                }
-                false => lang.text("own-lost-all-more").to_owned(),
-            };
-            (title, more)
-        }
     }
 }
 

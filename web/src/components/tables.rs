@@ -6,7 +6,6 @@ use view::why::Question;
 use view::{ClusterView, EntityRef, Lang};
 use yew::{Callback, Html, classes, html};
 
-use super::hue_class;
 use super::sends;
 use super::side::why_button;
 use super::world::name;
@@ -69,8 +68,9 @@ fn row<'a>(
         (table.is_wanted() && !table.is_ready()).then_some((world, table.id))
     });
     html! {
-        <tr key={name.to_string()} data-table={name.to_string()} data-table-id={id.to_string()}>
-            <th scope="row" class={hue_class(index)}>
+        <tr key={name.to_string()} data-table={name.to_string()}
+            data-target={format!("table:{id}")}>
+            <th scope="row">
                 <button type="button" class="link" aria-pressed={is_held.to_string()}
                     onclick={sends(send, Msg::Select(Some(thing)))}
                     onmouseenter={sends(send, Msg::Hover(Some(thing)))}

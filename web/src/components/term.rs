@@ -1,16 +1,11 @@
-//! A term with its meaning: shown on hover, focus and tap, and all of them in one sheet.
+//! The glossary.
 
 use view::Lang;
-use view::words::glossary::GLOSSARY;
+use view::words::glossary;
 use yew::{Component, Context, Html, Properties, html};
 
 /// The sheet's id, by which buttons open it.
 pub(crate) const SHEET: &str = "glossary";
-
-/// `text` with the meaning of the term `id` behind it.
-pub(crate) fn term(id: &'static str, text: &str) -> Html {
-    html! { <span class="term" tabindex="0" data-term={id}>{ text }</span> }
-}
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -49,7 +44,7 @@ impl Component for Glossary {
 pub(crate) fn entries(lang: Lang) -> Html {
     html! {
         <dl tabindex="0">
-            { for GLOSSARY.iter().map(|entry| html! {
+            { for glossary::alphabetical().into_iter().map(|entry| html! {
                 <div key={entry.id}>
                     <dt>{ entry.term }</dt>
                     <dd>{ entry.meaning(lang) }</dd>

@@ -11,18 +11,22 @@ use view::words::clock::Elapsed;
 use view::words::narration::Importance;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes, html};
 
+use super::log;
 use super::sends;
 use super::when;
-use super::world::name;
 use crate::model::Msg;
 use crate::model::advice::Fix;
 use crate::model::inspect::{Answer, SideMsg};
+
+/// The number of log entries above the causes.
+const LOG_LINES: usize = 3;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) answer: Rc<Answer>,
-    pub(crate) worlds: usize,
+    /// The release of each cluster.
+    pub(crate) worlds: Vec<&'static str>,
     pub(crate) send: Callback<Msg>,
 }
 
@@ -51,12 +55,22 @@ impl Component for WhyPanel {
             <section class="panel causes" aria-label={title} data-testid="why" {onkeydown}>
                 <h3>
                     { title }
-                    { worlds(p) }
+                    if 1 < p.worlds.len() { { worlds(p) } }
                     <button type="button" class="quiet" id="why-close" onclick={close}
                         aria-label={p.lang.text("close")}>{ "✕" }</button>
                 </h3>
+                if let Some(lines) = &p.answer.log {
+                    <div class="cache-log" data-testid="cache-log">
+                        <p>{ p.lang.text("why-cache-log") }</p>
+                        { for lines.iter().take(LOG_LINES).map(log::entry) }
+                        if lines.is_empty() {
+                            <p class="mute">{ p.lang.text("inspect-nothing") }</p>
+                        }
+                    </div>
+                }
                 { match &p.answer.path {
                     Some(path) => whole(p, path),
+                    None if p.answer.log.is_some() => Html::default(),
                     None => html! { <p class="mute">{ p.lang.text("why-not-so") }</p> },
                 } }
                 { for p.answer.fix.as_ref().map(|fix| what_helps(p.lang, fix)) }
@@ -69,13 +83,13 @@ impl Component for WhyPanel {
 fn worlds(p: &Props) -> Html {
     html! {
         <span class="segments" role="group" aria-label={p.lang.text("why-in-world")}>
-            { for (0..p.worlds).map(|world| {
+            { for p.worlds.iter().enumerate().map(|(world, release)| {
                 let is_asked = world == p.answer.asked.world;
                 html! {
                     <button type="button" class={classes!(is_asked.then_some("on"))}
                         aria-pressed={is_asked.to_string()}
                         onclick={sends(&p.send, Msg::Side(SideMsg::AskIn(world)))}>
-                        { name(world) }
+                        { *release }
                     </button>
                 }
             }) }

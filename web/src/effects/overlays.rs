@@ -7,10 +7,12 @@ use std::rc::Rc;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
 use view::EntityRef;
+use view::picture::Target;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, MouseEvent};
 use web_sys::{PointerEvent, js_sys};
 
+use super::screen::{find, part_around, point_of};
 use super::{element, gloo_document};
 
 /// A gesture that opens something.
@@ -52,16 +54,6 @@ pub(crate) fn on_gesture(callback: impl Fn(Gesture) + 'static) -> Option<Gesture
         if let Some(thing) = thing_at(at) {
             event.prevent_default();
             asked(Gesture::On(thing, at));
-        }
-    }));
-    // In the figure there is nothing else that a click could mean.
-    let clicked = callback.clone();
-    listeners.push(listen(&document, "click", move |event| {
-        let is_thing = is_within(event, ".replicas td, .replicas th[data-store]");
-        let mouse = event.dyn_ref::<MouseEvent>().filter(|_| is_thing);
-        let at = mouse.map(|mouse| (mouse.client_x(), mouse.client_y()));
-        if let Some((thing, at)) = at.and_then(|at| Some((thing_at(at)?, at))) {
-            clicked(Gesture::On(thing, at));
         }
     }));
     listeners.extend(on_long_press(&document, callback));
@@ -155,67 +147,13 @@ fn is_within(event: &web_sys::Event, selector: &str) -> bool {
     target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
-/// The thing at a point, by the attributes of what lies there: PD, a table, else where the topmost
-/// region and the topmost store cross.
+/// The store, Region, peer, table or PD at a point of a picture.
 fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
-    let document = gloo_document()?;
-    let stack = document.elements_from_point(x as f32, y as f32);
-    let (mut region, mut store) = (None, None);
-    for element in stack.iter().filter_map(|element| element.dyn_into::<Element>().ok()) {
-        let id = |name: &str| {
-            let holder = element.closest(&format!("[{name}]")).ok()??;
-            holder.get_attribute(name)?.parse::<u64>().ok()
-        };
-        if let Some(table) = id("data-table-id") {
-            return Some(EntityRef::Table(sim::TableId(table)));
-        }
-        if element.closest("[data-pd]").ok().flatten().is_some() {
-            return Some(EntityRef::Pd);
-        }
-        region = region.or_else(|| id("data-region"));
-        store = store.or_else(|| id("data-store"));
-    }
-    match (region.map(sim::RegionId), store.map(sim::StoreId)) {
-        (Some(region), Some(store)) => Some(EntityRef::Peer(region, store)),
-        (Some(region), None) => Some(EntityRef::Region(region)),
-        (None, Some(store)) => Some(EntityRef::Store(store)),
-        (None, None) => None,
-    }
-}
-
-/// Where a thing is shown, in the world that has the focus or the first one.
-fn place_of(thing: Option<EntityRef>) -> Option<(i32, i32)> {
-    let document = gloo_document()?;
-    let focused = document.active_element().and_then(|e| e.closest(".world").ok().flatten());
-    let find = |selector: &str| {
-        let within = focused.as_ref().and_then(|world| world.query_selector(selector).ok()?);
-        within.or_else(|| document.query_selector(selector).ok()?)
-    };
-    let middle = |element: &Element| {
-        let rect = element.get_bounding_client_rect();
-        ((rect.x() + rect.width() / 2.0) as i32, (rect.y() + rect.height() / 2.0) as i32)
-    };
-    let thing = thing?;
-    let marked = match thing {
-        EntityRef::Pd => find("[data-pd]"),
-        EntityRef::Table(table) => find(&format!("[data-table-id='{table}']")),
-        EntityRef::Region(_) | EntityRef::Store(_) | EntityRef::Peer(..) => None,
-    };
-    if let Some(element) = marked {
-        return Some(middle(&element));
-    }
-    let row = thing.region().and_then(|id| find(&format!("[data-region='{id}']")));
-    let lane = thing.store().and_then(|id| find(&format!(".lane[data-store='{id}']")));
-    match (row.as_ref().map(&middle), lane.as_ref()) {
-        (Some((_, y)), Some(lane)) => Some((middle(lane).0, y)),
-        (Some((_, y)), None) => {
-            let left = row?.get_bounding_client_rect().x() as i32;
-            Some((left + 90, y))
-        }
-        (None, Some(lane)) => {
-            Some((middle(lane).0, lane.get_bounding_client_rect().y() as i32 + 50))
-        }
-        (None, None) => None,
+    let element = gloo_document()?.element_from_point(x as f32, y as f32)?;
+    match part_around(&element)?.0 {
+        Target::Entity(entity) => Some(entity),
+        Target::Switch(store) | Target::Cache(store, _) => Some(EntityRef::Store(store)),
+        Target::Stores(_) => None,
     }
 }
 
@@ -230,7 +168,7 @@ pub(crate) fn place(id: &str, thing: Option<EntityRef>, at: Option<(i32, i32)>) 
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let (w, h) = (placed.offset_width(), placed.offset_height());
     let middle = ((width - w) / 2, (height - h) / 2);
-    let near = || if thing.is_none() { above_opener(h) } else { place_of(thing) };
+    let near = || thing.map_or_else(|| above_opener(h), |it| point_of(&Target::Entity(it)));
     let (x, y) = at.or_else(near).unwrap_or(middle);
     let x = x.min(width - w - 8).max(8);
     let y = y.min(height - h - 8).max(8);
@@ -245,19 +183,45 @@ fn above_opener(height: i32) -> Option<(i32, i32)> {
     Some((button.x() as i32, button.y() as i32 - height - 6))
 }
 
-/// What had the focus.
-pub(crate) struct Focus(Option<Element>);
+/// What had the focus. A picture reuses and replaces its elements, so a part of it is remembered by
+/// selectors: its own, then that of the picture's first part in case it is gone.
+pub(crate) struct Focus {
+    element: Option<Element>,
+    part: Option<[String; 2]>,
+}
 
 impl Focus {
     /// What has the focus now.
     pub(crate) fn now() -> Focus {
-        Focus(gloo_document().and_then(|document| document.active_element()))
+        let element = gloo_document().and_then(|document| document.active_element());
+        let part = element.as_ref().and_then(|element| {
+            let target = element.get_attribute("data-target")?;
+            let world = element.closest(".world").ok()??.id();
+            Some([format!("#{world} [data-target='{target}']"), format!("#{world} [data-target]")])
+        });
+        Focus { element, part }
+    }
+
+    /// The same, if it is a part of a picture.
+    pub(crate) fn in_picture() -> Option<Focus> {
+        Some(Focus::now()).filter(|focus| focus.part.is_some())
     }
 
     /// Gives it back.
     pub(crate) fn restore(&self) {
-        if let Some(element) = self.0.as_ref().filter(|element| element.is_connected()) {
-            let _ = focusable(element).focus();
+        let part = self.part.iter().flatten().find_map(|selector| find(selector));
+        let element = part.or_else(|| self.element.clone()).filter(|it| it.is_connected());
+        // To focus an element again would scroll to it.
+        if let Some(element) = element.filter(|it| Some(it) != Focus::now().element.as_ref()) {
+            let _ = focusable(&element).focus();
+        }
+    }
+
+    /// Gives it back after a redraw, unless a menu or a dialog has taken it.
+    pub(crate) fn keep(&self) {
+        let now = Focus::now();
+        if now.part.is_some() || now.element.is_none_or(|it| it.tag_name() == "BODY") {
+            self.restore();
         }
     }
 }
@@ -295,4 +259,11 @@ pub(crate) fn reveal(id: &str) {
 pub(crate) fn has_command_key() -> bool {
     let platform = web_sys::window().and_then(|window| window.navigator().platform().ok());
     platform.is_some_and(|name| name.starts_with("Mac") || name.starts_with("iP"))
+}
+
+/// The point at which a box ends just above a button.
+pub(crate) fn point_above(button: &str, id: &str) -> Option<(i32, i32)> {
+    let button = element(button)?.get_bounding_client_rect();
+    let height = element(id)?.get_bounding_client_rect().height();
+    Some((button.x() as i32, (button.y() - height) as i32 - 6))
 }

@@ -39,8 +39,6 @@ pub(crate) enum ConsoleMsg {
     Take(Option<usize>),
     /// Offer no more words for now.
     CloseOffers,
-    /// The answer was read.
-    CloseAnswer,
     /// Repeat the filters for which jq could not be downloaded.
     FilterAgain,
     /// What jq made of answers in JSON.

@@ -1,13 +1,13 @@
 //! After the story it is the reader's turn: the exercise, and the moment at which repairs begin.
 
 use scenario::{Attempt, Condition, Input, Run, RunInput};
-use sim::{Millis, RegionId};
-use view::replicas::Replicas;
+use sim::{Millis, RegionId, StoreId};
+use view::state::replicas::Replicas;
 
 use super::clock::Playing;
 use super::session::OnReady;
 use super::worlds::keep_first;
-use super::{Model, Seek, Update};
+use super::{Mode, Model, Seek, Update};
 
 /// Something about the exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,11 +55,14 @@ impl Model {
         let run = self.runs.on_screen().run();
         let is_faulty = run.record().worlds[0].0 == Some(run.scenario().releases[0]);
         let is_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
-        run.scenario().exercise.is_some() && is_faulty && is_begun
+        run.scenario().exercise.is_some() && is_faulty && is_begun && self.mode != Mode::Embed
     }
 
     /// Whether the exercise has begun, or the run is being replayed to where it begins.
     pub(crate) fn shows_exercise(&self) -> bool {
+        if self.mode == Mode::Embed {
+            return false;
+        }
         if self.is_in_exercise() {
             return true;
         }
@@ -80,14 +83,14 @@ impl Model {
         self.is_in_exercise().then(|| self.runs.on_screen().run().attempt(0)).flatten()
     }
 
-    /// The replicas that have to change for the exercise's open goals, by Region and lane.
-    pub(crate) fn wanted(&self, world: usize) -> Vec<(RegionId, usize)> {
+    /// The replicas that have to change for the exercise's open goals, by Region and store.
+    pub(crate) fn wanted(&self, world: usize) -> Vec<(RegionId, StoreId)> {
         let exercise = &self.runs.on_screen().run().scenario().exercise;
         let attempt = self.attempt().filter(|_| world == 0);
         let (Some(exercise), Some(attempt)) = (exercise, attempt) else { return Vec::new() };
         let goals = exercise.goals.iter().zip(&attempt.met).filter(|(_, met)| !**met);
         let goals: Vec<&Condition> = goals.map(|(goal, _)| &goal.condition).collect();
-        Replicas::of(self.world(world)).in_way_of(&goals)
+        Replicas::of(self.world(world)).wanted(&goals)
     }
 
     /// Whether the exercise is solved.

@@ -7,9 +7,9 @@ use sim::Millis;
 use view::inspect::Tab;
 use view::words::clock::Elapsed;
 
-use super::Model;
 use super::advice::Search;
 use super::console::answers;
+use super::{Mode, Model};
 
 /// How far it goes in one go, in simulated milliseconds.
 const SLICE_MS: u64 = 2_000;
@@ -52,7 +52,7 @@ impl Model {
         }
     }
 
-    /// Has the run replayed to the moment that is looked at, if the open inspector needs it.
+    /// Has the run replayed to the moment that is looked at, if an inspector or a Region needs it.
     pub(super) fn follow_history(&mut self) {
         let needs = match self.side.tab {
             Tab::Story | Tab::Log => false,
@@ -64,12 +64,13 @@ impl Model {
             | Tab::Metrics
             | Tab::Invariants => true,
         };
+        let needs = needs && self.mode == Mode::Lab || self.screen.open.is_some();
         if self.has_questions() {
             return;
         }
         if self.playback.cursor.is_none() || !needs {
             self.side.history = None;
-        } else if !self.playback.clock.is_playing() && !self.runs.shown.is_replaying() {
+        } else if self.may_replay_history() {
             self.replay_history();
         }
     }
@@ -92,15 +93,20 @@ impl Model {
         }
     }
 
+    /// While time passes, only an open Region keeps the replay going: its logs are not recorded.
+    fn may_replay_history(&self) -> bool {
+        (!self.playback.clock.is_playing() || self.screen.open.is_some())
+            && !self.runs.shown.is_replaying()
+    }
+
     fn has_questions(&self) -> bool {
         self.side.history.as_ref().is_some_and(|history| !history.questions.is_empty())
     }
 
-    /// Whether an earlier moment is being replayed. While time passes, only questions need one.
+    /// Whether an earlier moment is being replayed.
     pub(super) fn is_replaying_history(&self) -> bool {
-        let is_at_rest = !self.playback.clock.is_playing() && !self.runs.shown.is_replaying();
         self.side.history.as_ref().is_some_and(|history| !history.is_ready)
-            && (is_at_rest || self.has_questions())
+            && (self.may_replay_history() || self.has_questions())
     }
 
     /// Goes a slice on with it; answers and shows what was asked once it is there. Returns whether
@@ -126,6 +132,7 @@ impl Model {
             searches.extend(Search::after(&history.run, issued, self.lang));
         }
         self.begin_searches(searches);
+        self.playback.redraw();
         self.inspect();
         false
     }

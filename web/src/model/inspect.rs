@@ -12,7 +12,8 @@ use view::{EntityRef, Lang};
 
 use super::advice::Fix;
 use super::history::History;
-use super::{Effect, Model, Seek, Update};
+use super::story::{LogEntry, connection_log};
+use super::{Effect, Mode, Model, Seek, Update};
 
 /// How often an inspector is made anew while time passes, in milliseconds of the page.
 const EVERY_MS: f64 = 200.0;
@@ -55,6 +56,8 @@ pub(crate) struct Answer {
     pub(crate) path: Option<Path>,
     /// What would fix it, where it is broken.
     pub(crate) fix: Option<Fix>,
+    /// The log lines about the address, if the question is about an address cache.
+    pub(crate) log: Option<Vec<LogEntry>>,
     lang: Lang,
     /// The element to which the focus returns.
     opener: String,
@@ -205,16 +208,15 @@ impl Model {
 
     /// Makes the open inspector. What is drawn from the recorded views needs none.
     pub(super) fn inspect(&mut self) {
-        if matches!(self.side.tab, Tab::Story | Tab::Log) && self.side.answer.is_none() {
-            self.follow_history();
-        } else {
+        self.answer_again();
+        self.follow_history();
+        if self.mode == Mode::Lab && !matches!(self.side.tab, Tab::Story | Tab::Log) {
             self.make_inspector();
         }
     }
 
     /// Makes the open inspector, if it has anything new to say and was not made a moment ago.
     fn make_inspector(&mut self) {
-        self.answer_again();
         if self.playback.clock.is_playing() && self.side.waited_ms < EVERY_MS {
             return;
         }
@@ -222,7 +224,6 @@ impl Model {
         if self.side.tab == Tab::Metrics {
             self.chart();
         }
-        self.follow_history();
         let (tab, focus, lang) = (self.side.tab, self.inspected(), self.lang);
         let run = match &self.side.history {
             None => self.runs.on_screen().run(),
@@ -287,6 +288,12 @@ impl Model {
         let knobs = self.runs.on_screen().knobs()[asked.world].1;
         let events = self.runs.on_screen().events(asked.world);
         let path = event.map(|event| Path::to(events, event, &knobs, &names, lang));
-        self.side.answer = Some(Rc::new(Answer { asked, event, path, fix, lang, opener }));
+        let upto = self.world(asked.world).events;
+        let log = if let Question::Resolve(from, to) = asked.question {
+            Some(connection_log(self.runs.on_screen(), asked.world, upto, (from, to), lang))
+        } else {
+            None
+        };
+        self.side.answer = Some(Rc::new(Answer { asked, event, path, fix, log, lang, opener }));
     }
 }

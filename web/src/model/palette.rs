@@ -10,7 +10,7 @@ use view::{EntityRef, Lang};
 
 use super::overlays::Go;
 use super::palette_match::score;
-use super::{Effect, MatrixForm, Model, Msg, Preference, Seek, Sheet, Theme, Unit, Update, Way};
+use super::{Effect, Model, Msg, Preference, Seek, Sheet, Theme, Unit, Update, ViewForm, Way};
 
 /// Something in the palette.
 #[derive(Clone, Debug, PartialEq)]
@@ -338,8 +338,9 @@ impl Model {
             ("time-line", "step-tick", Msg::Seek(Seek::Go(Unit::Tick, Way::Forth))),
             ("time-line", "to-newest", Msg::Seek(Seek::Now)),
             ("time-line", "skip-quiet", Msg::ToggleSkip),
-            ("matrix", "show-as-table", prefer(Preference::Matrix(MatrixForm::Table))),
-            ("matrix", "show-as-matrix", prefer(Preference::Matrix(MatrixForm::Picture))),
+            ("view", "show-as-table", prefer(Preference::View(ViewForm::Table))),
+            ("view", "show-as-picture", prefer(Preference::View(ViewForm::Picture))),
+            ("view", "view-heat", prefer(Preference::View(ViewForm::Heat))),
             ("theme", "theme-system", prefer(Preference::Theme(Theme::Auto))),
             ("theme", "theme-light", prefer(Preference::Theme(Theme::Light))),
             ("theme", "theme-dark", prefer(Preference::Theme(Theme::Dark))),
@@ -358,10 +359,6 @@ impl Model {
             (lang.text("shortcuts"), Sheet::Keys),
         ] {
             found.push(Found::page(lang.text("more"), label, Msg::Sheet(Some(sheet))));
-        }
-        for (word, form) in [("view-map", MatrixForm::Map), ("view-heat", MatrixForm::Heat)] {
-            let msg = prefer(Preference::Matrix(form));
-            found.push(Found::page(lang.text("matrix"), lang.text(word), msg));
         }
         for other in Lang::ALL {
             let msg = prefer(Preference::Lang(other));

@@ -9,6 +9,7 @@ use view::state::timeline::Frame;
 use super::clock::Playing;
 use super::exercise::Exercise;
 use super::journal::Section;
+use super::screen::Split;
 use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
 use super::story::Story;
 use super::{Effect, Graph, Model, Notice, Update, journal};
@@ -309,6 +310,7 @@ impl Model {
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
+        self.guide.forget_run();
         self.playback.cursor = None;
         self.playback.goal = self.run().now();
         self.playback.unseen_ms = 0.0;
@@ -317,10 +319,12 @@ impl Model {
             (self.selected, self.hovered) = (None, None);
             self.console.answered_from = None;
             self.graph = Graph::default();
+            (self.screen.open, self.screen.side, self.screen.wants_both) = (None, 0, false);
             self.exercise = Exercise::default();
         }
         if self.runs.before.is_none() {
             self.story = Story::default();
+            self.screen.split = Split::default();
         }
         self.look();
     }
@@ -329,6 +333,7 @@ impl Model {
     pub(super) fn leave_screen(&mut self) {
         if self.runs.before.take().is_some() {
             self.story = Story::default();
+            self.screen.split = Split::default();
             self.side.renew();
         }
     }
@@ -353,8 +358,12 @@ impl Model {
     /// Begins the same scenario anew in the same worlds.
     pub(super) fn restart(&mut self) -> Update {
         let worlds = self.runs.shown.record().worlds.clone();
-        self.selected = None;
-        self.begin(self.runs.shown.scenario.clone(), worlds)
+        (self.selected, self.screen.open) = (None, None);
+        let update = self.begin(self.runs.shown.scenario.clone(), worlds);
+        if self.runs_by_itself() {
+            self.play_freely();
+        }
+        update
     }
 
     /// Opens another incident, under the releases that it contrasts.

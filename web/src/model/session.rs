@@ -455,7 +455,11 @@ impl Session {
 
 /// Whether anything was done in a run, or any time has passed since it was opened.
 pub(super) fn is_begun(scenario: &Scenario, record: &Record) -> bool {
-    scenario.opens_at() < record.until || !record.inputs.is_empty()
+    match scenario.warm_up() {
+        // The playground runs by itself, so watching it is no work to be saved.
+        Some(_) => 1 < record.inputs.len(),
+        None => scenario.opens_at() < record.until || !record.inputs.is_empty(),
+    }
 }
 
 /// Whether members of regions, states of stores or the availability of tables differ.

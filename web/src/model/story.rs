@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use sim::{Event, EventId, EventKind, Millis};
+use sim::{Event, EventId, EventKind, Millis, StoreId};
 use view::Lang;
 use view::tools::log::{self, Level, Repeats};
 use view::why::Question;
@@ -121,7 +121,8 @@ impl Story {
         let printed = worlds().map(|(world, upto)| session.log(world).printed(upto));
         let logs_from = Some((printed.collect(), filter, lang));
         if self.logs_from != logs_from {
-            let logs = worlds().map(|(world, upto)| world_log(session, world, upto, lang, filter));
+            let wanted = |line: &Repeats| filter == LogFilter::All || Level::Warn <= line.level;
+            let logs = worlds().map(|(world, upto)| world_log(session, world, upto, lang, wanted));
             self.logs = Rc::new(logs.collect());
             self.logs_from = logs_from;
         }
@@ -226,20 +227,37 @@ fn event(events: &[Event], id: EventId) -> Option<&Event> {
     events.get(usize::try_from(id.0).ok()?)
 }
 
+/// What one store has logged about the address of another, and its connection to it.
+pub(super) fn connection_log(
+    session: &Session,
+    world: usize,
+    upto: usize,
+    stores: (StoreId, StoreId),
+    lang: Lang,
+) -> Vec<LogEntry> {
+    let is_about = |line: &Repeats| {
+        matches!(
+            session.events(world)[line.first].kind,
+            EventKind::Resolved { store, target, .. }
+            | EventKind::ResolveFailed { store, target, .. }
+            | EventKind::PdRequestFailed { store, target, .. }
+            | EventKind::ConnectTimedOut { store, target, .. }
+            | EventKind::ConnectionAborted { store, target, .. } if (store, target) == stores
+        )
+    };
+    world_log(session, world, upto, lang, is_about)
+}
+
 fn world_log(
     session: &Session,
     world: usize,
     upto: usize,
     lang: Lang,
-    filter: LogFilter,
+    wanted: impl Fn(&Repeats) -> bool,
 ) -> Vec<LogEntry> {
     let events = session.events(world);
     let knobs = session.knobs()[world].1;
     let cluster = &session.run().worlds()[world].cluster;
-    let wanted = |line: &Repeats| match filter {
-        LogFilter::All => true,
-        LogFilter::Trouble => Level::Warn <= line.level,
-    };
     let entry = |line: Repeats| {
         let text = log::lines(&events[line.first], &knobs).pop()?.by_clock_of(cluster).to_string();
         let repeats = line.interval_ms().map(|ms| phrases::repeats(line.count - 1, ms, lang));

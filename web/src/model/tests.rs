@@ -24,7 +24,7 @@ fn send(model: &mut Model, msg: Msg) {
     let mut open = VecDeque::from([msg]);
     while let Some(msg) = open.pop_front() {
         for effect in model.update(msg).effects {
-            if let Effect::Then(next) = effect {
+            if let Effect::Then(next) | Effect::Later(next) = effect {
                 open.push_back(next);
             }
         }
@@ -351,8 +351,10 @@ fn time_series_are_drawn_while_they_are_open() {
 mod compat;
 mod exercise;
 mod gone;
+mod guide;
 mod limits;
 mod refused;
+mod screen;
 mod stored;
 mod suspended;
 mod tab;

@@ -1,7 +1,7 @@
 //! What each message changes.
 
 use super::clock::{SPEEDS, Skip};
-use super::{Effect, GraphMsg, LogFilter, MatrixForm, Model, Msg, Preference, Seek, Theme, Update};
+use super::{Effect, LogFilter, Model, Msg, Preference, Seek, Theme, Update, ViewForm};
 
 /// What people have chosen for the page, beside its language.
 pub(crate) struct Settings {
@@ -9,8 +9,7 @@ pub(crate) struct Settings {
     pub(crate) more_contrast: bool,
     pub(crate) less_motion: bool,
     pub(crate) log_filter: LogFilter,
-    /// `None` until one is chosen.
-    pub(crate) matrix_form: Option<MatrixForm>,
+    pub(crate) view_form: ViewForm,
     /// Whether keys of one character do something.
     pub(crate) shortcuts: bool,
 }
@@ -22,7 +21,7 @@ impl Default for Settings {
             more_contrast: false,
             less_motion: false,
             log_filter: LogFilter::default(),
-            matrix_form: None,
+            view_form: ViewForm::default(),
             shortcuts: true,
         }
     }
@@ -80,16 +79,11 @@ impl Model {
                 self.hovered = thing;
                 Update { redraw, effects: Vec::new() }
             }
-            Msg::Walk(by) => self.use_graph(GraphMsg::Walk(by, 0)),
             Msg::Graph(msg) => self.use_graph(msg),
             Msg::Side(msg) => self.use_side(msg),
             Msg::Prefer(preference) => self.prefer(preference),
-            Msg::Resized(width, height) => {
-                let size = Some((width, height));
-                let redraw = self.matrix_size != size;
-                self.matrix_size = size;
-                Update { redraw, effects: Vec::new() }
-            }
+            Msg::Screen(msg) => self.use_screen(msg),
+            Msg::Guide(msg) => self.use_guide(msg),
             Msg::Address(msg) => self.use_address(msg),
             Msg::Share(msg) => self.use_share(msg),
             Msg::Saving(msg) => self.use_saving(msg),
@@ -134,8 +128,11 @@ impl Model {
                 self.tell();
                 Vec::new()
             }
-            Preference::Matrix(form) => {
-                self.settings.matrix_form = Some(form);
+            Preference::View(form) => {
+                self.settings.view_form = form;
+                if form != ViewForm::Picture {
+                    self.open_lab();
+                }
                 vec![Effect::Remember("form", form.name().to_owned())]
             }
             Preference::Shortcuts(on) => {
@@ -152,30 +149,31 @@ fn remember_if(name: &'static str, set: bool, word: &str) -> Effect {
     Effect::Remember(name, if set { word } else { "auto" }.to_owned())
 }
 
-impl MatrixForm {
+impl ViewForm {
     /// All of them, in the order of the switch.
-    pub(crate) const ALL: [MatrixForm; 5] = [
-        MatrixForm::Replicas,
-        MatrixForm::Picture,
-        MatrixForm::Map,
-        MatrixForm::Heat,
-        MatrixForm::Table,
-    ];
+    pub(crate) const ALL: [ViewForm; 3] = [ViewForm::Picture, ViewForm::Heat, ViewForm::Table];
 
-    /// Its name in what is remembered.
+    /// Its name in the browser's storage.
     pub(crate) fn name(self) -> &'static str {
         match self {
-            MatrixForm::Replicas => "replicas",
-            MatrixForm::Picture => "matrix",
-            MatrixForm::Map => "map",
-            MatrixForm::Heat => "heat",
-            MatrixForm::Table => "table",
+            ViewForm::Picture => "picture",
+            ViewForm::Heat => "heat",
+            ViewForm::Table => "table",
         }
     }
 
-    /// The form of a name.
-    pub(crate) fn from_name(name: &str) -> Option<MatrixForm> {
-        MatrixForm::ALL.into_iter().find(|form| form.name() == name)
+    /// The text key of its label.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            ViewForm::Picture => "view-picture",
+            ViewForm::Heat => "view-heat",
+            ViewForm::Table => "view-table",
+        }
+    }
+
+    /// Reads a stored name. Earlier versions stored `replicas`, `matrix` and `map` for pictures.
+    pub(crate) fn from_name(name: &str) -> ViewForm {
+        ViewForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
     }
 }
 

@@ -28,6 +28,7 @@ impl Model {
             WorldMsg::Copy(world) if world < worlds && worlds < MOST_WORLDS => {
                 record.worlds.push(record.worlds[world]);
                 copy_actions(&mut record, world, worlds);
+                self.screen.wants_both = true;
             }
             WorldMsg::Remove(world) if world < worlds && 1 < worlds => {
                 record.worlds.remove(world);
@@ -60,6 +61,13 @@ impl Model {
         let mut record = self.runs.shown.record().into_owned();
         let Some(own) = record.worlds.get_mut(world) else { return Update::nothing() };
         *own = knobs;
+        let needed = self.runs.shown.scenario.releases[0];
+        let warning = Notice::ExerciseNeeds(needed);
+        if world == 0 && knobs.0 == Some(needed) {
+            self.notice.take_if(|notice| *notice == warning);
+        } else if world == 0 && self.shows_exercise() {
+            self.notice = Some(warning);
+        }
         self.show_worlds(record)
     }
 

@@ -142,7 +142,6 @@ fn a_stopped_store_is_in_the_way_before_a_lost_one() {
     let mut model = broken();
     type_line(&mut model, "stop store 503");
     model.playback.clock.playing = clock::Playing::Paused;
-    let lanes = &model.world(0).matrix.lanes;
     assert!(!model.wanted(0).is_empty());
     assert!(model.wanted(0).iter().all(|(_, store)| store.0 == 503));
 }

@@ -1,16 +1,13 @@
-//! The matrix as a table: the same data for screen readers, and for everybody on request.
+//! The Regions and the address caches as tables of words.
 
 use std::rc::Rc;
 
-use gloo::render::AnimationFrame;
 use sim::RegionId;
 use text::text;
 use view::Lang;
 use view::state::cluster_view::{Lane, Link, Matrix, RegionRow, ResolverLine, ResolverPanel};
 use view::words::phrases;
 use yew::{Component, Context, Html, Properties, classes, html};
-
-use crate::effects;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -20,54 +17,25 @@ pub(crate) struct Props {
     pub(crate) rows: Rc<[Rc<RegionRow>]>,
     pub(crate) resolvers: Rc<[Rc<ResolverPanel>]>,
     pub(crate) selected: Option<RegionId>,
-    /// Whether everybody sees it.
-    pub(crate) is_seen: bool,
 }
 
 /// More rows than this are left out: nobody reads them, and each is an element a store.
 const MOST_ROWS: usize = 200;
-/// A table that nobody sees is made anew while the picture moves: it has no more cells than this,
-/// but for so many rows.
-const MOST_CELLS_UNSEEN: usize = 2_400;
-const LEAST_ROWS: usize = 10;
 
-/// A table that nobody sees gets so many rows a frame.
-const ROWS_A_FRAME: usize = 4;
+/// One row for each Region, and one column for each store.
+pub(crate) struct RegionTable;
 
-/// The matrix as a table.
-pub(crate) struct Twin {
-    /// How many rows it may have by now.
-    grown: usize,
-    frame: Option<AnimationFrame>,
-}
-
-impl Component for Twin {
+impl Component for RegionTable {
     type Message = ();
     type Properties = Props;
 
-    fn create(_ctx: &Context<Self>) -> Twin {
-        Twin { grown: ROWS_A_FRAME, frame: None }
-    }
-
-    /// It grows.
-    fn update(&mut self, _ctx: &Context<Self>, (): ()) -> bool {
-        self.frame = None;
-        self.grown += ROWS_A_FRAME;
-        true
-    }
-
-    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let p = ctx.props();
-        if self.frame.is_none() && self.grown < most_rows(p).min(p.rows.len()) {
-            let link = ctx.link().clone();
-            self.frame = Some(effects::next_frame(move |_| link.send_message(())));
-        }
+    fn create(_ctx: &Context<Self>) -> RegionTable {
+        RegionTable
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let p = ctx.props();
-        let (lang, most) = (p.lang, most_rows(p));
-        let grown = if p.is_seen { most } else { most.min(self.grown) };
+        let (lang, most) = (p.lang, MOST_ROWS);
         let lanes = lanes(&p.matrix);
         html! {
             <>
@@ -86,8 +54,8 @@ impl Component for Twin {
                         </tr>
                     </thead>
                     <tbody>
-                        { for p.rows.iter().take(grown).map(|row| html! {
-                            <TwinRow key={row.region.0} {lang} row={row.clone()}
+                        { for p.rows.iter().take(most).map(|row| html! {
+                            <TableRow key={row.region.0} {lang} row={row.clone()}
                                 lanes={lanes.clone()} held={p.selected == Some(row.region)} />
                         }) }
                     </tbody>
@@ -110,14 +78,6 @@ fn lanes(matrix: &Matrix) -> Rc<[usize]> {
     lanes.filter(|(at, lane)| !lane.is_stopped() || has_members(*at)).map(|(at, _)| at).collect()
 }
 
-/// How many rows the table has at most.
-fn most_rows(p: &Props) -> usize {
-    if p.is_seen {
-        return MOST_ROWS;
-    }
-    (MOST_CELLS_UNSEEN / p.matrix.lanes.len().max(1)).clamp(LEAST_ROWS, MOST_ROWS)
-}
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct RowProps {
     pub(crate) lang: Lang,
@@ -128,14 +88,14 @@ pub(crate) struct RowProps {
 }
 
 /// One region's row of the table.
-pub(crate) struct TwinRow;
+pub(crate) struct TableRow;
 
-impl Component for TwinRow {
+impl Component for TableRow {
     type Message = ();
     type Properties = RowProps;
 
-    fn create(_ctx: &Context<Self>) -> TwinRow {
-        TwinRow
+    fn create(_ctx: &Context<Self>) -> TableRow {
+        TableRow
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -173,7 +133,7 @@ fn caches(p: &Props) -> Html {
                         html! { <th scope="col">{ lane.store.0 }</th> }
                     }) }
                 </tr>
-                { for p.resolvers.iter().take(most_rows(p) / 4).map(|panel| html! {
+                { for p.resolvers.iter().take(MOST_ROWS / 4).map(|panel| html! {
                     <tr>
                         <th scope="row">{ panel.store.0 }</th>
                         { for p.matrix.lanes.iter().map(|lane| cell(panel, lane)) }

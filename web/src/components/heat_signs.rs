@@ -1,0 +1,38 @@
+//! The color and the shape of each Region state in the heatmap.
+
+use view::state::marks::State;
+
+/// The class of the signs of a state.
+pub(crate) fn state_class(state: State) -> &'static str {
+    match state {
+        State::Leaderless | State::Dead | State::Short | State::Down => "severe",
+        State::Pending | State::Misbelieved => "doubtful",
+        State::Merging | State::Splitting | State::Joint => "moving",
+        State::Learner => "plain",
+    }
+}
+
+/// The sign of a state, four pixels around the point where it begins: strokes relative to it.
+pub(crate) fn state_sign(state: State) -> &'static str {
+    match state {
+        // A triangle.
+        State::Leaderless => "m0 -4l4 7h-8z",
+        // A cross.
+        State::Dead => "m-3 -3l6 6m-6 0l6 -6",
+        // A bar.
+        State::Short => "m-3.5 0h7m-7 -2.5v5",
+        // An arrow down.
+        State::Down => "m0 -4v8m-3 -3l3 3l3 -3",
+        // Three points.
+        State::Pending => "m-3 0h0.1m2.9 0h0.1m2.9 0h0.1",
+        // An eye.
+        State::Misbelieved => "m-4 0q4 -5 8 0q-4 5 -8 0m4 0h0.1",
+        // Two lines that become one.
+        State::Merging => "m-4 -3l4 3l-4 3m4 -3h4",
+        // One line that becomes two.
+        State::Splitting => "m-4 0h4l4 -3m-4 3l4 3",
+        // Two halves.
+        State::Joint => "m0 -4v8m-2 -7v6m4 -6v6",
+        State::Learner => "m0 -3l3 3l-3 3l-3 -3z",
+    }
+}

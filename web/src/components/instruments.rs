@@ -1,0 +1,145 @@
+//! The panel beside the clusters: the exercise, the answer to *Why?*, and the lab's instruments.
+
+use yew::{Callback, Event, Html, classes, html};
+
+use super::above::palette_button;
+use super::build::build_button;
+use super::console::ConsolePanel;
+use super::deferred::Deferred;
+use super::exercise::exercise;
+use super::filter::filter_bar;
+use super::knobs::KnobPanel;
+use super::sends;
+use super::side::side;
+use super::steps::steps;
+use super::why::WhyPanel;
+use super::world::{name, release_name};
+use crate::effects;
+use crate::model::{MOST_WORLDS, Mode, Model, Msg, Preference, ViewForm, WorldMsg};
+
+/// Whether the panel has any content.
+pub(crate) fn has_panel(model: &Model) -> bool {
+    model.mode == Mode::Lab || model.side.answer.is_some() || model.shows_exercise()
+}
+
+/// The panel. It takes room from the clusters instead of covering them.
+pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, worlds) = (model.lang, model.frame.worlds.len());
+    let is_lab = model.mode == Mode::Lab;
+    html! {
+        <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
+            <div class="instrument-list">
+                if let Some(answer) = &model.side.answer {
+                    <WhyPanel {lang} answer={answer.clone()} send={send.clone()}
+                        worlds={Vec::from_iter((0..worlds).map(|it| release_name(model, it)))} />
+                }
+                if model.shows_exercise() { { exercise(model, send) } }
+                if is_lab {
+                    <Deferred may_wait={model.playback.is_scrubbed}>
+                        { setup(model, send) }
+                    </Deferred>
+                    { side(model, send) }
+                }
+            </div>
+            if is_lab {
+                <ConsolePanel {lang} console={model.console.clone()} held={model.held_name()}
+                    {worlds} target={model.target()} send={send.clone()} />
+            }
+        </aside>
+    }
+}
+
+/// What is simulated, and how it is shown.
+fn setup(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="setup">
+            <div class="setup-row">
+                { scenarios(model, send) }
+                { build_button(model, send) }
+                { palette_button(model.lang, send) }
+            </div>
+            { steps(model, send) }
+            <div class="cluster-tools">
+                { for (0..model.frame.worlds.len()).map(|index| cluster_tools(model, index, send)) }
+            </div>
+            { filter_bar(model, forms(model, send), send) }
+        </div>
+    }
+}
+
+fn scenarios(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let (open, own) = (&model.runs.on_screen().run().scenario().id, model.own_title());
+    let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
+    let label = lang.text(if model.has_course() { "incident" } else { "cluster" });
+    html! {
+        <select {onchange} aria-label={label} data-testid="incident">
+            if let Some(title) = own {
+                <option value="" selected=true>{ title.get(lang) }</option>
+            }
+            { for model.incidents.iter().map(|(id, title)| {
+                let selected = own.is_none() && id == open;
+                html! {
+                    <option key={format!("{id} {selected}")} value={*id} {selected}>
+                        { title.get(lang) }
+                    </option>
+                }
+            }) }
+        </select>
+    }
+}
+
+/// A cluster's behaviors and invariants, and the buttons that copy and remove it.
+fn cluster_tools(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
+    let (lang, worlds) = (model.lang, model.frame.worlds.len());
+    let knobs = model.runs.on_screen().knobs()[index].1;
+    let button = |key: &'static str, sign: &'static str, id: &str, msg: WorldMsg| {
+        html! {
+            <button type="button" class="quiet" title={lang.text(key)} aria-label={lang.text(key)}
+                data-testid={format!("{id}-{index}")} onclick={sends(send, Msg::World(msg))}>
+                { sign }
+            </button>
+        }
+    };
+    html! {
+        <div key={index} role="group" aria-label={name(index)}>
+            <span class="letter">{ name(index) }</span>
+            <KnobPanel world={index} {lang} {knobs} send={send.clone()} />
+            if worlds < MOST_WORLDS {
+                { button("cluster-copy", "+", "copy-world", WorldMsg::Copy(index)) }
+            }
+            if 1 < worlds {
+                { button("cluster-remove", "✕", "remove-world", WorldMsg::Remove(index)) }
+            }
+            { invariants(model, index) }
+        </div>
+    }
+}
+
+fn invariants(model: &Model, index: usize) -> Html {
+    let lang = model.lang;
+    let (class, sign, title) = match model.world(index).broken.first() {
+        None => ("lamp ok", "✓", lang.text("invariants-hold").to_owned()),
+        Some(broken) => ("lamp bad", "✗", format!("{}: {broken}", lang.text("invariants-broken"))),
+    };
+    html! { <span {class} role="img" aria-label={title.clone()} {title}>{ sign }</span> }
+}
+
+/// The switch between picture, heatmap and table.
+fn forms(model: &Model, send: &Callback<Msg>) -> Html {
+    let button = |form: ViewForm| {
+        let is_on = form == model.view_form();
+        html! {
+            <button type="button" class={classes!(is_on.then_some("on"))}
+                aria-pressed={is_on.to_string()} data-testid={format!("form-{}", form.name())}
+                onclick={sends(send, Msg::Prefer(Preference::View(form)))}>
+                { model.lang.text(form.key()) }
+            </button>
+        }
+    };
+    html! {
+        <div class="segments" role="group" aria-label={model.lang.text("view")}>
+            { for ViewForm::ALL.map(button) }
+        </div>
+    }
+}

@@ -1,0 +1,156 @@
+//! The browser's side of the screen: the host page, sizes, visibility and the parts of the picture.
+
+use view::picture::{Size, Target};
+use wasm_bindgen::prelude::{Closure, wasm_bindgen};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, Event, HtmlElement, ResizeObserver};
+
+use super::{element, gloo_document};
+use crate::model::keys::{Point, next_point};
+use crate::model::screen::Room;
+
+/// The font size of a picture's box at which the picture is not magnified.
+const NORMAL_FONT_PX: f64 = 16.0;
+
+#[wasm_bindgen]
+extern "C" {
+    type IntersectionObserver;
+
+    #[wasm_bindgen(constructor)]
+    fn new(callback: &JsValue) -> IntersectionObserver;
+
+    #[wasm_bindgen(method)]
+    fn observe(this: &IntersectionObserver, element: &Element);
+}
+
+/// An attribute of `<html>`, by which the page configures the app.
+pub(crate) fn setting(name: &str) -> Option<String> {
+    gloo_document()?.document_element()?.get_attribute(name)
+}
+
+pub(super) fn find(selector: &str) -> Option<Element> {
+    gloo_document()?.query_selector(selector).ok()?
+}
+
+/// The room for the clusters, or `None` while they are not displayed.
+fn room() -> Option<Room> {
+    let area = find(".picture-box").filter(|area| 0 < area.client_width())?;
+    let style = web_sys::window()?.get_computed_style(&area).ok()??;
+    let zoom = js_sys::parse_float(&style.get_property_value("font-size").ok()?) / NORMAL_FONT_PX;
+    let scaled = |length: i32| (f64::from(length) / zoom) as u32;
+    Some(Room {
+        picture: Size { width: scaled(area.client_width()), height: scaled(area.client_height()) },
+        width: element("worlds")?.client_width().unsigned_abs(),
+    })
+}
+
+/// Reports the room for the clusters now and after each change, for the life of the page.
+pub(crate) fn watch_room(callback: impl Fn(Room) + 'static) {
+    let report = move || room().into_iter().for_each(&callback);
+    report();
+    let report = Closure::<dyn Fn()>::new(report).into_js_value();
+    if let Ok(observer) = ResizeObserver::new(report.unchecked_ref()) {
+        find(".picture-box").inspect(|area| observer.observe(area));
+    }
+}
+
+/// Reports whether the screen is within the top window, for the life of the page.
+pub(crate) fn watch_sight(callback: impl Fn(bool) + 'static) {
+    let report = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        let newest = js_sys::Reflect::get(&entries.at(-1), &"isIntersecting".into());
+        callback(newest.is_ok_and(|value| value.is_truthy()));
+    });
+    if let Some(app) = element("app") {
+        IntersectionObserver::new(&report.into_js_value()).observe(&app);
+    }
+}
+
+/// Posts a fixed word to the embedding page. It holds no data, so any origin may read it.
+pub(crate) fn tell_parent(word: &'static str) {
+    if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
+        let _ = parent.post_message(&word.into(), "*");
+    }
+}
+
+pub(crate) fn open_tab(address: &str) {
+    if let Some(window) = web_sys::window() {
+        let _ = window.open_with_url_and_target_and_features(address, "_blank", "noopener");
+    }
+}
+
+/// Whether the browser and the embedding page allow full screen.
+pub(crate) fn has_full_screen() -> bool {
+    gloo_document().is_some_and(|document| document.fullscreen_enabled())
+}
+
+pub(crate) fn is_full_screen() -> bool {
+    gloo_document().is_some_and(|document| document.fullscreen_element().is_some())
+}
+
+pub(crate) fn toggle_full_screen() {
+    if let Some(document) = gloo_document().filter(|_| is_full_screen()) {
+        document.exit_fullscreen();
+    } else if let Some(app) = element("app") {
+        let _ = app.request_fullscreen();
+    }
+}
+
+/// The part of a picture that contains an element.
+pub(super) fn part_around(element: &Element) -> Option<(Target, Element)> {
+    let part = element.closest("[data-target]").ok()??;
+    Some((Target::parse(&part.get_attribute("data-target")?)?, part))
+}
+
+/// The part of a picture at which an event happened, and the point that stands for it.
+pub(crate) fn part_of(event: &Event) -> Option<(Target, Point)> {
+    let (target, part) = part_around(event.target()?.dyn_ref()?)?;
+    Some((target, anchor(&part)))
+}
+
+/// Where a part is shown: in the cluster that has the focus, or else in the first one.
+pub(super) fn point_of(target: &Target) -> Option<Point> {
+    let selector = format!("[data-target='{target}']");
+    let focused = find(&format!(".world:focus-within {selector}"));
+    focused.or_else(|| find(&selector)).as_ref().map(anchor)
+}
+
+/// The center of a part's clickable area.
+fn anchor(part: &Element) -> Point {
+    let hit = part.query_selector("rect").ok().flatten();
+    let area = hit.as_ref().unwrap_or(part).get_bounding_client_rect();
+    ((area.x() + area.width() / 2.0) as i32, (area.y() + area.height() / 2.0) as i32)
+}
+
+/// Moves the focus to the next part of the pictures in a direction.
+pub(crate) fn walk(from: Point, direction: Point) {
+    let mut parts = Vec::new();
+    element("worlds").inspect(|worlds| collect_parts(worlds, &mut parts));
+    let points: Vec<Point> = parts.iter().map(anchor).collect();
+    if let Some(next) = next_point(&points, from, direction) {
+        let _ = parts[next].unchecked_ref::<HtmlElement>().focus();
+    }
+}
+
+fn collect_parts(parent: &Element, parts: &mut Vec<Element>) {
+    for child in std::iter::successors(parent.first_element_child(), Element::next_element_sibling)
+    {
+        collect_parts(&child, parts);
+        if child.has_attribute("data-target") && child.has_attribute("tabindex") {
+            parts.push(child);
+        }
+    }
+}
+
+/// Moves the focus to the first part of the first picture.
+pub(crate) fn focus_picture() {
+    if let Some(part) = find(".picture-box [tabindex='0']") {
+        let _ = part.unchecked_ref::<HtmlElement>().focus();
+    }
+}
+
+/// Moves the focus to a part of a cluster's picture, and returns its point.
+pub(crate) fn focus_part(target: &Target, world: usize) -> Option<Point> {
+    let part = find(&format!("#world-{world} [data-target='{target}']"))?;
+    let _ = part.unchecked_ref::<HtmlElement>().focus();
+    Some(anchor(&part))
+}

@@ -1,0 +1,188 @@
+//! The screen: its modes, one cluster or two, the cached pictures, early clicks and keys.
+
+use sim::StoreId;
+use view::picture::{Size, Target as Part};
+
+use super::*;
+use crate::model::keys::{Keystroke, key_msg, next_point};
+use crate::model::screen::Room;
+
+const REGION: RegionId = RegionId(60);
+
+fn playground(mode: Mode) -> Model {
+    let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
+    let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
+    model.mode = mode;
+    replay(&mut model);
+    resize(&mut model, 1200);
+    model
+}
+
+fn resize(model: &mut Model, width: u32) {
+    let room = Room { picture: Size { width: 600, height: 480 }, width };
+    send(model, ScreenMsg::Resized(room).into());
+}
+
+fn run_for(model: &mut Model, line: &str, seconds: usize) {
+    type_line(model, line);
+    (0..seconds).for_each(|_| send(model, TICK));
+}
+
+fn touch_region(model: &mut Model) {
+    send(model, ScreenMsg::Touch(Part::Entity(EntityRef::Region(REGION)), 0, None).into());
+}
+
+fn picture(model: &mut Model) -> Rc<view::picture::Picture> {
+    model.compose_pictures();
+    model.picture(0).expect("the box is measured").clone()
+}
+
+#[test]
+fn one_cluster_is_shown_until_the_releases_differ() {
+    let mut model = playground(Mode::Playground);
+    run_for(&mut model, "stop store 1,2,502", 25);
+    let before = model.shown_at();
+    assert_eq!((model.shown_worlds(), model.release_role(0)), (vec![0], None));
+    run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
+    assert_eq!(model.shown_worlds(), [0, 1]);
+    let roles = [0, 1].map(|world| model.release_role(world));
+    assert_eq!(roles, [Some("cluster-with-bug"), Some("cluster-fixed")]);
+
+    resize(&mut model, 366);
+    send(&mut model, ScreenMsg::Side(1).into());
+    assert_eq!(model.shown_worlds(), [1], "a phone shows one at a time");
+    send(&mut model, Msg::Seek(Seek::Moment(before)));
+    assert!(model.is_merged() && !model.has_switch());
+    send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
+    replay(&mut model);
+    assert!(model.is_merged(), "the same release twice never differs");
+}
+
+#[test]
+fn clusters_stay_apart_after_a_difference_has_passed() {
+    let mut model = playground(Mode::Lab);
+    send(&mut model, Msg::Console(ConsoleMsg::For(Target::One(1))));
+    run_for(&mut model, "stop store 503", 1);
+    run_for(&mut model, "start store 503", 20);
+    assert_eq!(model.shown_worlds(), [0, 1]);
+}
+
+#[test]
+fn the_lab_keeps_run_and_picture_and_takes_its_filter_with_it() {
+    let mut model = playground(Mode::Playground);
+    let first = picture(&mut model);
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    assert!(model.mode == Mode::Lab && Rc::ptr_eq(&first, &picture(&mut model)));
+    send(&mut model, Msg::Graph(GraphMsg::Filter("stock".into())));
+    assert!(first != picture(&mut model));
+    send(&mut model, Msg::Prefer(Preference::View(ViewForm::Table)));
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    assert!(first == picture(&mut model));
+}
+
+#[test]
+fn an_open_region_shows_the_logs_of_an_earlier_moment() {
+    let mut model = playground(Mode::Playground);
+    touch_region(&mut model);
+    send(&mut model, TICK);
+    let (at, then) = (model.shown_at(), picture(&mut model));
+    (0..5).for_each(|_| send(&mut model, TICK));
+    assert!(then != picture(&mut model));
+    send(&mut model, Msg::Seek(Seek::Moment(at)));
+    picture(&mut model);
+    replay(&mut model);
+    assert!(then == picture(&mut model));
+}
+
+#[test]
+fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
+    let mut model = playground(Mode::Playground);
+    picture(&mut model);
+    assert!(model.move_dots(16.0).is_empty());
+    send(&mut model, ScreenMsg::Ready(String::new()).into());
+    let (mut redraws, mut dots) = (0, 0);
+    for _ in 0..200 {
+        let begun = model.update(Msg::Frame(16.0));
+        while model.work() {}
+        redraws += usize::from(model.end_frame().redraw || begun.redraw);
+        dots += model.move_dots(16.0).iter().flatten().map(|dots| dots.len()).sum::<usize>();
+    }
+    assert!(0 < dots && redraws < 60, "{dots} dots, {redraws} redraws");
+    let runs = journal::split(&model.runs.journal(&[]));
+    assert_eq!(runs[0].kind(), runs::RunKind::Untouched, "watching saves no run");
+}
+
+#[test]
+fn early_clicks_are_performed_if_the_author_allows_them() {
+    for (actions, is_done) in [("switch,region", true), ("", false)] {
+        let mut model = playground(Mode::Embed);
+        model.allowed = Allowed::parse(actions);
+        let clicks = "nonsense switch:77 switch:2 region:60";
+        send(&mut model, ScreenMsg::Ready(clicks.into()).into());
+        let mut lanes = model.world(0).matrix.lanes.iter();
+        assert_eq!(lanes.any(|lane| lane.store == StoreId(2) && lane.is_stopped()), is_done);
+        assert_eq!(model.opened_region().is_some(), is_done);
+    }
+}
+
+#[test]
+fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
+    let mut model = playground(Mode::Embed);
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    assert_eq!(model.mode, Mode::Embed);
+    touch_region(&mut model);
+    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, []);
+    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back")]);
+    (model.screen.open, model.screen.open_in_host) = (Some(REGION), Some(REGION));
+    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back")]);
+    send(&mut model, ScreenMsg::InSight(false).into());
+    assert!(model.is_suspended());
+}
+
+#[test]
+fn a_cache_entry_shows_only_its_own_log_lines() {
+    let mut model = playground(Mode::Playground);
+    run_for(&mut model, "stop store 1,2", 20);
+    let asked = Asked { world: 0, question: Question::Resolve(StoreId(5), StoreId(2)) };
+    send(&mut model, Msg::Side(SideMsg::RequestKind(asked, String::new())));
+    let log = model.side.answer.as_ref().and_then(|it| it.log.clone()).expect("it has a log");
+    assert!(!log.is_empty() && log.iter().all(|it| it.text.contains("store_id=2]")), "{log:?}");
+}
+
+#[test]
+fn another_release_suspends_the_exercise_with_a_way_back() {
+    let mut model = playground(Mode::Lab);
+    send(&mut model, Msg::Open("pd-10350".into()));
+    send(&mut model, Msg::World(WorldMsg::Remove(1)));
+    send(&mut model, Msg::PlayAll);
+    while model.run().story_end().is_none() {
+        frame(&mut model);
+    }
+    let [faulty, fixed] = model.run().scenario().releases.compared();
+    for (release, notice) in [(fixed, Some(Notice::ExerciseNeeds(faulty))), (faulty, None)] {
+        send(&mut model, Msg::SetRelease(0, release));
+        replay(&mut model);
+        assert_eq!((model.notice, model.is_in_exercise()), (notice, notice.is_none()));
+    }
+}
+
+#[test]
+fn stored_names_of_earlier_views_lead_to_the_picture() {
+    assert_eq!(["replicas", "matrix", "map"].map(ViewForm::from_name), [ViewForm::Picture; 3]);
+    assert_eq!(["heat", "table"].map(ViewForm::from_name), [ViewForm::Heat, ViewForm::Table]);
+}
+
+#[test]
+fn page_down_scrolls_steps_or_leaves_by_mode() {
+    let stroke = Keystroke { key: "PageDown".into(), ..Keystroke::default() };
+    let msgs = [Mode::Playground, Mode::Lab, Mode::Embed].map(|mode| key_msg(&stroke, mode, true));
+    assert_eq!(msgs, [None, Some(Msg::Step(None)), Some(ScreenMsg::Leave.into())]);
+}
+
+#[test]
+fn arrow_keys_keep_their_row_and_stop_at_the_edge() {
+    let points = [(0, 0), (300, 0), (100, 30)];
+    assert_eq!(next_point(&points, points[0], (1, 0)), Some(1));
+    assert_eq!(next_point(&points, points[0], (0, 1)), Some(2));
+    assert_eq!(next_point(&points, points[0], (-1, 0)), None);
+}

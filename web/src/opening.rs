@@ -1,0 +1,128 @@
+//! The start of the app: its mode, the stored runs and preferences, and the run in the address.
+
+use std::rc::Rc;
+
+use scenario::{Saved, library};
+use sim::RegionId;
+use view::Lang;
+use view::guide::Allowed;
+
+use crate::effects::screen::setting;
+use crate::effects::storage::{self, BrowserArea};
+use crate::effects::{self, crash, share};
+use crate::model::session::{OnReady, Session};
+use crate::model::share::Address;
+use crate::model::storage::RunStorage;
+use crate::model::{
+    AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme, ViewForm, journal,
+};
+
+/// The static picture stays this long at most while the run is replayed behind it.
+const HIDDEN_REPLAY_MS: f64 = 2_000.0;
+/// The length of one turn of that replay. The browser handles input between turns.
+const TURN_MS: f64 = 30.0;
+
+/// What the app starts with.
+pub(crate) struct Opened {
+    pub(crate) model: Model,
+    pub(crate) effects: Vec<Effect>,
+    /// `None` in an embedded cluster, which leaves the reader's storage alone.
+    pub(crate) storage: Option<RunStorage<BrowserArea>>,
+}
+
+/// Opens the first run, and shows the app.
+pub(crate) fn begin(lang: Lang) {
+    next_turn(move || replay(open(lang), effects::now_ms() + HIDDEN_REPLAY_MS));
+}
+
+fn next_turn(work: impl FnOnce() + 'static) {
+    effects::deferred(0, work).forget();
+}
+
+fn replay(mut opened: Opened, deadline: f64) {
+    next_turn(move || {
+        let (model, start) = (&mut opened.model, effects::now_ms());
+        if !model.is_replaying() || deadline < start {
+            return crate::app::show(opened);
+        }
+        while model.work() && effects::now_ms() < start + TURN_MS {}
+        opened.effects.extend(model.end_frame().effects);
+        replay(opened, deadline);
+    });
+}
+
+fn open(lang: Lang) -> Opened {
+    let scenario = library::load(library::PLAYGROUND).expect("it is part of the program");
+    let Saved { scenario, record, .. } = Saved::opening(scenario);
+    let mut model = Model::with(Session::open(Rc::new(scenario), record, OnReady::default()));
+    model.mode = Mode::from_name(&setting("data-mode").unwrap_or_default());
+    model.allowed = setting("data-actions").map(|it| Allowed::parse(&it)).unwrap_or_default();
+    model.screen.root = setting("data-root");
+    model.screen.story = setting("data-story");
+    model.settings.theme = Theme::from_name(&setting("data-theme").unwrap_or_default());
+    let mut opened = if model.mode == Mode::Embed { embedded(model) } else { stored(model) };
+    opened.send(Msg::Prefer(Preference::Lang(lang)));
+    let screen = &mut opened.model.screen;
+    screen.open = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId);
+    screen.open_in_host = screen.open;
+    screen.side = setting("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
+    opened
+}
+
+fn embedded(model: Model) -> Opened {
+    let effects = vec![Effect::SetContrast(false), Effect::SetMotion(false)];
+    let mut opened = Opened { model, effects, storage: None };
+    opened.send(Msg::Address(AddressMsg::Open(share::address())));
+    opened
+}
+
+/// Adds the stored runs and preferences, then opens the address.
+fn stored(model: Model) -> Opened {
+    let mut storage = RunStorage::new(storage::shared(), storage::tab());
+    let (runs, ended) = storage.load();
+    crash::hold_runs(journal::FILE_NAME, &runs, true);
+    let crashes = crash::count();
+    let ended = crashes.filter(|count| 0 < *count).map_or(ended, Ended::Crashed);
+    let mut address = share::address();
+    // A reload continues the run. To follow the same link again is a first visit, and opens it.
+    let is_reload = crashes.is_some() && storage.is_applied(&address.request());
+    if is_reload {
+        address = Address { page: address.page, ..Address::default() };
+    }
+    // The playground must match its static picture, so it only offers the tab's last run.
+    let only_offers = model.mode == Mode::Playground && ended == Ended::Left && !is_reload;
+    let model = model.restored(&runs, if only_offers { Ended::Closed } else { ended });
+    let mut opened = Opened { model, effects: Vec::new(), storage: Some(storage) };
+    opened.restore_preferences();
+    opened.send(Msg::Address(match ended {
+        Ended::Crashed(_) => AddressMsg::AfterCrash(address),
+        Ended::Left | Ended::Closed => AddressMsg::Open(address),
+    }));
+    if let Some(text) = storage::given_file() {
+        opened.send(Msg::Share(ShareMsg::Chosen("my-cluster.scn".into(), Some(text))));
+    }
+    if ended == Ended::Left {
+        // Some of this tab's runs may be unsaved: try again, and warn again.
+        opened.effects.push(opened.model.kept());
+    }
+    opened
+}
+
+impl Opened {
+    fn send(&mut self, msg: Msg) {
+        self.effects.extend(self.model.update(msg).effects);
+    }
+
+    fn restore_preferences(&mut self) {
+        let kept = |name| storage::remembered(name).unwrap_or_default();
+        self.model.remember_overlays(&kept("history"), &kept("recent"));
+        self.model.settings.view_form = ViewForm::from_name(&kept("form"));
+        for preference in [
+            Preference::Contrast(kept("contrast") == "more"),
+            Preference::Motion(kept("motion") == "less"),
+            Preference::Shortcuts(kept("shortcuts") != "off"),
+        ] {
+            self.send(Msg::Prefer(preference));
+        }
+    }
+}
