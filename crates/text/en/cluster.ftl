@@ -525,30 +525,9 @@ affected-more = { $tables } and { $more } more
 affected-lost-writes = lost writes: { $tables }
 affected-empty-regions = Regions created empty: { $tables }
 affected-tiflash = TiFlash replica missing: { $tables }
-headline-available = { $count ->
-    [one] TiFlash replica of { $count } table available
-   *[other] TiFlash replicas of { $count } tables available
-}
-headline-no-replicas = no TiFlash replicas configured
-headline-leaderless = { $count ->
-    [one] { $count } Region without a leader
-   *[other] { $count } Regions without a leader
-}
-headline-resolves = { $count ->
-    [one] { $count } failed address lookup
-   *[other] { $count } failed address lookups
-}
-headline-loops = { $count ->
-    [one] { $count } needless address lookup
-   *[other] { $count } needless address lookups
-}
 headline-dead-peers = { $count ->
     [one] { $count } dead peer
    *[other] { $count } dead peers
-}
-headline-failed-writes = { $count ->
-    [one] { $count } failed write
-   *[other] { $count } failed writes
 }
 headline-lost-writes = { $count ->
     [one] { $count } lost write
@@ -565,15 +544,9 @@ operators = { $count ->
     [one] { $count } operator
    *[other] { $count } operators
 }
-repairs-blocked = { $count ->
-    [one] { $count } blocked repair
-   *[other] { $count } blocked repairs
-}
 replicas-deferred = → { $count } deferred
 log-repeats = … repeats every { $interval } ({ $more } more)
 resolver-retry = retry { $seconds }s
-failed-lookups = unresolved
-failed-lookups-of = unresolved: { $store }
 
 ## Peers on a disk
 
@@ -581,10 +554,7 @@ dead-stopped = dead (store stopped)
 dead-tombstone = dead (store is a Tombstone)
 dead-erased = dead (store erased)
 dead-missing = dead (no such peer on the store)
-disk-nothing = nothing
 disk-peer = peer
-disk-empty-peer = { $peer } (no data)
-disk-unread = store stopped
 
 ## Behaviors that differ by release
 

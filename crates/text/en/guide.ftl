@@ -62,6 +62,7 @@ outcome-no-majority = without a majority, Regions accept no writes
 outcome-electing = writes wait for new leaders
 outcome-lookups = dead members cause endless address lookups
 outcome-orphaned = no dead member is left, but the lookups go on
+outcome-pd = nothing is repaired until PD answers again
 outcome-blocked = { $tables } never gets its TiFlash replica
 outcome-dead-learners = writes are back, but dead learners remain
 outcome-degraded = every Region accepts writes

@@ -513,13 +513,7 @@ affected-more = { $tables } 等，另有 { $more } 张表
 affected-lost-writes = 写入丢失：{ $tables }
 affected-empty-regions = 重建为空的 Region：{ $tables }
 affected-tiflash = 缺少 TiFlash 副本：{ $tables }
-headline-available = { $count } 张表的 TiFlash 副本可用
-headline-no-replicas = 未设置 TiFlash 副本
-headline-leaderless = { $count } 个 Region 无 leader
-headline-resolves = { $count } 次地址解析失败
-headline-loops = { $count } 个多余的地址解析
 headline-dead-peers = { $count } 个失效 peer
-headline-failed-writes = { $count } 次写入失败
 headline-lost-writes = { $count } 次写入丢失
 
 ## Clients, operators and the log
@@ -529,12 +523,9 @@ clients-reads = 读取：{ $counts }
 clients-succeeded = { $count } 成功
 clients-queries = TiFlash 查询：{ $answered } 成功，{ $refused } 失败
 operators = { $count } 个 operator
-repairs-blocked = { $count } 处修复受阻
 replicas-deferred = → { $count } 已推迟
 log-repeats = … 每 { $interval } 重复一次（还有 { $more } 条）
 resolver-retry = { $seconds } 秒后重试
-failed-lookups = 无法解析
-failed-lookups-of = 无法解析：{ $store }
 
 ## Peers on a disk
 
@@ -542,10 +533,7 @@ dead-stopped = 失效（store 已停止）
 dead-tombstone = 失效（store 为 Tombstone）
 dead-erased = 失效（store 记录已清除）
 dead-missing = 失效（store 上无此 peer）
-disk-nothing = 无
 disk-peer = 有 peer
-disk-empty-peer = { $peer }（无数据）
-disk-unread = store 已停止
 
 ## Behaviors that differ by release
 

@@ -38,6 +38,7 @@ outcome-no-majority = 失去多数派的 Region 无法写入
 outcome-electing = 写入在等待新的 leader
 outcome-lookups = 失效的成员引发无休止的地址解析
 outcome-orphaned = 已没有失效的成员，地址解析却仍在继续
+outcome-pd = PD 恢复响应之前，副本无法修复
 outcome-blocked = { $tables } 始终得不到 TiFlash 副本
 outcome-dead-learners = 写入已恢复，但失效的 learner 仍在
 outcome-degraded = 所有 Region 均可写入

@@ -18,7 +18,6 @@ use view::tools::answer;
 use view::tools::log::FoldedLog;
 use view::why::{self, Question};
 use view::words::narration::{Names, describe};
-use view::words::phrases;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// The beginning of a session. It prints as the head of a scenario file.
@@ -123,7 +122,9 @@ impl Session {
         self.log.read(events, &cluster.knobs());
         self.log.newest(events.len(), 20, |_| true);
 
-        phrases::headline(&view.headline, &view.affected, lang);
+        view::guide::Verdict::of(&view).finding(lang);
+        view::guide::Sentence::of(&view, events, lang);
+        view::guide::Bar::of(&[&view], view::guide::Allowed::ALL, true, lang);
         Replicas::of(&view);
         heat::cells(&matrix.rows, &Default::default());
         for row in matrix.rows.iter() {

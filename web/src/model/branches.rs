@@ -167,6 +167,8 @@ impl Model {
             }
             self.begin_searches(Search::after(self.runs.shown.run(), issued, self.lang));
         }
+        self.look();
+        self.refresh_guide();
         match self.playback.clock.playing {
             Playing::Paused | Playing::Freely if self.guide.acting.is_pending() => {
                 self.play_freely()
@@ -179,8 +181,6 @@ impl Model {
             Playing::Paused | Playing::Freely | Playing::Step | Playing::Through => {}
         }
         self.playback.clock.notice();
-        self.look();
-        self.refresh_guide();
         Update::redraw()
     }
 

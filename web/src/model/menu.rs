@@ -248,7 +248,9 @@ impl Model {
     }
 
     fn choose_item(&mut self, item: Option<usize>) -> Update {
-        let Some(menu) = &self.overlays.menu else {
+        // Another run with fewer clusters may have been opened since.
+        let is_current = |menu: &&Menu| menu.place.world < self.frame.worlds.len();
+        let Some(menu) = self.overlays.menu.as_ref().filter(is_current) else {
             return Update::nothing();
         };
         let (thing, name, place) = (menu.thing, menu.name.clone(), menu.place.clone());

@@ -30,6 +30,13 @@ fn store(id: u64) -> Option<EntityRef> {
     Some(EntityRef::Store(StoreId(id)))
 }
 
+/// Opens a menu, and its last item, "More".
+fn open_more(model: &mut Model, thing: Option<EntityRef>) {
+    send(model, MenuMsg::Open(thing, None));
+    send(model, MenuMsg::Go(Go::Last));
+    send(model, MenuMsg::Choose(None));
+}
+
 fn lanes_stopped(model: &Model) -> usize {
     let lanes = &model.world(0).matrix.lanes;
     lanes.iter().filter(|lane| lane.is_stopped()).count()
@@ -41,8 +48,8 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     assert_eq!(model.selected, store(5), "what the menu is of is held");
     let menu = model.overlays.menu.clone().expect("it is open");
-    let Some(Item::Act(first)) = menu.items.first() else { panic!("an action comes first") };
-    assert_eq!(first.request.to_string(), "stop store 5");
+    let Some(Item::Fitting(first)) = menu.items.first() else { panic!("an action comes first") };
+    assert_eq!(first.requests[0].to_string(), "stop store 5");
     let effects = send(&mut model, MenuMsg::Choose(None));
     assert_eq!(model.overlays.menu, None);
     let issued = model.run().issued().last().expect("it was carried out");
@@ -69,7 +76,7 @@ fn a_line_for_one_world_is_carried_out_there_alone() {
 #[test]
 fn what_makes_no_sense_now_does_nothing_and_the_menu_stays() {
     let mut model = model();
-    send(&mut model, MenuMsg::Open(store(5), None));
+    open_more(&mut model, store(5));
     let menu = model.overlays.menu.clone().expect("it is open");
     let start = menu.items.iter().position(|item| item.label() == "Start the process");
     let before = model.run().issued().len();
@@ -82,7 +89,7 @@ fn what_makes_no_sense_now_does_nothing_and_the_menu_stays() {
 fn a_menu_points_at_the_first_item_that_can_be_chosen() {
     let mut model = model();
     let region = model.world(0).matrix.rows[0].region;
-    send(&mut model, MenuMsg::Open(Some(EntityRef::Peer(region, StoreId(5))), None));
+    open_more(&mut model, Some(EntityRef::Peer(region, StoreId(5))));
     let menu = model.overlays.menu.clone().expect("it is open");
     let is_idle = |item: &Item| matches!(item, Item::Act(action) if action.idle.is_some());
     assert!(is_idle(&menu.items[0]), "no leader is there to be transferred");
@@ -97,7 +104,7 @@ fn what_is_open_speaks_the_language_that_is_chosen_meanwhile() {
     send(&mut model, MenuMsg::Open(store(5), Some((10, 10))));
     speak(&mut model, Lang::Zh);
     let menu = model.overlays.menu.clone().expect("it is still open");
-    assert_eq!((menu.items[0].label(), menu.at), ("停止进程", Some((10, 10))));
+    assert_eq!((menu.items[0].label(), menu.place.at), ("停止 TiKV 5", Some((10, 10))));
     assert_eq!(first_found(&mut model, "stop 6").0, "停止进程");
     speak(&mut model, Lang::En);
     let palette = model.overlays.palette.clone().expect("it is still open");
@@ -110,7 +117,7 @@ fn what_is_open_speaks_the_language_that_is_chosen_meanwhile() {
 #[test]
 fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
     let mut model = model();
-    send(&mut model, MenuMsg::Open(store(5), None));
+    open_more(&mut model, store(5));
     let active = |model: &Model| {
         let menu = model.overlays.menu.as_ref().expect("it is open");
         menu.items[menu.active].label().to_owned()
@@ -131,7 +138,7 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
 fn a_menu_turns_to_what_its_thing_is_part_of() {
     let mut model = model();
     let region = model.world(0).matrix.rows[0].region;
-    send(&mut model, MenuMsg::Open(Some(EntityRef::Peer(region, StoreId(5))), None));
+    open_more(&mut model, Some(EntityRef::Peer(region, StoreId(5))));
     let menu = model.overlays.menu.clone().expect("it is open");
     let turn = menu.items.iter().position(|item| *item.label() == format!("Region {region}"));
     send(&mut model, MenuMsg::Choose(turn));
@@ -142,7 +149,7 @@ fn a_menu_turns_to_what_its_thing_is_part_of() {
 #[test]
 fn an_action_with_a_parameter_asks_for_it_and_is_refused_where_it_is_wrong() {
     let mut model = model();
-    send(&mut model, MenuMsg::Open(store(5), None));
+    open_more(&mut model, store(5));
     let menu = model.overlays.menu.clone().expect("it is open");
     let slow = menu.items.iter().position(|item| item.label().starts_with("Slow"));
     send(&mut model, MenuMsg::Choose(slow));
@@ -240,6 +247,6 @@ fn a_line_that_cannot_be_read_is_answered_with_the_place() {
     let entry = model.console.entries.last().expect("it is answered");
     assert_eq!(entry.wrong_at, Some(12));
     assert_eq!(model.console.answered_from, Some(0));
-    model.update(Msg::Console(ConsoleMsg::CloseAnswer));
+    model.update(Msg::Console(ConsoleMsg::CloseOffers));
     assert_eq!(model.console.answered_from, None);
 }

@@ -97,7 +97,9 @@ fn outcome(view: &ClusterView, verdict: &Verdict, lang: Lang) -> (Rank, String) 
         (Rank::NoMajority, text!(lang, "outcome-no-majority"))
     } else if verdict.is_electing() {
         (Rank::Electing, text!(lang, "outcome-electing"))
-    } else if matches!(finding, Finding::Gap | Finding::PdSilent | Finding::Unregistered(_)) {
+    } else if *finding == Finding::PdSilent {
+        (Rank::Outage, text!(lang, "outcome-pd"))
+    } else if matches!(finding, Finding::Gap | Finding::Unregistered(_)) {
         (Rank::Outage, verdict.finding(lang))
     } else if loops && view.headline.dead_peers == 0 {
         (Rank::Lookups, text!(lang, "outcome-orphaned"))

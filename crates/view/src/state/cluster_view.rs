@@ -203,22 +203,6 @@ pub struct RegionRow {
     pub states: States,
 }
 
-impl RegionRow {
-    /// Whether a majority of the voters can answer; in a joint state, of the old and of the new
-    /// ones. Without it, the region elects no leader and accepts no writes.
-    pub fn has_majority(&self) -> bool {
-        let is_majority = |joint: PeerRole| {
-            let is_voter = |cell: &&Cell| {
-                cell.member.is_some_and(|peer| [PeerRole::Voter, joint].contains(&peer.role))
-            };
-            let voters = self.cells.iter().filter(is_voter);
-            let alive = voters.clone().filter(|cell| !cell.condition.is_dead()).count();
-            voters.count() < 2 * alive
-        };
-        is_majority(PeerRole::IncomingVoter) && is_majority(PeerRole::DemotingVoter)
-    }
-}
-
 /// Where a region and a store cross: what each party believes is there, and how to draw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cell {

@@ -1,60 +1,19 @@
 //! Short texts with numbers in them.
 
-use sim::sorted::SortedSet;
-
 use sim::ClientStats;
+use sim::Millis;
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::message::GetStoreError;
 use sim::store::{StoreState, StoreStatus};
-use sim::{Millis, StoreId};
 use text::text;
 
 use crate::Lang;
-use crate::state::affected::{self, AffectedTable};
-use crate::state::cluster_view::{Cell, Condition, Disk, Headline, Lane, Process, Shape, Standing};
+use crate::state::cluster_view::{Cell, Condition, Lane, Process, Shape, Standing};
 use crate::words::clock::roughly;
 pub use crate::words::narration::{blocked, stage};
 
 /// Milliseconds for which a cached address is trusted. TiKV: `STORE_ADDRESS_REFRESH_SECONDS`.
 pub const ADDRESS_REFRESH_MS: u64 = 60_000;
-
-/// So many tables are named in a headline, for each thing that is wrong with them.
-const NAMED_TABLES: usize = 3;
-
-/// One line on how a cluster is doing: first what became of its tables, as in
-/// `lost writes: tpcc.stock (12) · TiFlash replica missing: tpcc.stock · 9 dead peers`.
-pub fn headline(headline: &Headline, tables: &[AffectedTable], lang: Lang) -> String {
-    let mut parts = affected::sentences(tables, NAMED_TABLES, lang);
-    // A region without a leader serves nothing, whatever TiDB believes of the TiFlash replicas.
-    if headline.tables_unavailable == 0 && headline.leaderless == 0 {
-        match headline.tables {
-            0 if !parts.is_empty() => {}
-            0 => parts.push(lang.text("headline-no-replicas").to_owned()),
-            count => parts.push(text!(lang, "headline-available", count)),
-        }
-    }
-    let counts = [
-        (
-            headline.leaderless as u64,
-            text!(lang, "headline-leaderless", count = headline.leaderless),
-        ),
-        (
-            headline.failed_resolves,
-            text!(lang, "headline-resolves", count = headline.failed_resolves),
-        ),
-        (
-            headline.orphaned_resolve_loops as u64,
-            text!(lang, "headline-loops", count = headline.orphaned_resolve_loops),
-        ),
-        (
-            headline.dead_peers as u64,
-            text!(lang, "headline-dead-peers", count = headline.dead_peers),
-        ),
-        (headline.refused, text!(lang, "headline-failed-writes", count = headline.refused)),
-    ];
-    parts.extend(counts.into_iter().filter(|(count, _)| 0 < *count).map(|(_, text)| text));
-    parts.join(" · ")
-}
 
 /// What a reader is asked to reach.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
@@ -169,27 +128,6 @@ pub fn lane(lane: &Lane, lang: Lang) -> &'static str {
     }
 }
 
-/// The same in a narrow lane, which has no room for PD's longest state.
-pub fn lane_short(lane: &Lane, lang: Lang) -> &'static str {
-    match (lane.standing, lane.process) {
-        (Standing::Known(StoreStatus::Disconnected), Process::Running) => {
-            lang.text("store-is-cut-off")
-        }
-        (Standing::Known(StoreStatus::Disconnected), Process::Stopped) => {
-            lang.text("store-is-stopped")
-        }
-        _ => self::lane(lane, lang),
-    }
-}
-
-/// What stands before the counts of failed lookups, with the store they are for if it is one.
-pub fn failed_lookups(targets: &SortedSet<StoreId>, lang: Lang) -> String {
-    match (targets.first(), targets.len()) {
-        (Some(store), 1) => text!(lang, "failed-lookups-of", store),
-        _ => lang.text("failed-lookups").to_owned(),
-    }
-}
-
 /// A cell of the matrix in words, for the table: `leader`, `learner, dead: erased`.
 pub fn cell(cell: &Cell, lang: Lang) -> String {
     let shape = match cell.shape {
@@ -210,7 +148,7 @@ pub fn cell(cell: &Cell, lang: Lang) -> String {
 }
 
 /// A member's condition in a few words; empty if all is well.
-pub fn condition(condition: Condition, lang: Lang) -> &'static str {
+fn condition(condition: Condition, lang: Lang) -> &'static str {
     match condition {
         Condition::Well => "",
         Condition::Pending => lang.text("peer-pending"),
@@ -223,61 +161,18 @@ pub fn condition(condition: Condition, lang: Lang) -> &'static str {
     }
 }
 
-/// What a disk holds, in a few words.
-pub fn disk(disk: Disk, lang: Lang) -> String {
-    match disk {
-        Disk::Nothing => lang.text("disk-nothing").to_owned(),
-        Disk::Peer(id) => format!("{id}"),
-        Disk::Uninitialised(id) => text!(lang, "disk-empty-peer", peer = id),
-        Disk::Tombstone(id) => format!("tombstone {id}"),
-        Disk::Unread => lang.text("disk-unread").to_owned(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn the_headline_counts_what_users_would_feel() {
-        let sick = Headline {
-            tables_unavailable: 1,
-            tables: 4,
-            failed_resolves: 214,
-            orphaned_resolve_loops: 0,
-            dead_peers: 9,
-            leaderless: 0,
-            refused: 12,
-            lost: 1,
-        };
-        let stock = AffectedTable {
-            name: "tpcc.stock".to_owned(),
-            lost_writes: 1,
-            empty_regions: 0,
-            waits_for_tiflash: true,
-        };
+    fn a_goal_is_a_sentence_and_not_the_syntax_of_its_condition() {
+        let state = Some(StoreState::Tombstone);
+        let removed = commands::Condition::StoreIs { store: sim::StoreId(3), state };
         assert_eq!(
-            headline(&sick, &[stock], Lang::En),
-            "lost writes: tpcc.stock (1) · TiFlash replica missing: tpcc.stock · \
-             214 failed address lookups · 9 dead peers · 12 failed writes"
+            goal(&removed, true, Lang::En),
+            "Store 3 is removed from the cluster (Tombstone)"
         );
-        let well = Headline { tables: 4, ..Headline::default() };
-        assert_eq!(headline(&well, &[], Lang::En), "TiFlash replicas of 4 tables available");
-        assert_eq!(headline(&well, &[], Lang::Zh), "4 张表的 TiFlash 副本可用");
-    }
-
-    #[test]
-    fn no_table_is_called_available_while_regions_have_no_leader() {
-        let dead = Headline { tables: 4, leaderless: 30, ..Headline::default() };
-        assert_eq!(headline(&dead, &[], Lang::En), "30 Regions without a leader");
-    }
-
-    #[test]
-    fn the_sought_store_is_named_where_it_is_one() {
-        let one = SortedSet::from([StoreId(502)]);
-        assert_eq!(failed_lookups(&one, Lang::En), "unresolved: 502");
-        let two = SortedSet::from([StoreId(502), StoreId(9)]);
-        assert_eq!(failed_lookups(&two, Lang::En), "unresolved");
     }
 
     #[test]
