@@ -22,14 +22,20 @@ pub(super) fn draw(pen: &Pen<'_>) -> Html {
     // Narrow cards have only a sign for these states, so the notes explain it.
     let entries = || pen.picture.columns.iter().flat_map(|column| &column.cache);
     let mut notes = Vec::new();
-    if layout.is_narrow && entries().any(|one| matches!(one.state, CacheState::Retrying(_))) {
+    if layout.card() < 7.0 * pen.em
+        && entries().any(|one| matches!(one.state, CacheState::Retrying(_)))
+    {
         notes.push(["picture-cache-sign-retry"; 2]);
     }
-    if layout.is_narrow && entries().any(|one| one.state == CacheState::Blacklisted) {
+    if layout.card() < 7.0 * pen.em && entries().any(|one| one.state == CacheState::Blacklisted) {
         notes.push(["picture-cache-sign-blacklisted"; 2]);
     }
-    notes.push(["picture-cache-what", "picture-cache-what-short"]);
-    notes.push(["picture-cache-age", "picture-cache-age-short"]);
+    let general = [
+        ["picture-cache-what", "picture-cache-what-short"],
+        ["picture-cache-age", "picture-cache-age-short"],
+    ];
+    let room = (layout.cache_lines - 1).saturating_sub(notes.len());
+    let notes = general.into_iter().take(room).chain(notes);
     for (line, keys) in (1..layout.cache_lines).zip(notes) {
         let note = pen.fit(&keys.map(|key| lang.text(key)), layout.gutter);
         parts.push(pen.text("p-small p-soft", 1.0, line_y(pen, line) + 1.0, &note));

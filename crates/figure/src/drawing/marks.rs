@@ -16,6 +16,7 @@ fn outline(mark: Mark) -> &'static str {
         Mark::Learner => "M0-11L11 0 0 11-11 0z",
         Mark::Joint => "M0-8a8 8 0 1 0 .01 0zM0-6V6A6 6 0 0 0 0-6z",
         Mark::Empty => "M0-11L11 0 0 11-11 0zM0-8L8 0 0 8-8 0z",
+        Mark::Behind => "M0-8a8 8 0 1 0 .01 0zM-6 0H6A6 6 0 0 0-6 0z",
         Mark::Leaderless => "M0-9a9 9 0 1 0 .01 0zM0-6a6 6 0 1 0 .01 0z",
         Mark::Stray => "M-7-7H7V7H-7zM-5-5H5V5H-5z",
         Mark::Down => "M0 10L-10-8H10z",
@@ -31,7 +32,7 @@ pub(super) fn tone_class(mark: Mark, is_harmful: bool) -> &'static str {
     match mark {
         Mark::Leader => "p-ink",
         Mark::Learner => "p-whole",
-        Mark::Empty => "p-message",
+        Mark::Empty | Mark::Behind => "p-message",
         Mark::ForceLeader => "p-warn",
         Mark::Leaderless => "p-broken",
         Mark::Down | Mark::Stopped | Mark::Dead if is_harmful => "p-broken",

@@ -106,8 +106,8 @@ fn replica(pen: &Pen<'_>, opened: &Opened, member: &Member, lines: &Lines, radiu
         {
             text!(lang, "picture-asleep", role)
         }
-        Some(ReplicaLog { timer: Some((ticks @ 3.., timeout)), .. }) => {
-            text!(lang, "picture-timer", role, seconds = timeout.saturating_sub(*ticks))
+        Some(ReplicaLog { timer: Some((ticks @ 3.., timeout)), is_candidate: false, .. }) => {
+            text!(lang, "picture-timer", seconds = timeout.saturating_sub(*ticks))
         }
         _ if member.mark == Mark::Learner => lang.text("picture-learner-long").to_owned(),
         Some(_) | None => role.to_owned(),

@@ -101,7 +101,7 @@ impl<'a> Pen<'a> {
         group(classes!("p-pill", tone), [rect("", area, area.band.height / 2.0), label])
     }
 
-    /// Makes `content` a control that covers `area`. The label is its tooltip, too.
+    /// Makes `content` a control that covers `area`. Its title is both name and tooltip.
     pub(super) fn control(
         &self,
         control: Control,
@@ -120,7 +120,7 @@ impl<'a> Pen<'a> {
         };
         let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(target);
         html! {
-            <g data-target={target.to_string()} {role} aria-label={label.to_owned()}
+            <g data-target={target.to_string()} {role}
                 aria-checked={checked} aria-expanded={expanded}
                 tabindex={if control == Control::Cell { "-1" } else { "0" }}>
                 <title>{ label.to_owned() }</title>

@@ -6,10 +6,11 @@ use view::EntityRef;
 use view::picture::{Band, Block, Layout, Mark, Member, Rest, Row, Target};
 use yew::{Html, classes, html};
 
+use super::marks;
 use super::pen::{
     Area, Control, Pen, SMALL, circle, group, horizontal, rect, ring, runs, width_in_ems,
 };
-use super::{marks, words};
+use super::words::{self, Grade};
 
 pub(super) fn draw(pen: &Pen<'_>) -> Html {
     let (picture, layout, em) = (pen.picture, pen.layout, pen.em);
@@ -58,13 +59,12 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
     let said: Vec<String> = status.iter().map(|line| line.long.clone()).collect();
     let line = Layout::LINE * pen.em;
     let room = ((block.band.height / line + 0.3) as usize).max(1) - 1;
-    let is_broken = room == 0 && status.iter().any(|line| !line.is_fine);
+    let is_broken = room == 0 && status.iter().any(|line| line.grade == Grade::Broken);
     if room < status.len() {
-        // Of a healthy table, TiFlash says more than its writes.
-        if status.iter().all(|line| line.is_fine) {
-            status.reverse();
+        // While writes succeed, TiFlash says more than they do.
+        if block.accepts_writes {
+            status.rotate_left(1);
         }
-        status.sort_by_key(|line| line.is_fine);
         status.truncate(room);
     }
     let top = block.band.middle() - status.len() as f64 * line / 2.0;
@@ -78,7 +78,11 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
     };
     let mut parts = vec![pen.text(class, 1.0, top, &pen.fit(&[&shown], 0.96 * width))];
     for (at, one) in status.iter().enumerate() {
-        let class = classes!("p-small", if one.is_fine { "p-whole" } else { "p-broken" });
+        let class = match one.grade {
+            Grade::Broken => "p-small p-broken",
+            Grade::Partial => "p-small p-warn",
+            Grade::Fine => "p-small p-whole",
+        };
         let shown = pen.fit(&[&one.long, &one.short], width);
         parts.push(pen.text(class, 1.0, top + (at + 1) as f64 * line, &shown));
     }
@@ -150,6 +154,9 @@ pub(super) fn members(pen: &Pen<'_>, row: &Row, radius: f64, control: Control) -
     for together in row.members.chunk_by(|a, b| a.column == b.column) {
         let width = (layout.card() / together.len() as f64).min(3.0 * radius);
         let first = layout.x(together[0].column) - width * (together.len() - 1) as f64 / 2.0;
+        if 1 < together.len() {
+            parts.push(horizontal("p-edge", first, first + width * (together.len() - 1) as f64, y));
+        }
         for (at, member) in together.iter().enumerate() {
             let area = Area::around(first + at as f64 * width, y, width, row.band.height);
             let shape = mark(pen, row, member, area.middle(), radius.min(0.45 * width));

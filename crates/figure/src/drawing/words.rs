@@ -20,6 +20,7 @@ pub(super) fn mark(mark: Mark) -> [&'static str; 2] {
         Mark::Learner => ["picture-learner", "picture-learner-means"],
         Mark::Joint => ["picture-joint", "picture-joint-means"],
         Mark::Empty => ["picture-empty", "picture-empty-means"],
+        Mark::Behind => ["picture-behind", "picture-behind-means"],
         Mark::Leaderless => ["picture-leaderless", "picture-leaderless-means"],
         Mark::Stray => ["picture-stray", "picture-stray-means"],
         Mark::Down => ["picture-down", "picture-down-means"],
@@ -129,9 +130,17 @@ pub(super) fn tables(block: &Block, lang: Lang) -> String {
     }
 }
 
+/// How a line of a table's status stands, the worst first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Grade {
+    Broken,
+    Partial,
+    Fine,
+}
+
 /// A line of a table's status.
 pub(super) struct Status {
-    pub(super) is_fine: bool,
+    pub(super) grade: Grade,
     pub(super) long: String,
     pub(super) short: String,
 }
@@ -140,23 +149,34 @@ pub(super) fn status(block: &Block, lang: Lang) -> Vec<Status> {
     if block.tables.is_empty() {
         return Vec::new();
     }
-    let line = |is_fine, long: &str, short: &str| {
-        let sign = if is_fine { '✓' } else { '✕' };
-        Status { is_fine, long: format!("{sign} {long}"), short: format!("{sign} {short}") }
+    let line = |grade, long: &str, short: &str| {
+        let sign = match grade {
+            Grade::Broken => '✕',
+            Grade::Partial => '△',
+            Grade::Fine => '✓',
+        };
+        Status { grade, long: format!("{sign} {long}"), short: format!("{sign} {short}") }
     };
     let writes = lang.text("picture-writes");
-    let long = if block.accepts_writes { writes } else { lang.text("picture-writes-fail") };
-    let mut lines = vec![line(block.accepts_writes, long, writes)];
+    let mut lines = vec![match block.accepts_writes {
+        true => line(Grade::Fine, writes, writes),
+        false => line(Grade::Broken, lang.text("picture-writes-fail"), writes),
+    }];
     // TiFlash reads need the leader, so 100% would mislead where that is missing.
     if let Some((percent, is_ready)) = block.tiflash
         && (block.accepts_writes || !is_ready)
     {
-        lines.push(line(is_ready, &format!("TiFlash {percent}%"), "TiFlash"));
+        let grade = match percent {
+            _ if is_ready => Grade::Fine,
+            0 => Grade::Broken,
+            _ => Grade::Partial,
+        };
+        lines.push(line(grade, &format!("TiFlash {percent}%"), "TiFlash"));
     }
     if let count @ 1.. = block.lost_writes {
         let (long, short) =
             (text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count));
-        lines.push(Status { is_fine: false, long, short });
+        lines.push(Status { grade: Grade::Partial, long, short });
     }
     lines
 }

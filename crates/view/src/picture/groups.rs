@@ -82,7 +82,11 @@ pub(super) fn plan<'a>(
     if let Some(blocks) = single.filter(fits) {
         return place(blocks, Vec::new(), layout);
     }
-    let groups = grouped(false);
+    let mut groups = grouped(false);
+    // A few groups stay in the order of their keys, so that rows keep their places in a story.
+    if 3 * MOST_ROWS < regions.len() {
+        groups.sort_by_key(|group| Reverse(group.urgency));
+    }
     let levels =
         [Urgency::Healthy, Urgency::Degraded, Urgency::Differs, Urgency::Failing, Urgency::Named];
     if let Some(blocks) = levels.into_iter().map(|least| by_table(&groups, least)).find(fits) {

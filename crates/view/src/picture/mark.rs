@@ -15,8 +15,10 @@ pub enum Mark {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A member that waits for a snapshot.
+    /// A learner that waits for a snapshot, or that its leader reports as behind.
     Empty,
+    /// A voter in the same state.
+    Behind,
     /// A voter of a Region without a leader.
     Leaderless,
     /// A peer that is no longer a member.
@@ -33,7 +35,7 @@ impl Mark {
     /// The mark of one cell of a row; `None` where there is no peer.
     pub fn of(row: &RegionRow, cell: &Cell) -> Option<Mark> {
         let is_destroyed = cell.member.is_some_and(|peer| cell.disk == Disk::Tombstone(peer.id));
-        let has_data = matches!(cell.disk, Disk::Peer(_));
+        let is_behind = cell.condition == Condition::Pending || !matches!(cell.disk, Disk::Peer(_));
         Some(match (cell.shape, cell.condition) {
             (Shape::Empty | Shape::Tombstone, _) => return None,
             (Shape::Stray, _) => Mark::Stray,
@@ -42,7 +44,8 @@ impl Mark {
             (_, Condition::OnStoppedStore) => Mark::Stopped,
             (_, condition) if condition.is_dead() || is_destroyed => Mark::Dead,
             (_, Condition::Down) => Mark::Down,
-            (_, condition) if condition == Condition::Pending || !has_data => Mark::Empty,
+            (Shape::Learner, _) if is_behind => Mark::Empty,
+            _ if is_behind => Mark::Behind,
             (Shape::Learner, _) => Mark::Learner,
             _ if row.leader.is_none() => Mark::Leaderless,
             (Shape::Incoming | Shape::Demoting, _) => Mark::Joint,
@@ -75,6 +78,7 @@ impl Mark {
             Mark::Learner => "learner",
             Mark::Joint => "joint",
             Mark::Empty => "empty",
+            Mark::Behind => "behind",
             Mark::Leaderless => "leaderless",
             Mark::Stray => "stray",
             Mark::Down => "down",

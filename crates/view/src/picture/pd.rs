@@ -20,7 +20,7 @@ pub enum PdActivity {
     LearnerInTheWay(StoreId),
     /// It runs this operator, and this many in all.
     Operators(OperatorName, RegionId, usize),
-    /// Regions have no leader that could carry out an operator.
+    /// Regions cannot elect a leader that could carry out an operator.
     NoLeader,
     /// It finds no way to repair a Region.
     Blocked(BlockedReason),
@@ -33,6 +33,7 @@ impl PdActivity {
         let pd = &view.pd;
         let is_troubled =
             0 < view.headline.leaderless || 0 < view.headline.dead_peers && pd.operators.is_empty();
+        let mut leaderless = view.matrix.rows.iter().filter(|row| row.leader.is_none());
         if !pd.is_serving {
             PdActivity::Silent
         } else if view.is_recovering() {
@@ -43,7 +44,7 @@ impl PdActivity {
             PdActivity::LearnerInTheWay(store)
         } else if let Some(first) = pd.operators.first() {
             PdActivity::Operators(first.name, first.region, pd.operators.len())
-        } else if 0 < view.headline.leaderless {
+        } else if leaderless.any(|row| !view.matrix.can_elect(row)) {
             PdActivity::NoLeader
         } else {
             pd.blocked.first().map_or(PdActivity::Idle, |repair| PdActivity::Blocked(repair.why))

@@ -101,6 +101,16 @@ impl Traffic {
         self.dots.clone()
     }
 
+    /// Whether the dots of an election in the opened Region trail the simulation. A clock that
+    /// waits for them shows the votes before their result.
+    pub fn is_trailing(&self) -> bool {
+        self.flights.iter().any(|Flight { message, duration_ms, .. }| {
+            *duration_ms == LABELED_FLIGHT_MS
+                && 1 < importance(message.content)
+                && message.arrives_at <= self.at
+        })
+    }
+
     fn admit(&mut self, message: &Message, is_labeled: bool) {
         let on_edge = |flight: &Flight| edge(&flight.message) == edge(message);
         let importance = importance(message.content);
@@ -214,7 +224,8 @@ pub(super) fn arrows(messages: &[Message], picture: &Picture) -> Vec<Dot> {
             Route::Row(..) | Route::ToPd(_) if importance(content) == 0 => return None,
             // Half a column before the receiver, where no mark is.
             Route::Row(from, to, _) => 1.0 - 0.38 / from.abs_diff(to) as f64,
-            Route::Arc(..) | Route::ToPd(_) | Route::FromPd(_) => 0.5,
+            Route::Arc(..) => 0.5,
+            Route::ToPd(_) | Route::FromPd(_) => 0.7,
         };
         Some(Dot { route, content, progress })
     };
