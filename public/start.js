@@ -18,6 +18,18 @@ for (const kind of ["click", "keydown"]) {
   });
 }
 
+// A frame named "stage" lies over a story. A presentation remote leads back, also from a menu or the
+// console.
+if (window.name === "stage") {
+  const leave = (event) => {
+    if (!["PageDown", "PageUp"].includes(event.key)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    parent.postMessage("back", "*");
+  };
+  addEventListener("keydown", leave, true);
+}
+
 // The module calls these.
 Object.assign(window, { crashGuard, filterJson });
 

@@ -4,7 +4,7 @@
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const root = new URL("..", script.src);
   const { page = "", story } = script.dataset;
-  const { lang: tag, dataset } = document.documentElement;
+  const { dataset } = document.documentElement;
   const isFront = page === "index.html";
   const isPlayground = dataset.mode === "playground";
 
@@ -32,7 +32,7 @@
       return `lab/${search}${isOld ? "&rev=1" : ""}${hash}`;
     }
 
-    const own = tag.slice(0, 2);
+    const own = document.documentElement.lang.slice(0, 2);
     const asked = ["en", "zh"].find((lang) => lang === query.get("lang"));
     const folder = (asked ?? own) === "zh" ? "zh/" : "";
     if (isFront && hash === "#incidents") return `${folder}incidents/index.html`;
@@ -56,4 +56,12 @@
   };
   addEventListener("hashchange", () => forward(false));
   forward(true);
+
+  // The app changes the language in place. The address follows, so that a reload keeps the language.
+  new MutationObserver(([{ oldValue }]) => {
+    const { lang } = document.documentElement;
+    if (lang === oldValue) return;
+    const path = `${lang === "en" ? "" : "zh/"}${page}${location.search}${location.hash}`;
+    history.replaceState(history.state, "", new URL(path, root));
+  }).observe(document.documentElement, { attributeFilter: ["lang"], attributeOldValue: true });
 })();

@@ -21,6 +21,7 @@
    * @param {string} name
    */
   const keep = (name) => {
+    if (isSwitch(name) && dataset.actions?.split(",").includes("switch") === false) return;
     const before = dataset.touch?.split(" ").filter(Boolean) ?? [];
     const kept = before.filter((other) => other !== name && (isSwitch(other) || other === "suggestion"));
     if (!(isSwitch(name) && before.includes(name))) kept.push(name);

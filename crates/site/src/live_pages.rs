@@ -101,7 +101,8 @@ impl LivePage<'_> {
                 if mode == Mode::Embed {
                     <meta name="robots" content="noindex" />
                 }
-                <script src={place.asset("poster.js")} data-story={story.map(str::to_owned)}></script>
+                <script src={place.asset("poster.js")}
+                    data-story={story.map(str::to_owned)}></script>
             </>
         }
     }

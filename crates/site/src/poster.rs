@@ -21,11 +21,11 @@ use crate::pages::Place;
 fn sizes(mode: Mode) -> [(&'static str, Size); 5] {
     let size = |width, height| Size { width, height };
     let [phone, laptop, desktop] = match mode {
-        Mode::Playground => [size(364, 456), size(1023, 454), size(1147, 603)],
-        Mode::Lab => [size(364, 456), size(918, 440), size(1062, 605)],
-        Mode::Embed => [size(304, 500), size(676, 400), size(940, 560)],
+        Mode::Playground => [size(364, 456), size(1023, 454), size(1147, 583)],
+        Mode::Lab => [size(364, 456), size(918, 435), size(1062, 597)],
+        Mode::Embed => [size(304, 474), size(676, 400), size(940, 560)],
     };
-    let (tiny, frame) = (size(304, 244), size(684, 274));
+    let (tiny, frame) = (size(304, 217), size(684, 274));
     [("tiny", tiny), ("phone", phone), ("frame", frame), ("laptop", laptop), ("desktop", desktop)]
 }
 
@@ -117,7 +117,7 @@ impl Poster {
         };
         let bar = Bar::of(&[view], Allowed::ALL, true, lang);
         screen::screen(Screen {
-            headline: html! { <h1 class="headline">{ lang.text("guide-intro") }</h1> },
+            headline: html! { <h1>{ lang.text("guide-intro") }</h1> },
             clusters: vec![panel],
             legend: screen::legend(&[largest], lang),
             actions: html! { <div class="guide-row">{ action_bar(&bar, lang, None) }</div> },

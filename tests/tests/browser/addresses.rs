@@ -4,7 +4,7 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::page::elapsed;
+use tests::page::{elapsed, reload};
 use tests::{browser::Browser, engine::Engine, project};
 
 #[test]
@@ -57,7 +57,7 @@ fn a_chinese_browser_gets_the_chinese_front_page_until_english_is_chosen() -> Re
     browser.visit("../")?;
     browser.find("[data-lang=zh] [data-testid=other-language]")?.click()?;
     browser.find("html[lang=en]")?;
-    browser.visit("../")?;
+    reload(&browser)?;
     browser.find("[data-lang=en] [data-testid=live]").map(drop)
 }
 

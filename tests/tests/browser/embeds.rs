@@ -65,15 +65,16 @@ fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()
 
 #[test]
 fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Result<()> {
-    let (site, documentation) = (Site::start()?, Site::start()?);
-    let root = site.address();
+    let (browser, documentation) = (Browser::blank("embeds")?, Site::start()?);
+    browser.visit("../live.html")?;
+    let root = browser.execute("return new URL('.', location).href", &[])?;
+    let root = root.as_str().context("it is an address")?;
     let page = format!(
         "<!doctype html><link rel=icon href=data:,><script src={root}embed.js defer></script>
         <p style=width:700px><a href={root}live.html?actions=switch,write&lang=zh>Try it</a>
         <p style=height:4000px>This <a href={root}live.html>link</a> stays a link."
     );
     documentation.publish(Files::from([("index.html".to_owned(), page.into())]));
-    let browser = Browser::blank("embeds")?;
     browser.go(&documentation.address())?;
     browser.within("iframe", || {
         let offers_only_writes = || {

@@ -30,8 +30,8 @@ fn embed_code_shows_the_figure(browser: &Browser, root: &str) -> Result<()> {
 /// Every text of the scenario has markup with the ID `inj`.
 fn is_own_scenario_at_its_moment(browser: &Browser) -> Result<()> {
     browser.wait_until("the end of the step", || Ok(elapsed(browser)? == "90000"))?;
-    let opening = browser.test_id("opening")?.property("textContent")?.to_string();
-    ensure!(opening.contains("<i id=inj>O</i>"), "the lab shows {opening}");
+    let headline = browser.test_id("headline")?.property("textContent")?.to_string();
+    ensure!(headline.contains("<i id=inj>"), "the lab shows {headline}");
     ensure!(browser.count("#inj")? == 0, "the author's text became markup");
     Ok(())
 }

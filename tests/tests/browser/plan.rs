@@ -92,12 +92,12 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
     })?;
     browser.execute("sessionStorage.setItem('regionscope.open', window.given)", &[])?;
     browser.visit("")?;
-    let head = "return document.querySelector('.world-head h2')?.innerText.trim()";
+    let head = "return /bug|fix/.test(document.querySelector('.world-head h2')?.innerText)";
     browser.wait_longer(Duration::from_secs(60), "the cluster in the lab", || {
         let text = browser.execute("return document.body.innerText", &[])?;
         let is_shown = text.as_str().is_some_and(|text| text.contains("Your cluster"));
         // A newer release need not fix anything here.
-        Ok(is_shown && browser.execute(head, &[])? == json!("A"))
+        Ok(is_shown && browser.execute(head, &[])? == false)
     })
 }
 

@@ -66,11 +66,11 @@ fn no_name_is_markup() -> Result<()> {
     let harm = "<img/src=x/onerror=window.smuggled=1>";
     let text = include_str!("../../../crates/scenario/tests/small.scn")
         .replace("zone dc1", &format!("zone {harm}"))
-        .replace("One region,", &format!("{harm} region,"));
+        .replace("Small world", harm);
     browser.type_all("paste", &text)?;
     browser.test_id("open-pasted")?.click()?;
     browser.wait_until("the scenario's own words", || {
-        Ok(browser.test_id("opening")?.text()?.contains(harm))
+        Ok(browser.test_id("headline")?.text()?.contains(harm))
     })?;
     let ran = "return [document.querySelectorAll('img').length, window.smuggled ?? 0]";
     ensure!(browser.execute(ran, &[])? == json!([0, 0]), "a name has become an element");
