@@ -89,7 +89,6 @@ show-as-table = Show as a table
 region = Region
 table = Table
 store-is-stopped = stopped
-store-is-cut-off = cut off
 store-is-erased = erased
 resolver-caches = Address caches
 resolver-asking-pd = asking PD

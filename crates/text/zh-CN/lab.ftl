@@ -86,7 +86,6 @@ show-as-table = 显示为表格
 region = Region
 table = 表
 store-is-stopped = 已停止
-store-is-cut-off = 失联
 store-is-erased = 已清除
 resolver-caches = 地址缓存
 resolver-asking-pd = 正在查询 PD

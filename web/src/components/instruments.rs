@@ -51,6 +51,9 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// What is simulated, and how it is shown.
 fn setup(model: &Model, send: &Callback<Msg>) -> Html {
+    // A user's scenario can state a limit here, such as that it is a sample of a larger cluster.
+    let has_opening = model.is_opening() || model.own_title().is_some();
+    let opening = model.run().scenario().opening.get(model.lang);
     html! {
         <div class="setup">
             <div class="setup-row">
@@ -58,6 +61,7 @@ fn setup(model: &Model, send: &Callback<Msg>) -> Html {
                 { build_button(model, send) }
                 { palette_button(model.lang, send) }
             </div>
+            if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
             { steps(model, send) }
             <div class="cluster-tools">
                 { for (0..model.frame.worlds.len()).map(|index| cluster_tools(model, index, send)) }

@@ -18,7 +18,7 @@ use super::share::share_dialog;
 use super::steps::next_button;
 use super::term::Glossary;
 use super::time_bar::time_bar;
-use super::world::{release_name, switch, world};
+use super::world::{has_heading, release_choice, release_name, switch, world};
 use super::{guide, heat, sends};
 use crate::model::{Mode, Model, Msg, ScreenMsg, ViewForm};
 
@@ -107,6 +107,7 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
         model.screen.story.as_ref().filter(|_| model.mode != Mode::Embed && model.is_playground());
     html! {
         <>
+            if !has_heading(model) { { release_choice(model, model.shown_worlds()[0], send) } }
             if model.mode == Mode::Lab || model.mode == Mode::Playground && model.can_undo() {
                 <button type="button" class="screen-link" data-testid="restart"
                     onclick={sends(send, Msg::Restart)}>{ lang.text("start-again") }</button>

@@ -26,7 +26,7 @@ pub(crate) fn world(
     ClusterPanel {
         index,
         label: format!("{} {}", model.lang.text("cluster"), name(index)),
-        heading: heading(model, index, send),
+        heading: if has_heading(model) { heading(model, index, send) } else { Html::default() },
         verdict: verdict(model.guide.verdict(index), model.lang),
         picture: regions(model, index, feed, send).unwrap_or_default(),
         sentence: guide::sentence(model, index, send),
@@ -57,6 +57,11 @@ fn regions(model: &Model, index: usize, feed: &Rc<DotFeed>, send: &Callback<Msg>
     })
 }
 
+/// The switch already names the release, so a phone has the choice among its links instead.
+pub(super) fn has_heading(model: &Model) -> bool {
+    !model.has_switch() || model.can_merge() || model.mode != Mode::Playground
+}
+
 fn heading(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let (lang, is_merged) = (model.lang, model.is_merged());
     html! {
@@ -84,7 +89,7 @@ fn heading(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
 }
 
 /// The release's short name under a transparent list, whose options name whole ranges.
-fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
+pub(super) fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let (lang, chosen) = (model.lang, model.runs.on_screen().knobs()[index].0);
     let onchange = when(send, move |event: yew::Event| {
         Release::from_name(&effects::value_of(&event)).map(|it| Msg::SetRelease(index, it))

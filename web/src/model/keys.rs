@@ -24,7 +24,7 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, shortcuts: bool) -> Option
             _ => None,
         };
     }
-    // The front page goes on below the playground.
+    // In a small or zoomed window, the playground scrolls.
     let scrolls = mode == Mode::Playground && !stroke.is_full_screen;
     match key {
         "PageUp" | "PageDown" if mode == Mode::Embed => Some(ScreenMsg::Leave.into()),
