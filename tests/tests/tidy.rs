@@ -183,6 +183,10 @@ fn each_class_is_defined_in_a_style_sheet() -> Result<()> {
     ] {
         let mut sheets = project::files(styles, ".css")?;
         sheets.extend(project::files("crates/figure/assets", ".css")?);
+        if components == "crates/site" {
+            // The static first screen has the style of the live page.
+            sheets.extend(project::files("web/style", ".css")?);
+        }
         let defined: BTreeSet<String> =
             sheets.iter().flat_map(|sheet| classes_of(&sheet.text)).collect();
         for File { path, text } in project::files(components, ".rs")? {
