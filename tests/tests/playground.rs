@@ -311,7 +311,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<Mark> {
         _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => Mark::Dead,
         _ if is_down && has_data != Some(false) => Mark::Down,
         _ if has_data != Some(true) || info.is_some_and(|it| it.is_pending(member.id)) => {
-            Mark::Empty
+            if member.role == PeerRole::Learner { Mark::Empty } else { Mark::Behind }
         }
         (_, PeerRole::Learner) => Mark::Learner,
         _ if leader.is_none() => Mark::Leaderless,

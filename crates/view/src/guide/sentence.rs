@@ -8,7 +8,7 @@ use sim::{Event, EventId, EventKind as E, TableId};
 use text::text;
 
 use super::choice::usable;
-use super::verdict::{Finding, Verdict, short_name, table_names};
+use super::verdict::{Finding, Verdict, failing_lookup, short_name, table_names};
 use crate::state::cluster_view::{AskState, Standing};
 use crate::why::Question;
 use crate::words::narration::{Names, describe};
@@ -108,6 +108,9 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     else {
         return None;
     };
+    if failing_lookup(view).is_some_and(|named| named != (store, target)) {
+        return None;
+    }
     let mut arcs = view.matrix.arcs.iter();
     arcs.find(|arc| (arc.from, arc.to) == (store, target) && arc.state != AskState::Over)?;
     let text = match verdict {

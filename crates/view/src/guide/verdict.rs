@@ -1,6 +1,7 @@
 //! One verdict per cluster, with its leading finding. It applies the rules of the health check to
 //! a recorded view, and also counts failures that PD has not noticed yet.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use sim::region::PeerRole;
@@ -267,14 +268,19 @@ fn stores(view: &ClusterView) -> Option<Finding> {
     view.matrix.live_links().any(|link| link.fault == LinkFault::Cut).then_some(Finding::Cut)
 }
 
-fn lookups(view: &ClusterView) -> Option<Finding> {
+/// Of the lookups that fail, the one that the picture spells out.
+pub(super) fn failing_lookup(view: &ClusterView) -> Option<(StoreId, StoreId)> {
     let is_up = |store| view.matrix.lane(store).is_some_and(Lane::is_up);
-    let failing = view.matrix.arcs.iter().find(|arc| match arc.state {
+    let failing = view.matrix.arcs.iter().filter(|arc| match arc.state {
         AskState::Asking => true,
         AskState::Blacklisted => is_up(arc.to),
         AskState::Over => false,
     });
-    failing.map(|arc| Finding::Lookups { from: arc.from, to: arc.to })
+    failing.map(|arc| (arc.from, arc.to)).max_by_key(|(from, to)| (Reverse(*from), *to))
+}
+
+fn lookups(view: &ClusterView) -> Option<Finding> {
+    failing_lookup(view).map(|(from, to)| Finding::Lookups { from, to })
 }
 
 fn unreported(view: &ClusterView) -> Option<Finding> {

@@ -101,16 +101,6 @@ impl Traffic {
         self.dots.clone()
     }
 
-    /// Whether the dots of an election in the opened Region trail the simulation. A clock that
-    /// waits for them shows the votes before their result.
-    pub fn is_trailing(&self) -> bool {
-        self.flights.iter().any(|Flight { message, duration_ms, .. }| {
-            *duration_ms == LABELED_FLIGHT_MS
-                && 1 < importance(message.content)
-                && message.arrives_at <= self.at
-        })
-    }
-
     fn admit(&mut self, message: &Message, is_labeled: bool) {
         let on_edge = |flight: &Flight| edge(&flight.message) == edge(message);
         let importance = importance(message.content);

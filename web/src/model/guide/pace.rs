@@ -1,8 +1,9 @@
 //! Time follows the events: slow for a write, a pause at each highlight, faster while the cluster
 //! works, and a countdown for long waits. `f64` times are the viewer's, others are simulated.
 
-use sim::Millis;
 use sim::ids::{MINUTE, SECOND};
+use sim::traffic::{Content, Message};
+use sim::{Millis, RegionId};
 use view::guide::{Awaited, Highlight, Write};
 
 use crate::model::Model;
@@ -22,6 +23,10 @@ const SKIP_SPEED: f64 = 120.0;
 /// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
 const WRITE_SPEED: f64 = 0.0008;
 const WRITE_MS: u64 = 6;
+/// The speed while the election timers of the opened Region run.
+const ELECTION_SPEED: f64 = 2.0;
+/// How long time stands still for a message of that election: the flight of its dot.
+const VOTE_MS: f64 = 950.0;
 /// How long the sentence follows a write.
 const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
@@ -109,6 +114,10 @@ impl Pace {
     }
 }
 
+fn is_vote(message: &Message) -> bool {
+    matches!(message.content, Content::RequestPreVote | Content::RequestVote | Content::Granted)
+}
+
 impl Model {
     /// Whether the events set the speed now. Steps of a scenario have their own.
     pub(crate) fn follows_events(&self) -> bool {
@@ -165,6 +174,8 @@ impl Model {
             WRITE_SPEED
         } else if is_learner || !is_working {
             1.0
+        } else if self.watched_election().is_some() {
+            ELECTION_SPEED
         } else if pace.idle_ms < ROUTINE_AFTER_MS {
             WORK_SPEED
         } else {
@@ -173,8 +184,18 @@ impl Model {
         self.playback.clock.pass_at(ms, speed)
     }
 
+    /// The opened Region, if it is about to elect a leader.
+    fn watched_election(&self) -> Option<RegionId> {
+        self.opened_region().filter(|region| {
+            self.frame.worlds.iter().map(|view| &view.matrix).any(|matrix| {
+                let row = matrix.row(*region);
+                row.is_some_and(|row| !matrix.accepts_writes(row) && matrix.can_elect(row))
+            })
+        })
+    }
+
     /// Simulates to the next moment at which something is due, and ends the frame there if that is
-    /// a new highlight. Returns whether there is more to do.
+    /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
         if self.guide.pace.skip_to.is_some() {
@@ -182,10 +203,20 @@ impl Model {
         }
         let (now, worlds) = (self.run().now(), self.run().worlds());
         let read = Vec::from_iter(worlds.iter().map(|world| world.cluster.events().len()));
+        let sent = Vec::from_iter(worlds.iter().map(|world| world.cluster.traffic().total()));
+        let election = self.watched_election();
         let due = worlds.iter().filter_map(|world| world.cluster.next_due()).min();
         let next = due.map_or(goal, |due| due.max(now.after(1)).min(goal));
         let is_unfinished = self.runs.shown.work(next, playing);
         let (session, pace) = (&self.runs.shown, &mut self.guide.pace);
+        let worlds = session.run().worlds().iter().zip(sent);
+        let mut messages = worlds.flat_map(|(world, sent)| world.cluster.traffic().since(sent));
+        if election.is_some() && messages.any(|it| it.region == election && is_vote(it)) {
+            // Its result deserves a pause, even if another Region has elected a leader before.
+            pace.seen.retain(|seen| *seen != Highlight::Election);
+            pace.hold_ms = VOTE_MS;
+            self.playback.goal = next;
+        }
         let events = read.iter().enumerate().flat_map(|(at, read)| &session.events(at)[*read..]);
         for highlight in events.filter_map(|event| Highlight::of(&event.kind)) {
             if !pace.seen.contains(&highlight) {

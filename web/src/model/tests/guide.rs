@@ -1,6 +1,7 @@
 //! The playground as a visitor uses it: suggestions, the pace, refusals and Undo.
 
 use sim::StoreId;
+use sim::raftstore::RaftRole;
 use view::guide::{Allowed, Awaited, Suggestion};
 use view::picture::Target as Part;
 
@@ -99,6 +100,21 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     frame(&mut model);
     assert_eq!(Some(model.frame.at), due);
     assert!(model.guide.sentences[0].text.starts_with("Store 1 is Down"));
+}
+
+#[test]
+fn each_vote_of_an_opened_region_has_time_to_fly() {
+    let mut model = playground();
+    // Without the slow link, the four messages of an election take a few milliseconds.
+    type_line(&mut model, "heal");
+    model.open_region(RegionId(60));
+    touch(&mut model, Part::Switch(StoreId(1)));
+    let has = |model: &Model, role| {
+        let mut stores = model.run().worlds()[0].cluster.stores();
+        stores.any(|store| store.peer(RegionId(60)).is_some_and(|peer| peer.raft_role() == role))
+    };
+    watch(&mut model, |model| has(model, RaftRole::Candidate));
+    assert!(18 <= watch(&mut model, |model| has(model, RaftRole::Leader)).len());
 }
 
 #[test]
