@@ -76,6 +76,7 @@ const begin = () => {
   document.addEventListener("click", (event) => {
     const term = event.target.closest(".term");
     closeOthers(event.target);
+    if (event.target.closest(".exercise .picture")) document.querySelector(".exercise .go").click();
     if (!term) return;
     event.preventDefault();
     explain(term);

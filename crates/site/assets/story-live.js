@@ -54,6 +54,8 @@ addEventListener("DOMContentLoaded", () => {
     removeFrame();
     const frame = document.createElement("iframe");
     Object.assign(frame, { className: "detour-frame", title: bar.dataset.title, src: address(opener) });
+    // In a frame of this name, the keys of a presentation remote send "back".
+    frame.name = "stage";
     live = { frame, opener, timer: setTimeout(reveal, PATIENCE_MS) };
     bar.before(frame);
     bar.hidden = false;

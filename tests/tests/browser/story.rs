@@ -136,13 +136,18 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
         browser.find(".live .stage")?.click()?;
         let is_full = "return document.fullscreenElement !== null";
         browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
-        for step in 0..=browser.count(".step")? {
-            for (width, height) in [(1024, 768), (1280, 720)] {
-                browser.resize(width, height)?;
+        let count = browser.count(".step")?;
+        // Forward at one size and back at the other, because resizing is slow.
+        for (width, height, key) in [(1024, 768, PAGE_DOWN), (1280, 720, PAGE_UP)] {
+            browser.resize(width, height)?;
+            for presses in 0..=count {
+                if 0 < presses {
+                    browser.press(key)?;
+                }
+                let step = if key == PAGE_DOWN { presses } else { count - presses };
                 let wrong = browser.execute(ON_STAGE, &[])?;
                 ensure!(wrong == "", "{page}, {width} px, step {step}: {wrong}");
             }
-            browser.press(PAGE_DOWN)?;
         }
     }
     Ok(())

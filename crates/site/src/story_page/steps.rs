@@ -24,7 +24,12 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
     html! {
         <article class="story" data-story={story.id.clone()} data-first={first}
             data-releases={story.releases.names().join(" ")}>
-            <p class="story-name">{ text!(lang, "figure-simulation", title) }</p>
+            <p class="story-name">
+                { text!(lang, "figure-simulation", title) }
+                if !story.is_comparison() && !opening.is_empty() {
+                    { format!(" · {opening}") }
+                }
+            </p>
             <h1 class={(!story.is_comparison()).then_some("unseen")}>
                 { if opening.is_empty() { title } else { opening } }
             </h1>
