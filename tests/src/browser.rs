@@ -43,16 +43,16 @@ pub struct Element<'a> {
 }
 
 impl Browser {
-    /// Opens the page in a fresh browser of 1440 by 900 pixels; `test` names the folder of its
-    /// profile. Errors where `cargo xtask test` has not said by REGIONSCOPE_PAGE at which address
-    /// the page is served.
+    /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still.
     pub fn open(test: &str) -> Result<Browser> {
         let browser = Browser::blank(test)?;
-        browser.visit("")?;
+        browser.visit("?incident=tikv-18440")?;
+        browser.find("[data-testid=live] svg.picture")?;
         Ok(browser)
     }
 
-    /// Like [`Browser::open`], without loading the lab.
+    /// Starts a fresh browser of 1440 by 900 pixels; `test` names the folder of its profile. Errors
+    /// unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
     pub fn blank(test: &str) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test page browser`")?;
@@ -117,6 +117,61 @@ impl Browser {
         self.execute(script, &[json!(selector)])?.as_u64().context("a number of elements")
     }
 
+    /// Waits until exactly `count` elements match the CSS `selector`.
+    pub fn wait_for_count(&self, selector: &str, count: u64) -> Result<()> {
+        let mut found = 0;
+        let waited = self.wait_until(format!("{count} of {selector}"), || {
+            found = self.count(selector)?;
+            Ok(found == count)
+        });
+        waited.with_context(|| format!("{found} elements match"))
+    }
+
+    /// Waits until the page has painted what it was last asked to do.
+    pub fn settle(&self) -> Result<()> {
+        let script = "const painted = () =>
+                new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+            return painted().then(painted);";
+        self.execute(script, &[]).map(drop)
+    }
+
+    /// Focuses the first element that matches the CSS `selector`. Errors if it takes no focus.
+    pub fn focus(&self, selector: &str) -> Result<()> {
+        let script = "const element = document.querySelector(arguments[0]);
+            element?.focus();
+            return document.activeElement === element;";
+        self.wait_until(format!("the focus on {selector}"), || {
+            Ok(self.execute(script, &[json!(selector)])? == true)
+        })
+    }
+
+    /// Scrolls the first element that matches the CSS `selector` into view, and returns its center.
+    /// Errors if another element covers that point.
+    pub fn center(&self, selector: &str) -> Result<(f64, f64)> {
+        let script = "const element = document.querySelector(arguments[0]);
+            if (!element) return null;
+            element.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
+            const { x, y, width, height } = element.getBoundingClientRect();
+            const center = [x + width / 2, y + height / 2];
+            return element.contains(document.elementFromPoint(...center)) ? center : null;";
+        let mut center = Value::Null;
+        self.wait_until(format!("an uncovered element {selector}"), || {
+            center = self.execute(script, &[json!(selector)])?;
+            Ok(center.is_array())
+        })?;
+        Ok(serde_json::from_value(center)?)
+    }
+
+    /// Clicks the [center](Browser::center) of an element with the mouse.
+    pub fn click_at(&self, selector: &str) -> Result<()> {
+        self.mouse(self.center(selector)?, true)
+    }
+
+    /// Taps the [center](Browser::center) of an element with a finger.
+    pub fn tap(&self, selector: &str) -> Result<()> {
+        self.touch(self.center(selector)?, 0)
+    }
+
     /// Does `work` in the page of the frame that matches the CSS `selector`, wherever that page is
     /// from.
     pub fn within<T>(&self, selector: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
@@ -169,8 +224,7 @@ impl Browser {
         self.execute(paste, &[json!(id), json!(text)]).map(drop)
     }
 
-    /// Presses and releases one key, wherever the focus is. Keys without a character have one in
-    /// WebDriver's private range, such as `\u{e00c}` for Escape.
+    /// Presses and releases one key, wherever the focus is. See also [`crate::keys`].
     pub fn press(&self, key: char) -> Result<()> {
         let press =
             [json!({ "type": "keyDown", "value": key }), json!({ "type": "keyUp", "value": key })];
@@ -180,39 +234,30 @@ impl Browser {
 
     /// Moves the mouse to a point, in CSS pixels of the window, and clicks if so asked.
     pub fn mouse(&self, at: (f64, f64), clicks: bool) -> Result<()> {
-        let mut actions = vec![moved(at, 0)];
+        let mut actions = vec![moved(at)];
         if clicks {
             actions.push(json!({ "type": "pointerDown", "button": 0 }));
             actions.push(json!({ "type": "pointerUp", "button": 0 }));
         }
-        let kind = json!({ "pointerType": "mouse" });
-        let mouse =
-            json!({ "type": "pointer", "id": "mouse", "parameters": kind, "actions": actions });
-        self.session().post("actions", &json!({ "actions": [mouse] })).map(drop)
+        self.point("mouse", &actions)
     }
 
-    /// Puts fingers down, each at its first point, moves them through their other points, `ms`
-    /// milliseconds a way, and takes them up; one that has nowhere to go rests so long. Points are
-    /// in CSS pixels of the window.
-    pub fn touch(&self, fingers: &[&[(f64, f64)]], ms: u64) -> Result<()> {
-        let finger = |(at, points): (usize, &&[(f64, f64)])| {
-            let mut actions = Vec::new();
-            for (nth, point) in points.iter().enumerate() {
-                actions.push(moved(*point, if nth == 0 { 0 } else { ms }));
-                if nth == 0 {
-                    actions.push(json!({ "type": "pointerDown", "button": 0 }));
-                }
-            }
-            if let [_] = points {
-                actions.push(json!({ "type": "pause", "duration": ms }));
-            }
-            actions.push(json!({ "type": "pointerUp", "button": 0 }));
-            let kind = json!({ "pointerType": "touch" });
-            let id = format!("finger-{at}");
-            json!({ "type": "pointer", "id": id, "parameters": kind, "actions": actions })
-        };
-        let fingers: Vec<Value> = fingers.iter().enumerate().map(finger).collect();
-        self.session().post("actions", &json!({ "actions": fingers })).map(drop)
+    /// Rests a finger on a point, in CSS pixels of the window, for `ms` milliseconds.
+    pub fn touch(&self, at: (f64, f64), ms: u64) -> Result<()> {
+        let actions = [
+            moved(at),
+            json!({ "type": "pointerDown", "button": 0 }),
+            json!({ "type": "pause", "duration": ms }),
+            json!({ "type": "pointerUp", "button": 0 }),
+        ];
+        self.point("touch", &actions)
+    }
+
+    fn point(&self, device: &str, actions: &[Value]) -> Result<()> {
+        let kind = json!({ "pointerType": device });
+        let pointer =
+            json!({ "type": "pointer", "id": device, "parameters": kind, "actions": actions });
+        self.session().post("actions", &json!({ "actions": [pointer] })).map(drop)
     }
 
     /// Makes the page `width` by `height` CSS pixels, below 600 as a phone with a touch screen.
@@ -237,6 +282,12 @@ impl Browser {
                 self.session().post("window/rect", &rect).map(drop)
             }
         }
+    }
+
+    /// Sets a media feature of the system, such as `prefers-reduced-motion`. Only in Chromium.
+    pub fn emulate_media(&self, name: &str, value: &str) -> Result<()> {
+        let features = json!({ "features": [{ "name": name, "value": value }] });
+        self.devtools("Emulation.setEmulatedMedia", &features)
     }
 
     /// Has Chromium's developer tools carry out `command`.
@@ -325,6 +376,12 @@ impl Element<'_> {
         Ok(value.as_str().map(ToString::to_string))
     }
 
+    /// Its role and its name, as the browser reports them to a screen reader.
+    pub fn role_and_name(&self) -> Result<[String; 2]> {
+        let computed = |what| text(self.with(|session, id| session.get_of(id, what))?);
+        Ok([computed("computedrole")?, computed("computedlabel")?])
+    }
+
     /// The value of the DOM property `name`, such as `value` or `checked`.
     pub fn property(&self, name: &str) -> Result<Value> {
         self.with(|session, id| session.get_of(id, &format!("property/{name}")))
@@ -341,8 +398,8 @@ fn target() -> PathBuf {
     elsewhere.map_or(project::root().join("target"), |target| project::root().join(target))
 }
 
-/// A pointer that goes to a point of the window in so many milliseconds.
-fn moved((x, y): (f64, f64), ms: u64) -> Value {
+/// A pointer that goes to a point of the window.
+fn moved((x, y): (f64, f64)) -> Value {
     let (x, y) = (x.round(), y.round());
-    json!({ "type": "pointerMove", "duration": ms, "x": x, "y": y, "origin": "viewport" })
+    json!({ "type": "pointerMove", "duration": 0, "x": x, "y": y, "origin": "viewport" })
 }

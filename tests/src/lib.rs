@@ -34,4 +34,13 @@ pub mod driver;
 pub mod engine;
 
 #[cfg(feature = "browser")]
+pub mod keys;
+
+#[cfg(feature = "browser")]
+pub mod page;
+
+#[cfg(feature = "browser")]
+pub mod playground;
+
+#[cfg(feature = "browser")]
 pub mod site;

@@ -1,13 +1,9 @@
 //! An installed program works in an empty folder. REGIONSCOPE_PROGRAM says where it is.
 
-#[expect(dead_code, reason = "the browser tests use the rest")]
-#[path = "browser/page.rs"]
-mod page;
-
 use std::{env, path::Path, process::Command};
 
 use anyhow::{Context, Result, ensure};
-use tests::{browser::Browser, driver::Driver};
+use tests::{browser::Browser, driver::Driver, playground};
 
 fn regionscope(arguments: &str, folder: &Path) -> Result<Command> {
     let program = env::var_os("REGIONSCOPE_PROGRAM").context("run `cargo xtask try-install`")?;
@@ -17,22 +13,13 @@ fn regionscope(arguments: &str, folder: &Path) -> Result<Command> {
 }
 
 #[test]
-fn served_site_plays_the_incident_in_both_releases_and_plans() -> Result<()> {
+fn served_site_shows_the_bug_beside_its_fix_and_plans() -> Result<()> {
     let empty = tempfile::tempdir()?;
     let server = Driver::start(regionscope("serve --port 0", empty.path())?, "http://127.0.0.1:")?;
     let site = format!("http://127.0.0.1:{}/", server.port());
-    let browser = Browser::open("installed")?;
+    let browser = Browser::blank("installed")?;
     browser.go(&site)?;
-    browser.find("header a[href^='lab/']")?.click()?;
-    page::play_to_the_end(&browser)?;
-    for (world, release, outcome) in [
-        (0, "8.5.2", "TiFlash replica missing: tpcc.stock, tpcc.order_line"),
-        (1, "8.5.8", "TiFlash replicas of 4 tables available"),
-    ] {
-        browser.find(&format!("[data-testid=release-{world}][data-release='{release}']"))?;
-        let headline = browser.test_id(&format!("headline-{world}"))?.text()?;
-        ensure!(headline.contains(outcome), "{release} says {headline:?}");
-    }
+    playground::skip_to_contrast(&browser)?;
     browser.go(&format!("{site}plan.html"))?;
     browser.find("[data-do=example]")?.click()?;
     let advice = browser.find(".result h1")?.text()?;

@@ -35,13 +35,7 @@ impl Axe {
             format!("return window.axe.run(document, {what}).then(found => found.violations);");
         let found = browser.execute(&script, &[json!(null)])?;
         let found = found.as_array().context("axe answers with a list")?;
-        // A tooltip belongs to the term that it describes, wherever it stands in the document.
-        let is_tooltip = |fault: &Value| {
-            let html = fault["nodes"][0]["html"].as_str().unwrap_or_default();
-            fault["id"] == "region" && html.contains("role=\"tooltip\"")
-        };
-        let faults: Vec<String> =
-            found.iter().filter(|fault| !is_tooltip(fault)).map(printed).collect();
+        let faults: Vec<String> = found.iter().map(printed).collect();
         ensure!(faults.is_empty(), "{view}: {}", faults.join("\n"));
         Ok(())
     }

@@ -3,14 +3,11 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
+
 use tests::{browser::Browser, engine::Engine};
 
-use crate::page::play_to_the_end;
-
-#[test]
-fn nothing_is_asked_for_once_the_page_is_loaded() -> Result<()> {
-    let browser = Browser::open("alone")?;
-    browser.test_id("play-all")?;
+/// Does `work` once the page is loaded, and errors if the page requests anything meanwhile.
+pub(crate) fn without_requests(browser: &Browser, work: fn(&Browser) -> Result<()>) -> Result<()> {
     // What keeps the page for a time without a network belongs to its loading.
     let kept = match browser.engine() {
         // Its driver keeps no page; that is tried all the same.
@@ -25,9 +22,9 @@ fn nothing_is_asked_for_once_the_page_is_loaded() -> Result<()> {
         let loaded = browser.requests()?;
         ensure!(loaded.iter().any(|url| url.ends_with(".wasm")), "requests are told: {loaded:?}");
     }
-    let before = resources(&browser)?;
-    play_to_the_end(&browser)?;
-    let fetched = resources(&browser)?;
+    let before = resources(browser)?;
+    work(browser)?;
+    let fetched = resources(browser)?;
     ensure!(fetched == before, "fetched while playing: {fetched:?}, and before: {before:?}");
     if browser.engine() == Engine::Chromium {
         let asked = browser.requests()?;
@@ -39,7 +36,6 @@ fn nothing_is_asked_for_once_the_page_is_loaded() -> Result<()> {
 #[test]
 fn content_policy_allows_webassembly_and_nothing_unsafe() -> Result<()> {
     let browser = Browser::open("policy")?;
-    browser.test_id("play")?;
     let policy = browser.execute(
         "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content",
         &[],

@@ -5,11 +5,12 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
+use tests::keys::{DOWN, ENTER, RIGHT, TAB, UP};
+use tests::page::{
+    STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
+    regions, set_language, state,
+};
 use tests::{browser::Browser, engine::Engine, project};
-
-use crate::page::{choose, elapsed, open_incident, play_to_the_end, state};
-
-const ENTER: char = '\u{e007}';
 
 /// How a control is pressed.
 #[derive(Clone, Copy)]
@@ -28,9 +29,8 @@ impl Page {
     fn open(test: &str, how: How) -> Result<Page> {
         let named = format!("{test} {}", if matches!(how, How::Keys) { "keys" } else { "pointer" });
         let browser = Browser::open(&named)?;
-        browser.test_id("play-all")?;
         if let How::Keys = how {
-            choose(&browser, "lang", "zh-CN")?;
+            set_language(&browser, "zh-CN")?;
             choose(&browser, "theme", "dark")?;
         }
         Ok(Page { browser, how })
@@ -55,7 +55,7 @@ impl Page {
     /// Gives an element the focus; errors where that is not seen, or not reached by Tab.
     fn focus(&self, selector: &str) -> Result<()> {
         // Whoever moves by keys sees where the focus is from then on.
-        self.browser.press('\u{e004}')?;
+        self.browser.press(TAB)?;
         let script = "const it = document.querySelector(arguments[0]);
             it.focus();
             return document.activeElement === it && 0 <= it.tabIndex
@@ -81,7 +81,7 @@ impl Page {
                         - list.selectedIndex";
                 let by = self.browser.execute(to, &[json!(list), json!(value)])?;
                 let by = by.as_i64().context("a number of steps")?;
-                let key = if by < 0 { '\u{e013}' } else { '\u{e015}' };
+                let key = if by < 0 { UP } else { DOWN };
                 (0..by.abs()).try_for_each(|_| self.browser.press(key))
             }
         }
@@ -95,12 +95,6 @@ impl Page {
         let browser = &self.browser;
         browser.wait_until(format!("the moment {ms}"), || Ok(elapsed(browser)? == ms))
     }
-
-    fn ends_well(&self) -> Result<()> {
-        let errors = self.browser.console_errors()?;
-        ensure!(errors.is_empty(), "on the console: {errors:#?}");
-        Ok(())
-    }
 }
 
 /// Once by pointer and once by keys.
@@ -108,7 +102,7 @@ fn both(test: &str, check: impl Fn(&Page) -> Result<()>) -> Result<()> {
     for how in [How::Pointer, How::Keys] {
         let page = Page::open(test, how)?;
         check(&page)?;
-        page.ends_well()?;
+        ensure_no_errors(&page.browser)?;
     }
     Ok(())
 }
@@ -165,21 +159,21 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
 #[test]
 fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
     both("divergence", |page| {
-        play_to_the_end(&page.browser)?;
-        let all = page.browser.count("#matrix-0 .region")?;
+        open_story_end(&page.browser)?;
+        let all = regions(&page.browser, 0)?;
         page.press(".mark-label.divergence")?;
         page.wait_for("[data-testid='chip-differs']:not(.none)")?;
         page.press_id("to-now")?;
-        page.wait_for_time("7200000")?;
+        page.wait_for_time(STORY_END_MS)?;
         let now = state(&page.browser)?;
         for chip in ["chip-differs", "chip-dead", "chip-missing", "chip-learner"] {
             page.press_id(chip)?;
             page.wait_for(&format!("[data-testid='{chip}'][aria-pressed=true]"))?;
-            let found = page.browser.count("#matrix-0 .region")?;
-            let beside = page.browser.count("#matrix-1 .region")?;
+            let found = regions(&page.browser, 0)?;
+            let beside = regions(&page.browser, 1)?;
             ensure!(0 < found && found < all && found == beside, "{chip}: {found} of {all}");
             page.press_id(chip)?;
-            let shown = || Ok(page.browser.count("#matrix-0 .region")? == all);
+            let shown = || Ok(regions(&page.browser, 0)? == all);
             page.browser.wait_until(format!("all rows after {chip}"), shown)?;
         }
         // What the first inspector tells can be gone to and asked about.
@@ -187,9 +181,9 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
         page.wait_for("[data-testid=why]")?;
         page.press("[data-testid=why] .moment, [data-testid=why] ol button")?;
         page.browser
-            .wait_until("an earlier moment", || Ok(elapsed(&page.browser)? != "7200000"))?;
+            .wait_until("an earlier moment", || Ok(elapsed(&page.browser)? != STORY_END_MS))?;
         page.press_id("to-now")?;
-        page.wait_for_time("7200000")?;
+        page.wait_for_time(STORY_END_MS)?;
         ensure!(state(&page.browser)? == now, "looking back has changed something");
         Ok(())
     })
@@ -226,7 +220,7 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
                 // One tab of a list is reached by Tab; from there arrows go on.
                 How::Keys => {
                     page.focus("[role=tab][aria-selected=true]")?;
-                    page.browser.press('\u{e014}')?;
+                    page.browser.press(RIGHT)?;
                 }
             }
             page.wait_for(&format!("#sheet[data-tab='{tab}']"))?;
@@ -238,22 +232,6 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
         page.wait_for("[data-testid=pin][aria-pressed=true]")?;
         page.press("[data-testid=whole-legend] summary")?;
         page.wait_for("[data-testid=whole-legend][open]")
-    })
-}
-
-#[test]
-fn messages_are_seen_under_way_when_time_is_slow() -> Result<()> {
-    both("flights", |page| {
-        page.choose("speed", "0")?;
-        page.press_id("skip-quiet")?;
-        page.press_id("play")?;
-        page.browser
-            .wait_until("a message", || Ok(0 < page.browser.count("#matrix-0 .flights path")?))?;
-        page.press_id("form-map")?;
-        page.browser.wait_until("one on the map", || {
-            Ok(0 < page.browser.count("#map-0 .flights path")?)
-        })?;
-        page.press_id("play")
     })
 }
 
@@ -355,20 +333,18 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
             Ok(!page.browser.test_id("share-refused")?.text()?.is_empty())
         })?;
         page.browser.test_id("choose-file")?.send_keys(&own)?;
-        page.browser
-            .wait_until("the file's cluster", || Ok(page.browser.count("#matrix-0 .lane")? == 4))
+        page.browser.wait_until("the file's cluster", || Ok(page.browser.count(STORES)? == 4))
     })
 }
 
 #[test]
 fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()> {
     let browser = Browser::open("tab order")?;
-    browser.test_id("play")?;
     let mut order: Vec<String> = Vec::new();
-    for _ in 0..120 {
-        browser.press('\u{e004}')?;
+    for _ in 0..200 {
+        browser.press(TAB)?;
         let here = "const it = document.activeElement;
-            return it === document.body ? '' : it.dataset.testid ?? (it.id
+            return it === document.body ? '' : it.dataset.testid ?? it.dataset.target ?? (it.id
                 || it.className.baseVal || it.className || it.tagName)";
         let here = browser.execute(here, &[])?.as_str().unwrap_or_default().to_owned();
         if here.is_empty() || order.first() == Some(&here) {
@@ -382,30 +358,31 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
     };
     let parts = [
         "skip",
-        "incident",
-        "palette-open",
-        "open-build",
         "open-share",
         "open-settings",
-        "next-step",
-        "filter",
         "release-0",
-        "matrix-art-0",
         "release-1",
-        "form-matrix",
-        "tab-story",
-        "undo",
+        "pd",
+        "switch:1",
+        "toggle-lab",
+        "next-step",
+        "action:fail",
         "play",
+        "scrubber",
         "speed",
         "bookmark",
         "history",
-        "scrubber",
+        "incident",
+        "open-build",
+        "palette-open",
+        "play-all",
+        "filter",
+        "form-picture",
+        "tab-story",
         "console-input",
     ];
-    // What cannot be done yet is passed over.
-    let parts = parts.into_iter().filter(|part| *part != "undo");
-    let places = parts.map(place).collect::<Result<Vec<_>>>()?;
+    let places = parts.into_iter().map(place).collect::<Result<Vec<_>>>()?;
     ensure!(places.is_sorted(), "the order of Tab is not that of the page: {order:?}");
-    ensure!(order.len() < 120, "Tab never leaves the page: {order:?}");
+    ensure!(order.len() < 200, "Tab never leaves the page: {order:?}");
     Ok(())
 }

@@ -4,8 +4,6 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 
-use crate::page::play_to_the_end;
-
 /// Random runs whose fingerprints are compared between wasm and native.
 const SEEDS: u64 = 200;
 
@@ -20,22 +18,6 @@ fn load_probes(browser: &Browser) -> Result<()> {
     browser.wait_until("the probes' exports", || {
         Ok(browser.execute("return typeof probes === 'object'", &[])? == true)
     })
-}
-
-#[test]
-fn page_and_command_line_end_at_the_same_fingerprints() -> Result<()> {
-    let browser = Browser::open("fingerprints")?;
-    play_to_the_end(&browser)?;
-    let scenario = scenario::library::load("tikv-18440").context("it is in the library")?;
-    let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];
-    let mut native = scenario::Run::of_releases(scenario, &releases, None)?;
-    native.run_to_end();
-    for (world, native) in native.worlds().iter().enumerate() {
-        let shown = browser.test_id(&format!("fingerprint-{world}"))?.text()?;
-        let native = format!("{:016x}", native.cluster.fingerprint());
-        ensure!(shown == native, "world {world}: {shown} in the page, {native} natively");
-    }
-    Ok(())
 }
 
 #[test]

@@ -4,21 +4,18 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
+use tests::keys::ESCAPE;
+use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end};
 
 use crate::access::Axe;
-use crate::page::elapsed;
 
 /// How long the run may take here; no claim about speed.
 const LONG: Duration = Duration::from_secs(120);
-/// The same moment beside the release without the fault.
-const STORY_END: &str = "?incident=tikv-18440&a=8.5.2&b=8.5.8&at=2175100";
 /// Where the incident's page sends the reader.
 const EXERCISE: &str = "?incident=tikv-18440&a=8.5.2&at=2175100";
-const START: &str = "2175100";
 
 fn begin(test: &str) -> Result<Browser> {
-    let browser = Browser::open(test)?;
-    browser.resize(1440, 900)?;
+    let browser = Browser::blank(test)?;
     browser.visit(EXERCISE)?;
     browser.wait_longer(LONG, "the exercise", || {
         Ok(browser.count("[data-testid=exercise-outcome]")? == 1)
@@ -38,7 +35,7 @@ fn outcome(browser: &Browser) -> Result<String> {
 #[test]
 fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
     let browser = begin("exercise")?;
-    ensure!(elapsed(&browser)? == START, "it begins where the story ends");
+    ensure!(elapsed(&browser)? == STORY_END_MS, "it begins where the story ends");
     browser.test_id("exercise-hint")?.click()?;
     browser.wait_until("a hint", || Ok(browser.count(".turn ol li")? == 1))?;
     Axe::load()?.look(&browser, "exercise")?;
@@ -54,7 +51,7 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
             type_line(&browser, &format!("wait until {what} {table}"))?;
         }
         browser.wait_longer(LONG, "the end of both waits", || {
-            let is_at_rest = browser.test_id("play")?.text()?.contains("Play");
+            let is_at_rest = browser.count("[data-testid=play][aria-label=Play]")? == 1;
             Ok(is_at_rest && elapsed(&browser)? != before)
         })?;
     }
@@ -73,13 +70,14 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
     ensure!(run.attempt(0).is_some_and(|attempt| attempt.is_solved()), "the link proves it");
     browser.test_id("exercise-back")?.click()?;
     browser.wait_longer(LONG, "its start", || {
-        Ok(elapsed(&browser)? == START && browser.count(".turn .met")? == 1)
+        Ok(elapsed(&browser)? == STORY_END_MS && browser.count(".turn .met")? == 1)
     })
 }
 
 #[test]
 fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() -> Result<()> {
     let browser = begin("in vain")?;
+    browser.type_all("speed", "7")?;
     browser.find(".to-try summary")?.click()?;
     let names = browser.find(".to-try ul")?.text()?;
     ensure!(names.contains("Restart the stores"), "they have names: {names}");
@@ -91,9 +89,7 @@ fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() 
             Ok(elapsed(&browser)? == "2550100" && outcome(&browser)?.contains("address lookups"))
         })?;
     }
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }
 
 /// Whether two elements have a point in common.
@@ -103,15 +99,15 @@ const COVERS: &str = "
 
 #[test]
 fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_seen() -> Result<()> {
-    let browser = Browser::open("after the story")?;
+    let browser = Browser::blank("after the story")?;
     browser.resize(1280, 720)?;
-    browser.visit(STORY_END)?;
+    open_story_end(&browser)?;
     browser.wait_longer(LONG, "the exercise", || {
         Ok(browser.count("[data-testid=exercise-outcome]")? == 1)
     })?;
     let target = browser.test_id("exercise-target")?.text()?;
     ensure!(target == "Your commands run in A.", "{target}");
-    ensure!(browser.find(".prompt [aria-pressed=true]")?.text()? == "A");
+    ensure!(browser.find(".console-head [aria-pressed=true]")?.text()? == "A");
     ensure!(browser.find(".turn .open")?.text()?.ends_with("0 of 5 Regions"), "no progress");
     let is_cut = "const it = document.querySelector('.caption');
         return it.clientHeight < it.scrollHeight;";
@@ -120,7 +116,7 @@ fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_see
     browser.wait_until("what there is to try", || Ok(browser.count(".to-try[open]")? == 1))?;
     let covers = |a: &str, b: &str| browser.execute(COVERS, &[a.into(), b.into()]);
     ensure!(covers(".to-try", ".worlds")? == false, "it covers the clusters");
-    browser.press('\u{e00c}')?;
+    browser.press(ESCAPE)?;
     browser.wait_until("its end", || Ok(browser.count(".to-try[open]")? == 0))?;
     browser.visit("")?;
     browser.test_id("notice")?;

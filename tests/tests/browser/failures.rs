@@ -2,9 +2,8 @@
 
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
+use tests::page::{ENTER, enter, wait_for_text};
 use tests::site::{Failure, Site};
-
-use crate::page::{ENTER, enter, wait_for_text};
 
 const ANSWER: &str = "[data-testid=last-answer] pre";
 const COUNT: &str = "pd-ctl store --jq='.count * 1111'";

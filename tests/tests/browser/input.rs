@@ -2,8 +2,8 @@
 
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
-
-use crate::page::{elapsed, state};
+use tests::keys::ENTER;
+use tests::page::{elapsed, state};
 
 #[test]
 fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<()> {
@@ -34,15 +34,14 @@ fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<(
 #[test]
 fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
     let browser = Browser::open("keyboard")?;
-    browser.test_id("play")?;
     browser.execute("document.querySelector('[data-testid=step-event]').focus()", &[])?;
-    browser.press('\u{e007}')?;
+    browser.press(ENTER)?;
     browser.wait_until("an event after the beginning", || Ok(elapsed(&browser)? != "0"))?;
     browser.execute("document.querySelector('[data-testid=console-input]').focus()", &[])?;
     for key in "pd-ctl store 5".chars() {
         browser.press(key)?;
     }
-    browser.press('\u{e007}')?;
+    browser.press(ENTER)?;
     let output = browser.test_id("console-output")?;
     browser.wait_until("PD's record of store 5", || {
         Ok(output.text()?.contains("\"state_name\": \"Up\""))

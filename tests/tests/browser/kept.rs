@@ -5,8 +5,8 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-
-use crate::page::{elapsed, open_incident, state};
+use tests::keys::{ENTER, ESCAPE};
+use tests::page::{STORES, elapsed, ensure_no_errors, open_incident, reload, state};
 
 /// Lets three seconds pass, by keyboard.
 fn three_seconds(browser: &Browser) -> Result<()> {
@@ -16,7 +16,6 @@ fn three_seconds(browser: &Browser) -> Result<()> {
 #[test]
 fn one_comes_back_to_the_run_before_another_incident_was_opened() -> Result<()> {
     let browser = Browser::open("come back")?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     let before = state(&browser)?;
     open_incident(&browser, "own-cluster")?;
@@ -30,7 +29,6 @@ fn one_comes_back_to_the_run_before_another_incident_was_opened() -> Result<()> 
 #[test]
 fn run_that_is_begun_anew_stays_as_a_branch() -> Result<()> {
     let browser = Browser::open("begun anew")?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     let before = state(&browser)?;
     browser.test_id("restart")?.click()?;
@@ -60,10 +58,8 @@ fn scenario_of_ones_own_is_there_again_after_a_reload() -> Result<()> {
 #[test]
 fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
     let browser = Browser::open("build")?;
-    browser.test_id("play")?;
     open_incident(&browser, "own-cluster")?;
-    let lanes = "return document.querySelectorAll('#matrix-0 .lane').length";
-    browser.wait_until("four stores", || Ok(browser.execute(lanes, &[])? == 4))?;
+    browser.wait_for_count(STORES, 4)?;
     browser.test_id("open-build")?.click()?;
     browser.type_all("store-zone", "z9")?;
     let line = "return document.querySelector('[data-testid=build-store] code').textContent";
@@ -72,13 +68,11 @@ fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
     })?;
     browser.screenshot("build")?;
     browser.test_id("do-store")?.click()?;
-    browser.wait_until("a fifth store", || Ok(browser.execute(lanes, &[])? == 5))?;
+    browser.wait_for_count(STORES, 5)?;
     let printed = browser.test_id("last-answer")?.text()?;
     ensure!(printed.contains("add store 5 tikv zone z9"), "{printed}");
     ensure!(browser.find_all("#keys-sheet[open]")?.is_empty(), "the sheet stays open");
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }
 
 /// How long replicas may take here; no claim about speed.
@@ -95,13 +89,8 @@ fn submit(browser: &Browser, form: &str, given: &[(&str, &str)]) -> Result<()> {
     for (field, value) in given {
         browser.type_all(&format!("{form}-{field}"), value)?;
     }
-    let focus = "const it = document.querySelector(`[data-testid=\"do-${arguments[0]}\"]`);
-        it.focus();
-        return document.activeElement === it;";
-    browser.wait_until("the focus on the button", || {
-        Ok(browser.execute(focus, &[json!(form)])? == true)
-    })?;
-    browser.press('\u{e007}')?;
+    browser.focus(&format!("[data-testid=do-{form}]"))?;
+    browser.press(ENTER)?;
     browser.wait_until("a sheet that is closed", || {
         Ok(browser.find_all("#keys-sheet[open]")?.is_empty())
     })
@@ -110,8 +99,9 @@ fn submit(browser: &Browser, form: &str, given: &[(&str, &str)]) -> Result<()> {
 #[test]
 fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     let browser = Browser::open("build tables")?;
-    browser.test_id("play")?;
     open_incident(&browser, "own-cluster")?;
+    browser.test_id("form-table")?.click()?;
+    browser.find("#world-0 .twin")?;
     let regions = || browser.execute(REGIONS_OF, &[json!("test.t1")]);
     let answered = |words: &str| {
         browser.wait_until(format!("an answer with {words}"), || {
@@ -144,9 +134,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     })?;
     submit(&browser, "drop", &[("table", "test.t1")])?;
     browser.wait_until("no table", || Ok(regions()? == 0))?;
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }
 
 #[test]
@@ -156,7 +144,7 @@ fn keys_of_one_character_are_switched_off_among_the_settings_and_stay_off() -> R
     browser.test_id("shortcuts-off")?.click()?;
     let off = |browser: &Browser| browser.test_id("shortcuts-off")?.attribute("aria-pressed");
     browser.wait_until("the switch", || Ok(off(&browser)?.as_deref() == Some("true")))?;
-    browser.visit("")?;
+    reload(&browser)?;
     browser.test_id("play")?;
     ensure!(off(&browser)?.as_deref() == Some("true"), "it is forgotten");
     browser.press('.')?;
@@ -164,7 +152,7 @@ fn keys_of_one_character_are_switched_off_among_the_settings_and_stay_off() -> R
     browser.test_id("open-settings")?.click()?;
     browser.test_id("shortcuts-on")?.click()?;
     browser.execute("document.activeElement.blur()", &[])?;
-    browser.press('\u{e00c}')?;
+    browser.press(ESCAPE)?;
     browser.press('.')?;
     browser.wait_until("a second", || Ok(elapsed(&browser)? == "1000"))
 }

@@ -1,27 +1,28 @@
 //! The page in a real browser. `cargo xtask test` builds and serves it first, and says by
 //! REGIONSCOPE_BROWSER which browser it is.
 
-mod page;
-mod side;
-
 mod access;
 mod addresses;
 mod alone;
 mod controls;
 mod determinism;
+mod embeds;
 mod exercise;
 mod exported;
 mod failures;
-mod graph;
 mod input;
 mod kept;
+mod layout;
 mod menus;
 mod offline;
 mod opening;
 mod overlays;
+mod picture;
 mod plan;
+mod playground;
 mod saved_runs;
 mod share;
+mod side;
 mod story;
 mod time;
 mod touch;

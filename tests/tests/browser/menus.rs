@@ -2,13 +2,8 @@
 
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
-
-/// WebDriver's names for keys without a character.
-const ENTER: char = '\u{e007}';
-const ESCAPE: char = '\u{e00c}';
-const DOWN: char = '\u{e015}';
-const RIGHT: char = '\u{e014}';
-const TAB: char = '\u{e004}';
+use tests::keys::{DOWN, ENTER, ESCAPE, RIGHT, TAB};
+use tests::page::{part, wait_for_switch, wait_for_text};
 
 /// A right click in the middle of the first element that matches, as the browser reports it.
 const RIGHT_CLICK: &str = "
@@ -30,22 +25,18 @@ fn focused(browser: &Browser) -> Result<String> {
     Ok(browser.execute(class, &[])?.as_str().unwrap_or_default().to_owned())
 }
 
-fn stopped(browser: &Browser) -> Result<usize> {
-    Ok(browser.find_all("#matrix-0 .lane.gone")?.len())
-}
-
 #[test]
 fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
     let browser = Browser::open("menu")?;
-    browser.find("[data-store='5']")?;
-    let taken = browser.execute(RIGHT_CLICK, &["[data-store='5'] .lane-id".into()])?;
+
+    let taken = browser.execute(RIGHT_CLICK, &[part(0, "store:5").into()])?;
     ensure!(taken == true, "the browser's own menu is not held back");
     let menu = browser.test_id("menu")?;
     ensure!(menu.text()?.contains("stop store 5"), "the command is not shown");
     browser.screenshot("menu")?;
     browser.wait_until("the focus in the menu", || Ok(focused(&browser)?.starts_with("menu")))?;
     browser.press(ENTER)?;
-    browser.wait_until("a stopped store", || Ok(stopped(&browser)? == 1))?;
+    wait_for_switch(&browser, 5, false)?;
     ensure!(browser.find_all("[data-testid=menu]")?.is_empty(), "the menu stays open");
     ensure!(browser.test_id("last-answer")?.text()?.contains("stop store 5"));
     ensure!(browser.console_errors()?.is_empty());
@@ -53,22 +44,20 @@ fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
 }
 
 #[test]
-fn keyboard_walks_the_matrix_opens_a_menu_and_comes_back() -> Result<()> {
-    let browser = Browser::open("menu-keyboard")?;
-    browser.find("#matrix-0 svg.matrix")?;
-    browser.execute("document.querySelector('#matrix-0 svg.matrix').focus()", &[])?;
-    for key in [DOWN, DOWN, RIGHT, RIGHT, ENTER] {
+fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
+    let browser = Browser::blank("menu-keyboard")?;
+    tests::playground::open(&browser)?;
+    browser.focus(&part(0, "region:30"))?;
+    for key in [RIGHT, RIGHT, DOWN, ENTER] {
         browser.press(key)?;
     }
-    let menu = browser.test_id("menu")?;
-    ensure!(menu.text()?.contains("store 2"), "the second store's crossing: {}", menu.text()?);
+    wait_for_text(&browser, "[data-testid=menu]", "remove-peer 40 2")?;
     ensure!(focused(&browser)?.starts_with("menu"), "the menu has not got the focus");
     browser.press(ESCAPE)?;
     browser.wait_until("the end of the menu", || {
         Ok(browser.find_all("[data-testid=menu]")?.is_empty())
     })?;
-    ensure!(focused(&browser)?.starts_with("matrix"), "the focus is lost");
-    Ok(())
+    browser.find(&format!("{}:focus", part(0, "peer:40:2"))).map(drop)
 }
 
 #[test]

@@ -2,28 +2,38 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::browser::Browser;
-
-use crate::page::{elapsed, open_incident, play_to_the_end};
+use tests::page::{elapsed, ensure_no_errors, open_incident, part, play_to_the_end, wait_for_text};
+use tests::{browser::Browser, playground};
 
 #[test]
-fn page_opens_ready_to_play_and_without_a_word_on_the_console() -> Result<()> {
-    let browser = Browser::open("opens")?;
-    browser.resize(1440, 900)?;
-    browser.test_id("play-all")?;
+fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
+    let browser = Browser::blank("opens")?;
+    playground::open(&browser)?;
     ensure!(browser.title()?.contains("RegionScope"), "titled {:?}", browser.title()?);
-    ensure!(elapsed(&browser)? == "0", "the run stands at its beginning");
+    playground::skip_to_contrast(&browser)?;
     browser.screenshot("opens")?;
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
+    ensure_no_errors(&browser)
+}
+
+fn has_native_fingerprints(browser: &Browser) -> Result<()> {
+    let scenario = scenario::library::load("tikv-18440").context("it is in the library")?;
+    let releases = [sim::Release::V8_5_2, sim::Release::V8_5_8];
+    let mut native = scenario::Run::of_releases(scenario, &releases, None)?;
+    native.run_to_end();
+    for (world, native) in native.worlds().iter().enumerate() {
+        let shown = browser.test_id(&format!("fingerprint-{world}"))?.property("textContent")?;
+        let native = format!("{:016x}", native.cluster.fingerprint());
+        ensure!(shown == native, "world {world}: {shown} in the page, {native} natively");
+    }
     Ok(())
 }
 
 #[test]
-fn incident_ends_with_tables_missing_in_one_world_and_all_there_in_the_other() -> Result<()> {
+fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Result<()> {
     let browser = Browser::open("incident")?;
-    browser.resize(1440, 900)?;
-    play_to_the_end(&browser)?;
+    ensure!(elapsed(&browser)? == "0", "the incident has begun by itself");
+    crate::alone::without_requests(&browser, play_to_the_end)?;
+    has_native_fingerprints(&browser)?;
     let missing = |world: usize| {
         let script = "const cell = `td:nth-of-type(${arguments[0] + 1})[data-available='0']`;
             return [...document.querySelectorAll(`[data-testid=tables] tr:has(${cell})`)]
@@ -32,17 +42,12 @@ fn incident_ends_with_tables_missing_in_one_world_and_all_there_in_the_other() -
     };
     ensure!(missing(0)? == "tpcc.order_line tpcc.stock", "in 8.5.2: {:?}", missing(0)?);
     ensure!(missing(1)? == "", "in 8.5.8: {:?}", missing(1)?);
-    let headline = browser.test_id("headline-0")?.text()?;
-    ensure!(
-        headline.contains("TiFlash replica missing: tpcc.stock, tpcc.order_line"),
-        "8.5.2 says {headline:?}"
-    );
-    let headline = browser.test_id("headline-1")?.text()?;
-    ensure!(headline.contains("TiFlash replicas of 4 tables available"), "8.5.8 says {headline:?}");
+    wait_for_text(&browser, "#world-0 .verdict", "block TiFlash for stock, order_line")?;
+    for table in 104..=107 {
+        wait_for_text(&browser, &part(1, &format!("table:{table}")), "TiFlash 100%")?;
+    }
     browser.screenshot("incident")?;
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }
 
 #[test]
@@ -64,7 +69,5 @@ fn every_incident_can_be_opened_and_begun() -> Result<()> {
         browser.test_id("step-event")?.click()?;
         browser.wait_until(format!("an event of {id}"), || Ok(elapsed(&browser)? != "0"))?;
     }
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }

@@ -1,17 +1,15 @@
-//! The accessibility of each view, menu and dialog: axe-core finds no serious violation, and the
+//! The accessibility of each view, menu and dialog: axe-core finds no violation, and the
 //! focus returns to the button that opened a dialog.
 
 use std::env;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::browser::Browser;
+use tests::keys::{ENTER, ESCAPE};
+use tests::page::{open_story_end, part, set_language};
+use tests::{browser::Browser, playground};
 
 use crate::access::Axe;
-use crate::page::{choose, play_to_the_end};
-
-const ENTER: char = '\u{e007}';
-const ESCAPE: char = '\u{e00c}';
 
 /// On what the page is looked at, in which language, and in which themes and contrasts, as the
 /// document has them.
@@ -32,20 +30,28 @@ const SETTINGS: [Setting; 6] = [
     Setting { size: (390, 844), lang: "zh-CN", looks: &[("dark", "auto")] },
 ];
 
-fn settings() -> impl Iterator<Item = &'static Setting> {
+/// Checks the view that is on the screen, under this name.
+type LookAt<'a> = &'a mut dyn FnMut(&str);
+
+/// Takes a tour through views in each setting, and reports the violations of all views together.
+fn audit(name: &str, tour: fn(&Browser, &Setting, LookAt<'_>) -> Result<()>) -> Result<()> {
     let count = if env::var_os("AXE_LOOKS").is_some() { SETTINGS.len() } else { 1 };
-    SETTINGS.iter().take(count)
+    let (axe, mut faults) = (Axe::load()?, Vec::new());
+    for setting in &SETTINGS[..count] {
+        let browser = Browser::blank(name)?;
+        let mut look_at = |view: &str| faults.extend(look(&browser, &axe, setting, view).err());
+        let toured = tour(&browser, setting, &mut look_at);
+        faults.extend(toured.err());
+    }
+    let faults: Vec<String> = faults.iter().map(|fault| format!("{fault:#}")).collect();
+    ensure!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
 }
 
 impl Setting {
-    fn open(&self, what: &str) -> Result<(Browser, Axe)> {
-        let browser = Browser::open(&format!("axe {what} {} {}", self.lang, self.size.0))?;
-        Ok((browser, Axe::load()?))
-    }
-
     fn dress(&self, browser: &Browser) -> Result<()> {
         browser.resize(self.size.0, self.size.1)?;
-        choose(browser, "lang", self.lang)
+        set_language(browser, self.lang)
     }
 }
 
@@ -60,12 +66,11 @@ const VIEWS: &[(&str, &str)] = &[
     ("invariants", "click('#tab-invariants')"),
     ("log", "click('#tab-log')"),
     ("story and causes", "click('#tab-story'); later(() => click('#sheet .ask'))"),
-    ("map", "click('[data-testid=form-map]')"),
     ("heat strip", "click('[data-testid=form-heat]')"),
     ("table", "click('[data-testid=form-table]')"),
     (
-        "matrix, with everything that folds open",
-        "click('[data-testid=form-matrix]');
+        "picture, with everything that folds open",
+        "click('[data-testid=form-picture]');
          later(() => document.querySelectorAll('details').forEach(it => { it.open = true; }))",
     ),
     ("three worlds", "click('[data-testid=copy-world-0]')"),
@@ -73,7 +78,7 @@ const VIEWS: &[(&str, &str)] = &[
 
 /// What lies over the page: what opens it, and what closes it.
 const OVERLAYS: &[(&str, &str, &str)] = &[
-    ("menu", "rightClick('[data-store=\"5\"] .lane-id')", "key('Escape')"),
+    ("menu", "rightClick('[data-target=\"store:5\"]')", "key('Escape')"),
     ("palette", "controlK()", ""),
     ("palette that has found something", "type('palette-input', 'slow 6')", ""),
     ("form of the palette", "key('Enter')", "key('Escape')"),
@@ -85,7 +90,6 @@ const OVERLAYS: &[(&str, &str, &str)] = &[
     ("forms", "click('[data-testid=open-build]')", "click('[data-testid=close-sheet]')"),
     ("settings", "click('[data-testid=open-settings]')", ""),
     ("glossary", "click('[data-testid=open-glossary]')", "hide('#glossary'); hide('#settings')"),
-    ("tip", "document.querySelector('[data-term]').focus()", "document.activeElement.blur()"),
     (
         "crash",
         "document.getElementById('crash-reason').textContent = 'panicked at src/lib.rs';
@@ -117,7 +121,7 @@ const WORDS: &str = "
         document.elementFromPoint(x, y).dispatchEvent(new MouseEvent('contextmenu',
             { clientX: x, clientY: y, button: 2, bubbles: true, cancelable: true }));
     };
-    const followed = () => new Promise(done => requestAnimationFrame(() => setTimeout(done, 150)));
+    const followed = () => new Promise(done => requestAnimationFrame(() => setTimeout(done, 50)));
     let more = () => {};
     const later = script => { more = script; };
 ";
@@ -145,47 +149,99 @@ fn look(browser: &Browser, axe: &Axe, setting: &Setting, view: &str) -> Result<(
 }
 
 /// Looks at the opening, and at every view after the incident.
-fn look_at_views(setting: &Setting) -> Result<()> {
-    let (browser, axe) = setting.open("views")?;
-    browser.test_id("play-all")?;
-    setting.dress(&browser)?;
-    look(&browser, &axe, setting, "opening")?;
-    play_to_the_end(&browser)?;
+fn look_at_views(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> Result<()> {
+    browser.visit("?incident=tikv-18440")?;
+    setting.dress(browser)?;
+    look_at("opening");
+    open_story_end(browser)?;
     for (view, script) in VIEWS {
-        run(&browser, view, script)?;
-        look(&browser, &axe, setting, view)?;
+        run(browser, view, script)?;
+        look_at(view);
     }
     Ok(())
 }
 
 #[test]
-fn axe_finds_nothing_serious_in_any_view() -> Result<()> {
-    settings().try_for_each(look_at_views)
+fn axe_finds_nothing_in_any_view() -> Result<()> {
+    audit("axe views", look_at_views)
+}
+
+fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> Result<()> {
+    playground::open(browser)?;
+    playground::pause(browser)?;
+    setting.dress(browser)?;
+    look_at("the playground at its start");
+    SETTINGS[0].dress(browser)?;
+    playground::skip_to_contrast(browser)?;
+    playground::pause(browser)?;
+    setting.dress(browser)?;
+    look_at("the bug beside its fix");
+    for (view, opener, opened) in [
+        ("an opened Region", part(0, "region:60"), ".p-opened"),
+        ("the menu of a store", part(0, "store:5"), "[role=menu]"),
+        ("the causes", "#why-sentence-0".to_owned(), "[data-testid=why] ol"),
+    ] {
+        browser.click_at(&opener)?;
+        browser.find(opened)?;
+        look_at(view);
+        browser.press(ESCAPE)?;
+        browser.wait_for_count(opened, 0)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn axe_finds_nothing_in_the_playground() -> Result<()> {
+    audit("axe playground", look_at_playground)
+}
+
+fn look_at_story_and_embed(
+    browser: &Browser,
+    setting: &Setting,
+    look_at: LookAt<'_>,
+) -> Result<()> {
+    let folder = if setting.lang == "en" { "" } else { "zh/" };
+    browser.resize(setting.size.0, setting.size.1)?;
+    browser.visit(&format!("../{folder}incidents/tikv-18440.html?step=7"))?;
+    browser.find(".live")?;
+    look_at("a story");
+    browser.resize(setting.size.0.min(700), 420)?;
+    browser.visit(&format!("../{folder}live.html"))?;
+    look_at("an embed before the first touch");
+    browser.click_at(".screen .poster-start")?;
+    browser.click_at("[data-testid=play]")?;
+    look_at("a live embed");
+    Ok(())
+}
+
+#[test]
+fn axe_finds_nothing_in_a_story_or_an_embed() -> Result<()> {
+    audit("axe story_and_embed", look_at_story_and_embed)
 }
 
 /// Looks at all that lies over the page, and at its notices.
-fn look_at_overlays(setting: &Setting) -> Result<()> {
-    let (browser, axe) = setting.open("overlays")?;
-    browser.test_id("play-all")?;
-    setting.dress(&browser)?;
+fn look_at_overlays(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> Result<()> {
+    browser.visit("?incident=tikv-18440")?;
+    setting.dress(browser)?;
     for (view, open, close) in OVERLAYS {
-        run(&browser, view, open)?;
-        look(&browser, &axe, setting, view)?;
-        run(&browser, view, close)?;
+        run(browser, view, open)?;
+        look_at(view);
+        run(browser, view, close)?;
     }
     // Notices: of a link that is wrong, and of a run that goes on.
     browser.press('.')?;
     browser.visit("#v7.A")?;
     browser.test_id("share-notice")?;
-    look(&browser, &axe, setting, "a wrong link")?;
+    look_at("a wrong link");
     browser.execute("location.hash = ''; location.reload()", &[])?;
     browser.test_id("notice")?;
-    look(&browser, &axe, setting, "a run that goes on")
+    look_at("a run that goes on");
+    Ok(())
 }
 
 #[test]
-fn axe_finds_nothing_serious_in_what_lies_over_the_page() -> Result<()> {
-    settings().try_for_each(look_at_overlays)
+fn axe_finds_nothing_in_what_lies_over_the_page() -> Result<()> {
+    audit("axe overlays", look_at_overlays)
 }
 
 /// What has the focus: its name in the tests, else its id; `lost` where it is nothing that one can
@@ -214,7 +270,6 @@ const OPENERS: [(&str, &str); 8] = [
 #[test]
 fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
     let browser = Browser::open("focus")?;
-    browser.test_id("play-all")?;
     for (opener, opened) in OPENERS {
         let focus = "document.querySelector(`[data-testid=${arguments[0]}]`).focus()";
         browser.execute(focus, &[json!(opener)])?;
@@ -237,7 +292,6 @@ fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
 #[test]
 fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     let browser = Browser::open("refusal causes")?;
-    browser.test_id("play")?;
     for _ in 0..2 {
         browser.type_all("console-input", "stop store 6")?;
         browser.execute("document.getElementById('console-input').focus()", &[])?;
@@ -247,11 +301,12 @@ fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     let answer = browser.test_id("last-answer")?;
     ensure!(answer.text()?.contains("tiup cluster display"), "what shows it: {}", answer.text()?);
     browser.screenshot("refusal")?;
-    browser.execute("document.getElementById('why-last-0').focus()", &[])?;
+    browser.focus("[data-testid=last-answer] [id^=why-]")?;
+    let opener = focused(&browser)?;
     browser.press(ENTER)?;
     browser.wait_until("the causes", || Ok(focused(&browser)? == "why-close"))?;
     let printed = browser.test_id("why")?.text()?;
     ensure!(printed.contains("Store 6 stopped"), "the causes are {printed:?}");
     browser.press(ESCAPE)?;
-    browser.wait_until("the focus where it was", || Ok(focused(&browser)? == "why-last-0"))
+    browser.wait_until("the focus where it was", || Ok(focused(&browser)? == opener))
 }

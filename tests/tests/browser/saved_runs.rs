@@ -3,9 +3,10 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use tests::browser::Browser;
+use tests::keys::ESCAPE;
+use tests::page::{ENTER, STORES, elapsed, enter, reload, wait_for_text};
 
 use crate::access::Axe;
-use crate::page::{ENTER, elapsed, enter, reload, wait_for_text};
 
 const PRECIOUS: &str = "CREATE TABLE test.precious";
 
@@ -54,17 +55,17 @@ fn new_tab(browser: &Browser) -> Result<()> {
 
 #[test]
 fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()> {
-    let browser = Browser::open("crash")?;
+    let browser = Browser::blank("crash")?;
     begin_work(&browser)?;
     for (script, reason) in [(PANIC, "panicked at"), (TRAP, "RuntimeError")] {
         crash(&browser, script)?;
         wait_for_text(&browser, "#crash-reason", reason)?;
-        browser.press('\u{e00c}')?;
+        browser.press(ESCAPE)?;
         browser.find("#crash[open] #crash-reload")?.send_keys(ENTER)?;
         browser.wait_until("a new page", || Ok(browser.count("#crash[open]")? == 0))?;
         wait_for_text(&browser, "[data-testid=notice]", "without its last command")?;
         wait_for_text(&browser, ".marks", PRECIOUS)?;
-        browser.wait_until("four stores", || Ok(browser.count("#matrix-0 .lane")? == 4))?;
+        browser.wait_for_count(STORES, 4)?;
         ensure!(browser.count(".of-branch")? == 2, "the whole run is a branch");
     }
     Ok(())
@@ -73,7 +74,6 @@ fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()>
 #[test]
 fn a_second_tab_erases_nothing() -> Result<()> {
     let browser = Browser::open("two tabs")?;
-    browser.test_id("play")?;
     let first = browser.session().get("window")?;
     new_tab(&browser)?;
     begin_work(&browser)?;
@@ -88,7 +88,7 @@ fn a_second_tab_erases_nothing() -> Result<()> {
 
 #[test]
 fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<()> {
-    let browser = Browser::open("address once")?;
+    let browser = Browser::blank("address once")?;
     browser.visit("?incident=pd-10350&a=8.5.8&at=630000&lang=en")?;
     browser.wait_until("the exercise", || Ok(elapsed(&browser)? == "630000"))?;
     enter(&browser, "pd-ctl store cancel-delete 4")?;
@@ -125,7 +125,7 @@ fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()
 
 #[test]
 fn a_denied_storage_warns_in_front_of_the_console_and_before_leaving() -> Result<()> {
-    let browser = Browser::open("denied storage")?;
+    let browser = Browser::blank("denied storage")?;
     begin_work(&browser)?;
     let asks = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
     ensure!(browser.execute(asks, &[])? == false, "saved work needs no question");
@@ -153,12 +153,17 @@ fn a_denied_storage_warns_in_front_of_the_console_and_before_leaving() -> Result
 
 #[test]
 fn old_storage_opens_beside_damaged_values() -> Result<()> {
-    let browser = Browser::open("old storage")?;
-    browser.test_id("play")?;
+    let browser = Browser::blank("old storage")?;
+    browser.visit("../404.html")?;
     let fill = "Object.assign(localStorage, JSON.parse(arguments[0]),
         { 'regionscope.lang': 'fr', 'regionscope.v2.run.0': 'damaged text' })";
     browser.execute(fill, &[json!(include_str!("../../compat/c5760fc/local-storage.json"))])?;
-    reload(&browser)?;
+    // A visit that only watches the playground must not displace the offer of the old run.
+    tests::playground::open(&browser)?;
+    browser.test_id("go-back")?;
+    browser.go("about:blank")?;
+    new_tab(&browser)?;
+    browser.visit("")?;
     wait_for_text(&browser, "[data-testid=notice]", "Zone \"z1\" <lost> & found")?;
     browser.find("html[lang=en][data-theme=dark]")?;
     Axe::load()?.look(&browser, "an unreadable run")?;

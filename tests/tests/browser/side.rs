@@ -2,10 +2,7 @@
 
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
-
-const ENTER: char = '\u{e007}';
-const ESCAPE: char = '\u{e00c}';
-const RIGHT: char = '\u{e014}';
+use tests::keys::{ENTER, ESCAPE, RIGHT};
 
 fn focused(browser: &Browser) -> Result<String> {
     let id = browser.execute("return document.activeElement.id", &[])?;
@@ -15,7 +12,6 @@ fn focused(browser: &Browser) -> Result<String> {
 #[test]
 fn tabs_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()> {
     let browser = Browser::open("side")?;
-    browser.resize(1440, 900)?;
     browser.test_id("console-input")?;
     browser.execute("document.getElementById('tab-story').focus()", &[])?;
     for tab in ["region", "store"] {
@@ -33,6 +29,7 @@ fn tabs_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()
     }
     browser.press(ENTER)?;
     browser.execute("document.getElementById('tab-story').click()", &[])?;
+    browser.type_all("speed", "5")?;
     browser.test_id("play")?.click()?;
     browser.wait_until("a question to ask".to_owned(), || {
         let asks =

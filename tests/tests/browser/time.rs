@@ -2,13 +2,23 @@
 
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
+use tests::keys::{ESCAPE, RIGHT};
+use tests::page::{elapsed, ensure_no_errors, open_story_end, scrub, state};
 
-use crate::page::{elapsed, picture, play_to_the_end, scrub, state};
+/// The clusters as drawn. The order of attributes depends on what was drawn before.
+fn picture(browser: &Browser) -> Result<serde_json::Value> {
+    let script = "return [...document.querySelectorAll('.worlds *')].map(element => [
+        element.tagName,
+        element.childElementCount || element.textContent,
+        ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort(),
+    ].join(' '))";
+    browser.execute(script, &[])
+}
 
 #[test]
 fn scrubbing_back_and_forth_finds_the_same_picture() -> Result<()> {
-    let browser = Browser::open("scrubbing")?;
-    play_to_the_end(&browser)?;
+    let browser = Browser::blank("scrubbing")?;
+    open_story_end(&browser)?;
     let length =
         browser.execute("return +document.querySelector('[data-testid=scrubber]').max", &[])?;
     let length = length.as_f64().context("the time line has a length")?;
@@ -50,7 +60,6 @@ fn three_seconds(browser: &Browser) -> Result<()> {
 #[test]
 fn a_command_in_the_past_branches_off_and_both_futures_can_be_looked_at() -> Result<()> {
     let browser = Browser::open("branches")?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     command(&browser, "stop store 6")?;
     three_seconds(&browser)?;
@@ -78,15 +87,12 @@ fn a_command_in_the_past_branches_off_and_both_futures_can_be_looked_at() -> Res
     browser
         .wait_until("a closed sheet", || Ok(browser.find_all("#keys-sheet[open]")?.is_empty()))?;
     ensure!(browser.find_all("[data-testid=branch-2]")?.is_empty(), "the branch is still there");
-    let errors = browser.console_errors()?;
-    ensure!(errors.is_empty(), "on the console: {errors:#?}");
-    Ok(())
+    ensure_no_errors(&browser)
 }
 
 #[test]
 fn a_command_is_undone_and_done_again_by_buttons() -> Result<()> {
     let browser = Browser::open("undo")?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     let before = state(&browser)?;
     command(&browser, "stop store 6")?;
@@ -104,7 +110,6 @@ fn a_command_is_undone_and_done_again_by_buttons() -> Result<()> {
 #[test]
 fn a_page_that_is_loaded_again_goes_on_with_its_run_or_starts_afresh() -> Result<()> {
     let browser = Browser::open("reload")?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     command(&browser, "stop store 6")?;
     let before = state(&browser)?;
@@ -121,15 +126,14 @@ fn a_page_that_is_loaded_again_goes_on_with_its_run_or_starts_afresh() -> Result
 #[test]
 fn four_worlds_have_the_same_events_and_one_can_go() -> Result<()> {
     let browser = Browser::open("worlds")?;
-    browser.resize(1440, 900)?;
-    browser.test_id("play")?;
     three_seconds(&browser)?;
     for (copied, worlds) in [(0, 3), (1, 4)] {
         browser.test_id(&format!("copy-world-{copied}"))?.click()?;
         browser.test_id(&format!("world-{}", worlds - 1))?;
     }
     ensure!(browser.find_all("[data-testid^=copy-world]")?.is_empty(), "a fifth is offered");
-    let print = |world: usize| browser.test_id(&format!("fingerprint-{world}"))?.text();
+    let print =
+        |world: usize| browser.test_id(&format!("fingerprint-{world}"))?.property("textContent");
     browser.wait_until("copies that are as their originals", || {
         Ok(print(0)? == print(2)? && print(1)? == print(3)?)
     })?;
@@ -141,15 +145,14 @@ fn four_worlds_have_the_same_events_and_one_can_go() -> Result<()> {
 #[test]
 fn keys_of_one_character_can_be_switched_off() -> Result<()> {
     let browser = Browser::open("shortcuts")?;
-    browser.test_id("play")?;
     browser.press('?')?;
     browser.test_id("shortcuts")?.click()?;
-    browser.press('\u{e00c}')?;
+    browser.press(ESCAPE)?;
     browser
         .wait_until("a closed sheet", || Ok(browser.find_all("#keys-sheet[open]")?.is_empty()))?;
     browser.execute("document.activeElement.blur()", &[])?;
     browser.press('.')?;
     ensure!(elapsed(&browser)? == "0", "a key that is off lets time pass");
-    browser.press('\u{e014}')?;
+    browser.press(RIGHT)?;
     browser.wait_until("an event after the beginning", || Ok(elapsed(&browser)? != "0"))
 }

@@ -1,0 +1,133 @@
+//! Drives the live page for tests, benchmarks and screenshots, and reads what it shows.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::{Value, json};
+
+use crate::browser::Browser;
+
+/// How long playing an incident may take here; no claim about speed.
+const LONG: Duration = Duration::from_secs(180);
+/// The scenario's end.
+const TWO_HOURS_MS: &str = "7200000";
+/// The value of 1024 × in the list of speeds.
+const FASTEST: &str = "7";
+
+/// The switches of the first cluster, one for each store.
+pub const STORES: &str = "#world-0 [role=switch]";
+
+/// The Enter key, as a text for `send_keys`.
+pub const ENTER: &str = "\u{e007}";
+
+/// Plays all steps as fast as the page can, to the scenario's end.
+pub fn play_to_the_end(browser: &Browser) -> Result<()> {
+    browser.type_all("speed", FASTEST)?;
+    browser.test_id("play-all")?.click()?;
+    browser.wait_longer(LONG, "the end of the run", || Ok(elapsed(browser)? == TWO_HOURS_MS))
+}
+
+/// The end of the last step of tikv-18440, in milliseconds.
+pub const STORY_END_MS: &str = "2175100";
+
+/// Opens tikv-18440 after its last step. That draws few frames, and is much quicker than playing.
+pub fn open_story_end(browser: &Browser) -> Result<()> {
+    browser.visit(&format!("?incident=tikv-18440&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
+    browser.wait_longer(LONG, "the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
+    browser.wait_for_count("[data-testid=replaying]", 0)
+}
+
+/// The moment shown, in milliseconds.
+pub fn elapsed(browser: &Browser) -> Result<String> {
+    let ms = browser.test_id("elapsed")?.attribute("data-ms")?;
+    ms.context("the clock says which moment is shown")
+}
+
+/// Moves the time line's handle to a place, as a finger would.
+pub fn scrub(browser: &Browser, place: f64) -> Result<()> {
+    let script = "const slider = document.querySelector('[data-testid=scrubber]');
+        slider.value = arguments[0];
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
+        return new Promise(done => requestAnimationFrame(() => setTimeout(done, 300)));";
+    browser.execute(script, &[json!(place)]).map(drop)
+}
+
+/// Opens an incident of the list.
+pub fn open_incident(browser: &Browser, id: &str) -> Result<()> {
+    browser.type_all("incident", id)
+}
+
+/// The fingerprints of both clusters, and the verdict that is shown first.
+pub fn state(browser: &Browser) -> Result<Vec<Value>> {
+    let parts = ["fingerprint-0", "fingerprint-1", "headline-0"];
+    parts.iter().map(|part| browser.test_id(part)?.property("textContent")).collect()
+}
+
+/// The selector of a part of a cluster's picture, such as `switch:5` or `region:30`.
+pub fn part(cluster: usize, target: &str) -> String {
+    format!("#world-{cluster} [data-target='{target}']")
+}
+
+/// Waits until the first cluster's switch of a store is on or off.
+pub fn wait_for_switch(browser: &Browser, store: u64, is_on: bool) -> Result<()> {
+    let switch = part(0, &format!("switch:{store}"));
+    browser.find(&format!("{switch}[aria-checked={is_on}]")).map(drop)
+}
+
+/// The number of Regions in the rows of a cluster's picture.
+pub fn regions(browser: &Browser, cluster: usize) -> Result<u64> {
+    let script = "return [...document.querySelectorAll(`#world-${arguments[0]} [data-regions]`)]
+        .reduce((sum, row) => sum + Number(row.dataset.regions), 0)";
+    browser.execute(script, &[json!(cluster)])?.as_u64().context("a number of Regions")
+}
+
+/// Errors if the page has logged an error.
+pub fn ensure_no_errors(browser: &Browser) -> Result<()> {
+    let errors = browser.console_errors()?;
+    ensure!(errors.is_empty(), "on the console: {errors:#?}");
+    Ok(())
+}
+
+/// Presses the button of a preference, such as `theme` and `dark`, without opening the settings.
+pub fn choose(browser: &Browser, preference: &str, value: &str) -> Result<()> {
+    let button = format!("[data-testid='{preference}-{value}']");
+    browser.find(&button)?;
+    browser.execute("document.querySelector(arguments[0]).click()", &[json!(button)])?;
+    browser.settle()
+}
+
+/// Switches to `en` or `zh-CN`. The header offers only the language that is not shown.
+pub fn set_language(browser: &Browser, tag: &str) -> Result<()> {
+    let offered = browser.test_id("other-language")?.attribute("lang")?;
+    if offered.as_deref() == Some(tag) {
+        choose(browser, "other", "language")?;
+    }
+    browser.find(&format!("html[lang={tag}]")).map(drop)
+}
+
+/// Submits a line in the console.
+pub fn enter(browser: &Browser, line: &str) -> Result<()> {
+    browser.type_all("console-input", line)?;
+    browser.test_id("console-input")?.send_keys(ENTER)
+}
+
+/// Reloads the page, and waits for the new document.
+pub fn reload(browser: &Browser) -> Result<()> {
+    browser.session().post("refresh", &json!({})).map(drop)
+}
+
+/// The text of the first element that matches a CSS selector, or nothing if there is none.
+pub fn text_of(browser: &Browser, selector: &str) -> Result<String> {
+    let script = "return document.querySelector(arguments[0])?.textContent ?? ''";
+    Ok(serde_json::from_value(browser.execute(script, &[json!(selector)])?)?)
+}
+
+/// Waits until the first element that matches a CSS selector contains a text.
+pub fn wait_for_text(browser: &Browser, selector: &str, text: &str) -> Result<()> {
+    let mut shown = String::new();
+    let waited = browser.wait_until(format!("{text:?} in {selector}"), || {
+        shown = text_of(browser, selector)?;
+        Ok(shown.contains(text))
+    });
+    waited.with_context(|| format!("the text is {shown:?}"))
+}

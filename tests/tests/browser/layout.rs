@@ -1,0 +1,138 @@
+//! On each screen nothing overlaps, and the cluster fills at least half of the playground.
+
+use anyhow::{Result, ensure};
+use tests::page::{enter, part, set_language, wait_for_text};
+use tests::playground::{self, SIZES};
+use tests::{browser::Browser, engine::Engine};
+
+/// Left, top, right and bottom, in CSS pixels of the window.
+type Area = [f64; 4];
+
+/// The visible part of each line of text, mark and switch. Messages travel over them by design.
+/// A line's box is taller than its letters, so a fifth is taken off at the top and the bottom.
+const INK: &str = "const app = document.querySelector('[data-testid=live]'), found = [];
+    const add = (name, element, { left, top, right, bottom, height }) => {
+        if (element.closest('.p-inert[aria-hidden], .skip, option')) return;
+        if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return;
+        [top, bottom] = [top + height / 5, bottom - height / 5];
+        for (let outer = element; outer !== app; outer = outer.parentElement) {
+            const { display, overflow } = getComputedStyle(outer);
+            // Chromium lays out the children of a hidden SVG group.
+            if (display === 'none') return;
+            if (overflow === 'visible') continue;
+            const clip = outer.getBoundingClientRect();
+            [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
+            [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
+        }
+        if (left + 1 < right && top + 1 < bottom) found.push([name, [left, top, right, bottom]]);
+    };
+    const texts = document.createTreeWalker(app, NodeFilter.SHOW_TEXT), range = new Range();
+    for (let text; text = texts.nextNode();) {
+        if (!text.data.trim()) continue;
+        range.selectNodeContents(text);
+        // A line that ends in an ellipsis is reported twice.
+        const lines = new Map([...range.getClientRects()].map(line => [line.top, line]));
+        for (const line of lines.values()) add(text.data, text.parentElement, line);
+    }
+    for (const shape of app.querySelectorAll('[data-mark], .p-switch'))
+        add(`<${shape.dataset.mark ?? 'switch'}>`, shape, shape.getBoundingClientRect());
+    return found;";
+
+/// The boxes that must keep clear of each other, whatever they contain.
+const BLOCKS: &str = ".site-header, .screen svg.picture, .world .verdict, .happening, \
+    .action-bar, .screen-links, .time-bar, .instrument-list, .console";
+
+/// The areas of the matching elements. That of a picture is what it draws, without its margins.
+fn areas(browser: &Browser, selector: &str) -> Result<Vec<(String, Area)>> {
+    let script = "return [...document.querySelectorAll(arguments[0])].map(element => {
+        const drawn = element.matches('svg') ? element.querySelector('g') : element;
+        const { left, top, right, bottom } = drawn.getBoundingClientRect();
+        return [`.${element.classList[0]}`, [left, top, right, bottom]];
+    })";
+    Ok(serde_json::from_value(browser.execute(script, &[selector.into()])?)?)
+}
+
+/// The width and the height of the intersection.
+fn shared(a: Area, b: Area) -> [f64; 2] {
+    [0, 1].map(|axis| (a[axis + 2].min(b[axis + 2]) - a[axis].max(b[axis])).max(0.0))
+}
+
+/// The pairs that share more than rounding explains.
+fn overlaps(parts: &[(String, Area)]) -> Vec<String> {
+    let mut found = Vec::new();
+    for (at, (name, area)) in parts.iter().enumerate() {
+        for (other, other_area) in &parts[..at] {
+            if shared(*area, *other_area).iter().all(|length| 1.5 < *length) {
+                found.push(format!("{name:?} overlaps {other:?}"));
+            }
+        }
+    }
+    found
+}
+
+fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>> {
+    let window = [0.0, 0.0, f64::from(width), f64::from(height)];
+    let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
+    ensure!(30 < ink.len(), "the screen is nearly empty: {ink:?}");
+    let mut faults = [overlaps(&ink), overlaps(&areas(browser, BLOCKS)?)].concat();
+    let outside = ink.iter().filter(|(_, area)| area[0] < -1.0 || window[2] + 1.0 < area[2]);
+    faults.extend(outside.map(|(name, _)| format!("{name:?} leaves the window")));
+    // The lab gives part of the screen to its instruments.
+    if browser.count("[data-testid=instruments]")? == 0 {
+        let size = |area| shared(area, window).iter().product::<f64>();
+        let pictures = areas(browser, ".screen svg.picture")?;
+        let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);
+        if share < 0.5 {
+            faults.push(format!("the cluster fills {:.1} %", 100.0 * share));
+        }
+        let controls = areas(browser, ".action-bar, .time-bar")?;
+        let below = controls.iter().filter(|(_, area)| window[3] + 1.0 < area[3]);
+        faults.extend(below.map(|(name, _)| format!("{name} is below the window")));
+    }
+    Ok(faults)
+}
+
+/// The faults of a view in each size and language, with a screenshot of each faulty screen.
+fn faults_on_all_screens(browser: &Browser, view: &str) -> Result<Vec<String>> {
+    let mut all = Vec::new();
+    for lang in ["zh-CN", "en"] {
+        set_language(browser, lang)?;
+        for (width, height) in SIZES.into_iter().rev() {
+            browser.resize(width, height)?;
+            browser.execute("scrollTo({ top: 0, behavior: 'instant' })", &[])?;
+            browser.settle()?;
+            let faults = faults(browser, (width, height))?;
+            if !faults.is_empty() {
+                let name = format!("layout-{view}-{width}-{lang}");
+                browser.screenshot(&name)?;
+                all.push(format!("{name}: {}", faults.join("; ")));
+            }
+        }
+    }
+    Ok(all)
+}
+
+#[test]
+fn nothing_overlaps_and_the_cluster_fills_half_of_each_screen() -> Result<()> {
+    let browser = Browser::blank("layout")?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium's window takes each size exactly");
+        return Ok(());
+    }
+    playground::open(&browser)?;
+    playground::pause(&browser)?;
+    let mut faults = faults_on_all_screens(&browser, "start")?;
+    playground::skip_to_contrast(&browser)?;
+    playground::pause(&browser)?;
+    faults.extend(faults_on_all_screens(&browser, "contrast")?);
+    browser.click_at(&part(0, "region:60"))?;
+    browser.find(".p-opened")?;
+    faults.extend(faults_on_all_screens(&browser, "region")?);
+    browser.press(tests::keys::ESCAPE)?;
+    browser.click_at("[data-testid=toggle-lab]")?;
+    enter(&browser, "pd-ctl store")?;
+    wait_for_text(&browser, "[data-testid=last-answer]", "state_name")?;
+    faults.extend(faults_on_all_screens(&browser, "lab")?);
+    ensure!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}

@@ -1,0 +1,74 @@
+//! The picture in the lab: selection, an opened Region, the filter and the heatmap.
+
+use anyhow::{Result, ensure};
+use tests::browser::Browser;
+use tests::keys::{ENTER, ESCAPE, RIGHT};
+use tests::page::{part, regions, reload, wait_for_text};
+
+#[test]
+fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
+    let browser = Browser::blank("selection")?;
+    browser.visit("")?;
+    browser.click_at("[data-testid=show-both]")?;
+    for (target, command) in
+        [("store:502", "restart store 502"), ("peer:60:502", "remove-peer 60 502")]
+    {
+        browser.click_at(&part(1, target))?;
+        browser.wait_for_count(&format!("[data-target='{target}'] .p-selected"), 2)?;
+        wait_for_text(&browser, "[data-testid=menu]", command)?;
+        browser.press(ESCAPE)?;
+        browser.wait_for_count("[data-testid=menu]", 0)?;
+    }
+    browser.click_at(&part(0, "region:60"))?;
+    browser.wait_for_count(".p-opened", 2)?;
+    wait_for_text(&browser, ".p-opened", "Raft log")?;
+    browser.press(ESCAPE)?;
+    browser.wait_for_count(".p-opened, .p-selected", 0)?;
+
+    // The row is drawn elsewhere while it is open, and the focus has to follow it.
+    let region = part(0, "region:60");
+    browser.focus(&region)?;
+    for is_open in [true, false] {
+        browser.press(ENTER)?;
+        browser.find(&format!("{region}[aria-expanded={is_open}]:focus"))?;
+    }
+    Ok(())
+}
+
+#[test]
+fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
+    let browser = Browser::open("filter")?;
+    let all = regions(&browser, 0)?;
+    browser.press('/')?;
+    for key in "stock".chars() {
+        browser.press(key)?;
+    }
+    let said = || browser.test_id("filter-said")?.text();
+    browser.wait_until("a count", || Ok(said()?.contains(&format!("of {all}"))))?;
+    let found = regions(&browser, 0)?;
+    ensure!(0 < found && found < all, "{found} of {all}");
+    ensure!(said()?.starts_with(&format!("{found} ")), "{}", said()?);
+    for key in " deda".chars() {
+        browser.press(key)?;
+    }
+    browser.wait_until("what would be right", || Ok(said()?.contains("Try dead")))?;
+    browser.press(ESCAPE)?;
+    browser.wait_until("all rows again", || Ok(regions(&browser, 0)? == all))
+}
+
+#[test]
+fn the_heatmap_is_walked_by_keys_and_remembered() -> Result<()> {
+    let browser = Browser::open("heatmap")?;
+    browser.test_id("form-heat")?.click()?;
+    reload(&browser)?;
+    browser.focus("#heat-0")?;
+    browser.press(RIGHT)?;
+    browser.press(ENTER)?;
+    browser
+        .wait_until("a region", || Ok(browser.count(".heat-cursor[aria-selected='true']")? >= 1))?;
+    // But for the names, which only cells as few and as large as these have.
+    let named = browser.count("#heat-0 .heat-name, #heat-0 .heat-name *")?;
+    ensure!(browser.count("#heat-0 *")? < 60 + named, "cells of a kind are one element");
+    ensure!(browser.count("#heat-0 .heat-name")? == 30, "each of so few cells has its name");
+    Ok(())
+}
