@@ -7,22 +7,48 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use scenario::library;
 use serde_json::{Value, json};
-use tests::browser::Browser;
+use tests::keys::ESCAPE;
+use tests::page::{elapsed, enter, part};
+use tests::{browser::Browser, playground};
 
 /// How long one measurement may take.
 const LONG: Duration = Duration::from_secs(120);
 
+/// Defines `painted()`, which resolves after the current frame, and `percentile(times, share)`.
+const TIMING: &str = "const painted = () => new Promise(done => {
+        const channel = new MessageChannel();
+        channel.port1.onmessage = () => done();
+        channel.port2.postMessage(0);
+    });
+    const percentile = (times, share) =>
+        times.sort((a, b) => a - b)[Math.floor(times.length * share)];";
+
 fn main() -> Result<()> {
+    let browser = Browser::blank("bench")?;
+    playground::open(&browser)?;
+    browser.click_at("[data-testid=show-both]")?;
+    println!("frame\t{}", frames(&browser, 2)?);
+    clicks(&browser)?;
+    drop(browser);
+
     let browser = Browser::open("bench")?;
-    browser.resize(1440, 900)?;
-    browser.test_id("play")?;
     wasm(&browser)?;
-    frames(&browser)?;
+    browser.click_at("[data-testid=show-both]")?;
+    browser.test_id("skip-quiet")?.click()?;
+    browser.test_id("play-all")?.click()?;
+    println!("frame-lab\t{}", frames(&browser, 2)?);
     scrubbing(&browser)?;
     branching(&browser)?;
     memory(&browser)?;
     large(&browser)?;
     figures(&browser)
+}
+
+/// Runs a script that uses [`TIMING`] and returns `N` numbers.
+fn measure<const N: usize>(browser: &Browser, script: &str) -> Result<[f64; N]> {
+    let answer = browser.execute(&format!("{TIMING} {script}"), &[])?;
+    let numbers = serde_json::from_value::<Vec<f64>>(answer.clone()).ok();
+    numbers.and_then(|all| all.try_into().ok()).with_context(|| format!("measured {answer}"))
 }
 
 /// The bench_workload in wasm, in milliseconds; the fingerprint is the native one.
@@ -44,44 +70,67 @@ fn wasm(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// While the incident plays at 8 x: what a frame takes of the page's thread, from its first
-/// callback until it is painted, and how far apart the frames come. The latter is at best what the
-/// display does.
-fn frames(browser: &Browser) -> Result<()> {
-    let script = "const gaps = [], work = []; let last = performance.now();
-        const ask = window.requestAnimationFrame.bind(window);
+/// Watches ten seconds of a running page. The work of a frame lasts from the page's callback until
+/// the frame is painted, and counts only if the frame shows moving messages.
+fn frames(browser: &Browser, clusters: u64) -> Result<String> {
+    let script = "const work = [], begun = performance.now();
+        const clock = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
+        const ask = window.requestAnimationFrame.bind(window), before = clock();
+        let frames = 0, last;
         window.requestAnimationFrame = callback => ask(now => {
             const start = performance.now();
-            const channel = new MessageChannel();
-            channel.port1.onmessage = () => work.push(performance.now() - start);
             callback(now);
-            channel.port2.postMessage(0);
-            gaps.push(start - last); last = start;
+            if (now === last) return;
+            [frames, last] = [frames + 1, now];
+            painted().then(() => {
+                const ms = performance.now() - start;
+                if (document.querySelector('svg.picture .p-dot')) work.push(ms);
+            });
         });
-        const p95 = times => times.slice(5).sort((a, b) => a - b)[
-            Math.floor((times.length - 5) * 0.95)];
-        document.querySelector('[data-testid=play-all]').click();
         return new Promise(done => setTimeout(() => {
             window.requestAnimationFrame = ask;
-            done([p95(work), p95(gaps)]);
+            const ms = performance.now() - begun;
+            done([percentile(work, 0.95), frames * 1000 / ms, (clock() - before) / ms]);
         }, 10000));";
-    browser.test_id("skip-quiet")?.click()?;
-    let answer = browser.execute(script, &[])?;
-    let (work, gap) = (number(&answer[0])?, number(&answer[1])?);
-    println!("frame\t{work:.1} ms of work, {gap:.1} ms between frames");
+    browser.wait_for_count(".screen svg.picture", clusters)?;
+    let [work, rate, speed] = measure(browser, script).context("no message moves")?;
+    Ok(format!("{work:.1} ms, {rate:.0} fps, at {speed:.1} x real time"))
+}
+
+/// The time from the release of the mouse button until its effect is painted, in two running
+/// clusters: for a Region, a menu and a switch, four times each.
+fn clicks(browser: &Browser) -> Result<()> {
+    let watch = "const [effect] = arguments, isShown = () => !!document.querySelector(effect);
+        const before = isShown();
+        window.clicked = new Promise(done => addEventListener('click', async ({ timeStamp }) => {
+            do await new Promise(requestAnimationFrame); while (isShown() === before);
+            await painted();
+            done([performance.now() - timeStamp]);
+        }, { capture: true, once: true }));";
+    let effects = [
+        ("region:60", ".p-opened"),
+        ("store:5", "[role=menu]"),
+        ("switch:1", "[role=switch][aria-checked=false]"),
+    ];
+    let mut times = Vec::new();
+    for (target, effect) in effects.repeat(4) {
+        browser.execute(&format!("{TIMING} {watch}"), &[json!(effect)])?;
+        browser.click_at(&part(0, target))?;
+        times.extend(measure::<1>(browser, "return window.clicked")?);
+        browser.press(ESCAPE)?;
+        browser.settle()?;
+    }
+    times.sort_by(f64::total_cmp);
+    println!("click\t{:.0} ms (median {:.0})", times[times.len() - 1], times[times.len() / 2]);
     Ok(())
 }
 
 /// Moves the handle of the time line as the browser would: at the beginning of a frame, which then
 /// shows it. What that frame takes until it is painted, over ten recorded minutes.
 fn scrubbing(browser: &Browser) -> Result<()> {
-    let faster = "const speed = document.querySelector('[data-testid=speed]');
-        speed.value = speed.options[speed.options.length - 2].value;
-        speed.dispatchEvent(new Event('change', { bubbles: true }));";
-    browser.execute(faster, &[])?;
+    browser.type_all("speed", "6")?;
     browser.wait_longer(LONG, "ten recorded minutes", || {
-        let ms = browser.test_id("elapsed")?.attribute("data-ms")?.context("no clock")?;
-        Ok(600_000 <= ms.parse::<u64>()?)
+        Ok(600_000 <= elapsed(browser)?.parse::<u64>()?)
     })?;
     browser.test_id("play")?.click()?;
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
@@ -104,11 +153,9 @@ fn scrubbing(browser: &Browser) -> Result<()> {
         }));
         return (async () => {
             for (let move = 0; move < 120; move++) await one();
-            times.sort((a, b) => a - b);
-            return [times[Math.floor(times.length * 0.95)], times[times.length >> 1]];
+            return [percentile(times, 0.95), percentile(times, 0.5)];
         })();";
-    let answer = browser.execute(script, &[])?;
-    let (p95, median) = (number(&answer[0])?, number(&answer[1])?);
+    let [p95, median] = measure(browser, script)?;
     println!("scrub\t{p95:.1} ms to the frame painted (median {median:.1})");
     Ok(())
 }
@@ -117,11 +164,6 @@ fn scrubbing(browser: &Browser) -> Result<()> {
 /// the ten minutes, until that frame is painted, and until the branch is on the screen.
 fn branching(browser: &Browser) -> Result<()> {
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
-        const painted = () => new Promise(done => {
-            const channel = new MessageChannel();
-            channel.port1.onmessage = () => done();
-            channel.port2.postMessage(0);
-        });
         const frame = act => new Promise(done =>
             requestAnimationFrame(() => { act(); painted().then(done); }));
         return (async () => {
@@ -141,10 +183,10 @@ fn branching(browser: &Browser) -> Result<()> {
             return [seen, performance.now() - start];
         })();";
     browser.type_all("console-input", "stop store 5")?;
-    let answer = browser.execute(script, &[])?;
-    println!("branch-seen\t{:.1} ms to the frame painted", number(&answer[0])?);
-    println!("branch-replayed\t{:.0} ms", number(&answer[1])?);
-    browser.test_id("play")?.click()
+    let [seen, replayed] = measure(browser, script)?;
+    println!("branch-seen\t{seen:.1} ms to the frame painted");
+    println!("branch-replayed\t{replayed:.0} ms");
+    Ok(())
 }
 
 /// The module's memory after ten recorded minutes of both worlds.
@@ -157,64 +199,19 @@ fn memory(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// 100 stores and 10,000 regions, opened as a text and alive in one world: how many frames a second
-/// the strip and the map have while somebody zooms and pans in each frame.
+/// One live cluster of 100 stores and 10,000 Regions, of which 100 are written each second.
 fn large(browser: &Browser) -> Result<()> {
     browser.test_id("open-share")?.click()?;
     browser.type_all("paste", &large_scenario())?;
     browser.test_id("open-pasted")?.click()?;
-    browser.test_id("heat-0")?;
-    browser.test_id("remove-world-1")?.click()?;
-    browser.test_id("speed")?.send_keys("1")?;
-    browser.type_all("console-input", "load bench.hot 1/s")?;
-    browser.test_id("console-run")?.click()?;
-    browser.test_id("play")?.click()?;
-    let strip = moved(browser, "heat-0", "{ key: step % 16 < 8 ? 'PageDown' : 'PageUp' }")?;
-    browser.test_id("form-map")?.click()?;
-    browser.test_id("map-0")?;
-    let keys = "{ key: step % 16 < 8 ? 'ArrowLeft' : 'ArrowRight', shiftKey: true }";
-    let map = moved(browser, "map-0", keys)?;
-    println!("large-page\tstrip {strip}, map {map}");
+    tests::page::wait_for_text(browser, "[data-testid=headline]", "A large cluster")?;
+    browser.type_all("speed", "1")?;
+    enter(browser, "load bench.hot 1/s")?;
+    if let Some(play) = browser.find_all("[data-testid=play][aria-label=Play]")?.first() {
+        play.click()?;
+    }
+    println!("large-page\t{}", frames(browser, 1)?);
     Ok(())
-}
-
-/// Frames a second over five, each with a turn of the wheel or a key in the element of this id,
-/// and what a frame takes of the page's thread until it is painted.
-fn moved(browser: &Browser, id: &str, keys: &str) -> Result<String> {
-    let script = format!(
-        "const work = []; let step = 0, frames = 0; const begun = performance.now();
-        const act = () => {{
-            const art = document.querySelector('[data-testid={id}]');
-            const box = art.getBoundingClientRect();
-            const middle = {{ clientX: box.x + box.width / 2, clientY: box.y + box.height / 2 }};
-            const deltaY = step % 60 < 20 ? -100 : 100;
-            const bubbles = true, cancelable = true;
-            art.dispatchEvent(step % 60 < 10 || 50 <= step % 60
-                ? new WheelEvent('wheel', {{ ...middle, deltaY, bubbles, cancelable }})
-                : new KeyboardEvent('keydown', {{ ...({keys}), bubbles, cancelable }}));
-            step += 1;
-        }};
-        return new Promise(done => {{
-            const frame = () => {{
-                const start = performance.now();
-                if (5000 < start - begun) {{
-                    work.sort((a, b) => a - b);
-                    done([frames * 1000 / (start - begun), work[Math.floor(frames * 0.95)]]);
-                    return;
-                }}
-                act();
-                frames += 1;
-                const channel = new MessageChannel();
-                channel.port1.onmessage = () => work.push(performance.now() - start);
-                channel.port2.postMessage(0);
-                requestAnimationFrame(frame);
-            }};
-            requestAnimationFrame(frame);
-        }});"
-    );
-    let answer = browser.execute(&script, &[])?;
-    let (rate, work) = (number(&answer[0])?, number(&answer[1])?);
-    Ok(format!("{rate:.0} fps ({work:.0} ms)"))
 }
 
 /// A page of documentation with twenty figures, which load as it is scrolled through: how many
@@ -266,7 +263,7 @@ fn large_scenario() -> String {
     let mut text = String::from(
         "scenario bench-large\ntitle en A large cluster\ntitle zh 大集群\n\
         opening en Ten thousand regions.\nopening zh 一万个 region。\nseed 1\nend 1h\n\
-        releases 8.5.2 8.5.8\nmax-replicas 5\n",
+        releases 8.5.8\nmax-replicas 5\n",
     );
     for id in 1..=100 {
         text += &format!("store {id} tikv zone dc{} address 10.0.0.{id}:20160\n", id % 3);

@@ -1,119 +1,49 @@
-//! Pictures of the page's main views, in every size, theme and language, for `cargo xtask
-//! screenshots`: one looks at them before one shows the page to anybody. It judges nothing.
+//! Takes pictures of each view for `cargo xtask screenshots`, and renews those in `public/`. It
+//! judges nothing: look at them before you publish the page.
 #![expect(clippy::print_stdout, reason = "it says which pictures there are")]
 
-use std::{fs, time::Duration};
+use std::fs;
 
 use anyhow::{Context, Result};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde_json::json;
+use tests::keys::ESCAPE;
+use tests::page::{choose, enter, part, play_to_the_end, set_language};
+use tests::playground::{self, SIZES};
 use tests::{browser::Browser, project};
 
-/// A projector's half, a small laptop, a phone.
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
-const THEMES: [&str; 2] = ["light", "dark"];
-const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
-/// How long playing the incident may take.
-const LONG: Duration = Duration::from_secs(180);
-/// The sizes of the story: a desk, projectors, a frame, a phone.
-const STORY_SIZES: [(u32, u32); 5] =
-    [(1440, 900), (1280, 720), (1024, 768), (700, 420), (390, 844)];
-/// The steps of the front page's story; 0 is what came of it.
-const STEPS: u32 = 8;
+/// Themes and languages. Each view ends with the last one, in which the page is driven.
+const LOOKS: [(&str, &str); 4] =
+    [("dark", "en"), ("light", "zh-CN"), ("dark", "zh-CN"), ("light", "en")];
 
-/// A view of the page: its name, and what brings the page there from the view before.
-const VIEWS: [(&str, &str); 2] = [("opening", ""), ("incident", PLAY)];
+/// Each theme and each language once, for the lab's many views and for the stories.
+const TWO_LOOKS: &[(&str, &str)] = LOOKS.split_at(2).1;
 
-/// Something to be seen after the incident.
-struct More {
-    name: &'static str,
-    /// What shows it.
-    show: &'static str,
-    /// What takes it away again.
-    hide: &'static str,
-    /// Where one has to scroll to on a small screen.
-    place: &'static str,
-}
+/// The story that is shown step by step, and its number of steps.
+const STORY: (&str, u32) = ("tikv-18440", 8);
 
-/// Looked at in every size, in the light theme and English, and in the dark one and Chinese.
-const MORE: [More; 20] = [
-    whole("map", "press('form-map')", ""),
-    whole("heat", "press('form-heat')", ""),
-    whole("table", "press('form-table')", "press('form-matrix')"),
-    side("region", "tab('region')", ""),
-    side("store", "tab('store')", ""),
-    side("pd", "tab('pd')", ""),
-    side("recovery", "tab('recovery')", ""),
-    side("tables", "tab('tables')", ""),
-    side("metrics", "tab('metrics')", ""),
-    side("invariants", "tab('invariants')", ""),
-    side("log", "tab('log')", "tab('story')"),
-    side("why", "click('[data-testid=tables] .ask')", "tab('story')"),
-    whole("share", "press('open-share')", "press('close-share')"),
-    whole("keys", "press('keys')", "press('close-sheet')"),
-    whole("history", "press('history')", "press('close-sheet')"),
-    whole("settings", "press('open-settings')", "press('open-settings')"),
-    whole("palette", "press('palette-open')", "escape('[data-testid=palette-input]')"),
-    whole("menu", "press('held-menu')", "escape('#menu')"),
-    whole("console", "focus('console-input')", ""),
-    whole(
-        "four-worlds",
-        "press('copy-world-0'); press('copy-world-1')",
-        "press('remove-world-3'); press('remove-world-2')",
-    ),
+const INSPECTORS: [&str; 9] =
+    ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log", "story"];
+
+/// Views of the lab, each with the `data-testid` of the button that leads there.
+const LAB_VIEWS: [(&str, &str); 11] = [
+    ("heatmap", "form-heat"),
+    ("table", "form-table"),
+    ("picture", "form-picture"),
+    ("share", "open-share"),
+    ("keys", "keys"),
+    ("history", "history"),
+    ("settings", "open-settings"),
+    ("palette", "palette-open"),
+    ("build", "open-build"),
+    ("three-clusters", "copy-world-0"),
+    ("four-clusters", "copy-world-1"),
 ];
 
-const fn whole(name: &'static str, show: &'static str, hide: &'static str) -> More {
-    More { name, show, hide, place: "body" }
-}
-
-const fn side(name: &'static str, show: &'static str, hide: &'static str) -> More {
-    More { name, show, hide, place: ".side" }
-}
-
-/// What the scripts above are written in.
-const WORDS: &str = "const click = selector => document.querySelector(selector).click();
-    const press = id => click(`[data-testid=\"${id}\"]`);
-    const focus = id => document.querySelector(`[data-testid=\"${id}\"]`).focus();
-    const escape = selector => document.querySelector(selector).dispatchEvent(
-        new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }));
-    const tab = name => click(`#tab-${name}`);";
-
-/// Plays the incident through, as fast as the page can.
-const PLAY: &str = "const speed = document.querySelector('[data-testid=speed]');
-    speed.value = speed.options[speed.options.length - 1].value;
-    speed.dispatchEvent(new Event('change', { bubbles: true }));
-    document.querySelector('[data-testid=play-all]').click();";
-
-/// The picture that others show beside a link to the page: what it is called, what becomes of the
-/// two worlds, and the regions of both.
-const CARD: &str = "
-    const made = (name, text, style) => {
-        const element = document.createElement(name);
-        element.textContent = text;
-        Object.assign(element.style, style);
-        return element;
-    };
-    const card = made('div', '', { position: 'fixed', inset: '0', padding: '34px 44px',
-        background: 'var(--panel)', display: 'grid', gap: '14px 36px',
-        gridTemplateColumns: '1fr 1fr', gridTemplateRows: 'auto auto 1fr' });
-    const title = made('h1', 'RegionScope', { font: '700 52px var(--sans)', margin: '0' });
-    const lede = made('p', 'A TiKV cluster in a page: two releases, the same minutes, side by side',
-        { font: '400 24px var(--sans)', margin: '0', alignSelf: 'center', textAlign: 'right' });
-    card.append(title, lede);
-    for (const world of [0, 1]) {
-        const release = document.querySelector(`[data-testid=release-${world}]`).dataset.release;
-        const headline = document.querySelector(`[data-testid=headline-${world}]`).textContent;
-        card.append(made('h2', `TiKV ${release}: ${headline.split(' · ')[0]}`,
-            { font: '650 25px var(--sans)', margin: '0' }));
-    }
-    for (const world of [0, 1]) {
-        const matrix = document.querySelector(`#matrix-${world} svg.matrix`).cloneNode(true);
-        Object.assign(matrix.style, { width: '100%', height: '100%', minHeight: '0' });
-        card.append(matrix);
-    }
-    document.body.replaceChildren(card);
-    return new Promise(done => requestAnimationFrame(() => setTimeout(done, 500)));";
+/// Leaves only the name, the headline and the clusters, for the preview of a link.
+const CARD: &str = "const controls = `.site-header nav, .site-controls, .screen-legend,
+        .screen-controls, .screen-time, .screen-link`;
+    for (const part of document.querySelectorAll(controls)) part.style.display = 'none';";
 
 /// The page's sign in so many pixels, as a PNG.
 const ICON: &str = "const [size] = arguments;
@@ -129,111 +59,125 @@ const ICON: &str = "const [size] = arguments;
 /// The sizes of the sign in pixels that are kept in `public/`.
 const ICONS: [u32; 3] = [32, 180, 512];
 
-/// Presses the buttons of the first two ids, goes to the place of the third argument, and waits
-/// until the page has followed.
-const PRESS: &str = "for (const id of [arguments[0], arguments[1]]) {
-        document.querySelector(`[data-testid=\"${id}\"]`).click();
-    }
-    document.querySelector(arguments[2]).scrollIntoView();
-    const isCalm = () => !document.querySelector('[data-testid=replaying]');
-    return new Promise(done => {
-        const look = () => isCalm() ? setTimeout(done, 300) : setTimeout(look, 100);
-        requestAnimationFrame(look);
-    });";
-
 fn main() -> Result<()> {
+    let browser = Browser::blank("screenshots")?;
+    take_playground(&browser)?;
+    take_card(&browser)?;
+    take_stories(&browser)?;
+    drop(browser);
     let browser = Browser::open("screenshots")?;
-    tell(&browser)?;
-    browser.visit("")?;
-    browser.resize(1440, 900)?;
-    browser.test_id("play-all")?;
-    for (view, script) in VIEWS {
-        browser.execute(script, &[])?;
-        if script == PLAY {
-            let done = "return document.querySelector('[data-testid=elapsed]').dataset.ms";
-            browser.wait_longer(LONG, "the end of the run", || {
-                Ok(browser.execute(done, &[])? == "7200000")
-            })?;
-        }
-        for theme in THEMES {
-            for language in LANGUAGES {
-                take(&browser, view, "body", (theme, language))?;
-            }
-        }
-    }
-    for More { name, show, hide, place } in MORE {
-        // What is placed when it opens is placed in the largest.
-        browser.resize(SIZES[0].0, SIZES[0].1)?;
-        browser.execute(&format!("{WORDS} {show}"), &[])?;
-        take(&browser, name, place, ("light", "en"))?;
-        take(&browser, name, place, ("dark", "zh-CN"))?;
-        browser.execute(&format!("{WORDS} {hide}"), &[])?;
-    }
-    for_others(&browser)
+    take_lab(&browser)?;
+    draw_icons(&browser)
 }
 
-/// The story of the front page step by step, and how each other incident ends.
-fn tell(browser: &Browser) -> Result<()> {
-    for theme in THEMES {
-        for language in ["en", "zh"] {
-            for size in STORY_SIZES {
-                for step in 0..=STEPS {
-                    tell_step(browser, ("tikv-18440", step), size, (theme, language))?;
-                }
-                for incident in scenario::library::ids().skip(1) {
-                    tell_step(browser, (incident, 0), size, (theme, language))?;
-                }
+fn take_playground(browser: &Browser) -> Result<()> {
+    playground::open(browser)?;
+    playground::pause(browser)?;
+    take(browser, "playground-start", &LOOKS, "body")?;
+    playground::skip_to_contrast(browser)?;
+    playground::pause(browser)?;
+    take(browser, "playground-contrast", &LOOKS, "body")?;
+    for (view, opener) in [
+        ("region", part(0, "region:60")),
+        ("menu", part(0, "store:5")),
+        ("why", "#why-sentence-0".to_owned()),
+    ] {
+        browser.click_at(&opener)?;
+        take(browser, &format!("playground-{view}"), &LOOKS, "body")?;
+        browser.press(ESCAPE)?;
+    }
+    Ok(())
+}
+
+fn take_card(browser: &Browser) -> Result<()> {
+    browser.resize(1200, 630)?;
+    browser.mouse((0.0, 0.0), false)?;
+    browser.execute(CARD, &[])?;
+    browser.settle()?;
+    publish("card.png", &browser.screenshot("card")?)
+}
+
+fn take_lab(browser: &Browser) -> Result<()> {
+    take(browser, "lab-opening", &LOOKS, "body")?;
+    play_to_the_end(browser)?;
+    for tab in INSPECTORS {
+        browser.click_at(&format!("#tab-{tab}"))?;
+        take(browser, &format!("lab-{tab}"), TWO_LOOKS, ".side")?;
+    }
+    for (view, button) in LAB_VIEWS {
+        browser.test_id(button)?.click()?;
+        take(browser, &format!("lab-{view}"), TWO_LOOKS, "body")?;
+        browser.press(ESCAPE)?;
+    }
+    enter(browser, "pd-ctl store")?;
+    take(browser, "lab-console", TWO_LOOKS, ".console")
+}
+
+/// One story step by step, the outcome of each story, and the embedded cluster.
+fn take_stories(browser: &Browser) -> Result<()> {
+    let (story, steps) = STORY;
+    for (theme, lang) in TWO_LOOKS {
+        for (width, height) in SIZES {
+            browser.resize(width, height)?;
+            let visit = |view: &str, page: &str, query: &str| {
+                let folder = if *lang == "en" { "" } else { "zh/" };
+                browser.visit(&format!("../{folder}{page}.html?theme={theme}{query}"))?;
+                save(browser, &format!("{view}-{width}-{theme}-{lang}"))
+            };
+            visit("embed", "live", "")?;
+            // A frame is looked at as documentation shows it.
+            let kind = if width == 700 { "embed" } else { "incidents" };
+            for step in 1..=steps {
+                visit(
+                    &format!("story-{step}"),
+                    &format!("{kind}/{story}"),
+                    &format!("&step={step}"),
+                )?;
+            }
+            for id in scenario::library::ids() {
+                visit(&format!("story-{id}"), &format!("{kind}/{id}"), "")?;
             }
         }
     }
     Ok(())
 }
 
-fn tell_step(
-    browser: &Browser,
-    (incident, step): (&str, u32),
-    (width, height): (u32, u32),
-    (theme, language): (&str, &str),
-) -> Result<()> {
-    browser.resize(width, height)?;
-    let own = if language == "en" { "" } else { "zh/" };
-    // A frame is looked at as documentation shows it.
-    let kind = if width == 700 { "embed" } else { "incidents" };
-    let step_asked = if step == 0 { String::new() } else { format!("&step={step}") };
-    browser.visit(&format!("../{own}{kind}/{incident}.html?theme={theme}{step_asked}"))?;
-    browser.find(".live")?;
-    let view = if incident == "tikv-18440" { step.to_string() } else { incident.to_owned() };
-    let name = format!("story-{view}-{width}-{theme}-{language}");
-    browser.screenshot(&name)?;
+fn draw_icons(browser: &Browser) -> Result<()> {
+    for size in ICONS {
+        let icon = browser.execute(ICON, &[json!(size)])?;
+        let icon = STANDARD.decode(icon.as_str().context("a picture")?)?;
+        publish(&format!("icon-{size}.png"), &icon)?;
+    }
+    Ok(())
+}
+
+/// Takes a view of the live page in each size, scrolled to `place`, and ends in the largest.
+fn take(browser: &Browser, view: &str, looks: &[(&str, &str)], place: &str) -> Result<()> {
+    browser.wait_for_count("[data-testid=replaying]", 0)?;
+    for (theme, lang) in looks {
+        choose(browser, "theme", theme)?;
+        set_language(browser, lang)?;
+        for (width, height) in SIZES.into_iter().rev() {
+            browser.resize(width, height)?;
+            browser.execute(
+                "document.querySelector(arguments[0]).scrollIntoView()",
+                &[json!(place)],
+            )?;
+            save(browser, &format!("{view}-{width}-{theme}-{lang}"))?;
+        }
+    }
+    Ok(())
+}
+
+fn save(browser: &Browser, name: &str) -> Result<()> {
+    browser.settle()?;
+    browser.screenshot(name)?;
     println!("target/screenshots/{name}.png");
     Ok(())
 }
 
-/// The pictures in `public/` for whoever shows a link to the page, or keeps it beside programs.
-fn for_others(browser: &Browser) -> Result<()> {
-    let public = project::root().join("public");
-    for size in ICONS {
-        let icon = browser.execute(ICON, &[json!(size)])?;
-        let icon = STANDARD.decode(icon.as_str().context("a picture")?)?;
-        fs::write(public.join(format!("icon-{size}.png")), icon)?;
-    }
-    browser.resize(1200, 630)?;
-    browser.execute(PRESS, &[json!("theme-light"), json!("lang-en"), json!("body")])?;
-    browser.execute(CARD, &[])?;
-    fs::write(public.join("card.png"), browser.screenshot("card")?)?;
-    println!("public/card.png and the icons are made");
-    Ok(())
-}
-
-/// A view in every size.
-fn take(browser: &Browser, view: &str, place: &str, (theme, language): (&str, &str)) -> Result<()> {
-    for (width, height) in SIZES {
-        browser.resize(width, height)?;
-        let ids = [json!(format!("theme-{theme}")), json!(format!("lang-{language}"))];
-        browser.execute(PRESS, &[&ids[..], &[json!(place)]].concat())?;
-        let name = format!("{view}-{width}-{theme}-{}", &language[..2]);
-        browser.screenshot(&name)?;
-        println!("target/screenshots/{name}.png");
-    }
+fn publish(name: &str, picture: &[u8]) -> Result<()> {
+    fs::write(project::root().join("public").join(name), picture)?;
+    println!("public/{name}");
     Ok(())
 }

@@ -26,8 +26,8 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 16] = [
-    Budget { row: sizes::FRONT, what: "the front page, brotli", limit: "100 KB" },
+const BUDGETS: [Budget; 18] = [
+    Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
     Budget {
         row: "incident",
@@ -35,14 +35,16 @@ const BUDGETS: [Budget; 16] = [
         limit: "2.5 x bare raft-rs",
     },
     Budget { row: "wasm", what: "wasm against native, same run", limit: "2.0 x" },
-    Budget { row: "frame", what: "a frame at 8 x, two clusters, p95", limit: "16 ms" },
+    Budget { row: "frame", what: "a frame with messages, two clusters, p95", limit: "16 ms" },
+    Budget { row: "frame-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
+    Budget { row: "click", what: "from a click to its effect, slowest of 12", limit: "100 ms" },
     Budget { row: "scrub", what: "scrubbing a 10-minute run, p95", limit: "16 ms" },
     Budget { row: "branch-seen", what: "branching: something to see", limit: "16 ms" },
     Budget { row: "branch-replayed", what: "branching: replayed", limit: "250 ms" },
     Budget { row: "page-memory", what: "memory: the incident in the page", limit: "64 MB" },
     Budget { row: "large-memory", what: "memory: 10,000 regions, native", limit: "600 MB" },
     Budget { row: "large", what: "100 stores, 10,000 regions, native", limit: "100 x real time" },
-    Budget { row: "large-page", what: "the same in the page, zoomed and panned", limit: "30 fps" },
+    Budget { row: "large-page", what: "the same live in the lab", limit: "30 fps" },
     Budget { row: "figures", what: "twenty figures on a page, scrolled", limit: "30 fps" },
     Budget {
         row: "growth",
@@ -63,9 +65,8 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {
         measured.insert("wasm".to_string(), format!("{:.1} x", wasm / native));
     }
-    for page in [sizes::FRONT, sizes::LAB] {
-        measured.insert(page.to_owned(), sizes::download(workspace, page)?);
-    }
+    measured.insert(sizes::FRONT.to_owned(), sizes::first_picture(workspace)?);
+    measured.insert(sizes::LAB.to_owned(), sizes::download(workspace, sizes::LAB)?);
     println!("\n{:<44}{:<20}measured", "what", "budget");
     for Budget { row, what, limit } in &BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);

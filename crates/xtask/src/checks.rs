@@ -173,14 +173,6 @@ fn webkit(workspace: &Workspace, options: &Options) -> Result<()> {
     visit(workspace, &tools, "webkit", options)
 }
 
-/// Builds the page and takes pictures of it.
-pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
-    browsers::chromium(workspace)?;
-    page::build(workspace, Build::TESTED)?;
-    let server = page::serve(&workspace.dist(), 0)?;
-    workspace::run(&mut browser_test(workspace, "screenshots", &page::lab(&server)))
-}
-
 /// Runs the checks on data of others, which is in `folder` and no part of the project.
 pub(crate) fn third_party(workspace: &Workspace, folder: &str) -> Result<()> {
     let mut tests = workspace.cargo(&["test", "--test", "third_party"]);

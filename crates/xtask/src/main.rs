@@ -38,6 +38,8 @@ mod embed;
 
 mod bench;
 
+mod pictures;
+
 mod sweep;
 
 mod fuzz;
@@ -62,6 +64,7 @@ cargo xtask build [--address https://HOST/PATH/]
 cargo xtask dist                 pack the program with the site inside into target/archives/
 cargo xtask try-install          install the last commit both ways, and play an incident with each
 cargo xtask screenshots          take pictures of the page in every size, theme and language
+cargo xtask animation            record the README's animation of the playground
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
 cargo xtask bench                print the budgets beside what is measured
@@ -110,7 +113,8 @@ fn run(arguments: &[String]) -> Result<()> {
         ["bench"] => bench::run(&workspace),
         ["embed"] => embed::run(&workspace),
         ["lighthouse"] => lighthouse::run(&workspace),
-        ["screenshots"] => checks::screenshots(&workspace),
+        ["screenshots"] => pictures::screenshots(&workspace),
+        ["animation"] => pictures::animation(&workspace),
         ["fuzz", arguments @ ..] => fuzz::run(&workspace, arguments),
         ["sweep", arguments @ ..] => sweep::run(&workspace, arguments),
         [] | ["help" | "--help" | "-h"] => {

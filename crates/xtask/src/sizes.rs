@@ -1,6 +1,6 @@
 //! Download sizes of the built site.
 
-use std::{fs, process::Stdio};
+use std::{fs, path::Path, process::Stdio};
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -17,19 +17,29 @@ const ON_DEMAND: &str = "assets/jq_bg.";
 
 /// Prints the download size of each kind of page in `dist/`.
 pub(crate) fn report(workspace: &Workspace) -> Result<()> {
+    println!("{:<20}{:>10} with brotli", "the first picture", first_picture(workspace)?);
     for page in [FRONT, LAB, PLAN] {
         println!("{page:<20}{:>10} with brotli", download(workspace, page)?);
     }
     Ok(())
 }
 
-/// The download size of a page with brotli, in kilobytes of 1000 bytes.
+/// The download size of the front page without WebAssembly, which it loads after its first picture.
+pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
+    compressed(workspace, FRONT, |path| Path::new(path).extension().is_none_or(|it| it != "wasm"))
+}
+
+/// The download size of a page until all of it works.
 pub(crate) fn download(workspace: &Workspace, page: &str) -> Result<String> {
+    compressed(workspace, page, |path| !path.starts_with(ON_DEMAND))
+}
+
+/// The size of a page and the assets that count, with brotli, in kilobytes of 1000 bytes.
+fn compressed(workspace: &Workspace, page: &str, counts: fn(&str) -> bool) -> Result<String> {
     let site = workspace.dist();
     let build: Value = serde_json::from_slice(&fs::read(site.join("build.json"))?)?;
     let assets = build["pages"][page].as_array().with_context(|| format!("no page {page}"))?;
-    let assets =
-        assets.iter().filter_map(Value::as_str).filter(|path| !path.starts_with(ON_DEMAND));
+    let assets = assets.iter().filter_map(Value::as_str).filter(|path| counts(path));
     let mut cargo = workspace.cargo(&["run", "--quiet", "--package", "xtask"]);
     cargo.args(["--features", "brotli", "--bin", "brotli-size"]).stderr(Stdio::inherit());
     cargo.args(assets.chain([page]).map(|path| site.join(path)));
