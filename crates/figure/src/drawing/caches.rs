@@ -52,7 +52,9 @@ fn line_y(pen: &Pen<'_>, line: usize) -> f64 {
 fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
     let (area, lines) = (pen.cards(at, at, pen.layout.caches), pen.layout.cache_lines);
     let rule = horizontal("p-rule", area.left + 1.0, area.right() - 1.0, area.band.top);
-    let Some(first) = column.cache.first() else { return rule };
+    if column.cache.is_empty() {
+        return rule;
+    }
     let margin = (0.07 * area.width).min(0.7 * pen.em);
     let inner = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area };
     let shown = if column.cache.len() <= lines { lines } else { lines - 1 };
@@ -62,6 +64,7 @@ fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
     if let Some(at) = entries.iter().skip(shown).position(|entry| Some(entry.target) == asked) {
         entries.swap(shown - 1, shown + at);
     }
+    let first = *entries.iter().find(|entry| Some(entry.target) == asked).unwrap_or(&entries[0]);
     let entries = entries.into_iter().take(shown).enumerate();
     let mut parts = vec![rule];
     parts.extend(entries.map(|(line, one)| entry(pen, one, inner, line_y(pen, line))));

@@ -109,7 +109,8 @@ fn row(pen: &Pen<'_>, row: &Row, split: f64, name: &str) -> Html {
     let label = words::row_in_full(pen, row);
     let radius = (0.44 * row.band.height).min(0.85 * pen.em);
     html! {
-        <g data-regions={row.regions.len().to_string()} data-differs={row.differs.then_some("true")}>
+        <g data-regions={row.regions.len().to_string()}
+            data-differs={row.differs.then_some("true")}>
             { pen.control(Control::Disclosure(false), &target, &label, area, name) }
             { edges(pen, row) }
             { members(pen, row, radius, Control::Cell) }

@@ -18,7 +18,7 @@ pub struct Focus {
     pub only: Option<Rc<SortedSet<RegionId>>>,
     /// What a sentence speaks of.
     pub emphasis: Option<Emphasis>,
-    /// The replicas that an exercise wants changed.
+    /// The replicas that an exercise wants changed, in the first cluster.
     pub wanted: Vec<(RegionId, StoreId)>,
 }
 

@@ -128,7 +128,11 @@ impl Source<'_> {
         }
         let first = regions.first()?;
         let ids: Vec<RegionId> = regions.iter().map(|row| row.region).collect();
-        let wanted = self.focus.wanted.iter().filter(|(region, _)| ids.contains(region));
+        let wanted = self
+            .focus
+            .wanted
+            .iter()
+            .filter(|(region, _)| self.cluster == 0 && ids.contains(region));
         let column = |store| self.columns.list.iter().position(|one| one.stores.contains(store));
         let wanted = SortedSet::from_iter(wanted.filter_map(|(_, store)| column(store)));
         let mut stale_in_pd = SortedSet::new();
