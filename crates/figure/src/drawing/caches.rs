@@ -19,10 +19,23 @@ pub(super) fn draw(pen: &Pen<'_>) -> Html {
         if is_emphasized { rows::emphasized_columns(pen, band) } else { Html::default() },
         pen.text(classes!("p-strong", size), 1.0, line_y(pen, 0), lang.text("picture-cache")),
     ];
-    let notes = [
+    // Narrow cards have only a sign for these states, so the notes explain it.
+    let entries = || pen.picture.columns.iter().flat_map(|column| &column.cache);
+    let mut notes = Vec::new();
+    if layout.card() < 7.0 * pen.em
+        && entries().any(|one| matches!(one.state, CacheState::Retrying(_)))
+    {
+        notes.push(["picture-cache-sign-retry"; 2]);
+    }
+    if layout.card() < 7.0 * pen.em && entries().any(|one| one.state == CacheState::Blacklisted) {
+        notes.push(["picture-cache-sign-blacklisted"; 2]);
+    }
+    let general = [
         ["picture-cache-what", "picture-cache-what-short"],
         ["picture-cache-age", "picture-cache-age-short"],
     ];
+    let room = (layout.cache_lines - 1).saturating_sub(notes.len());
+    let notes = general.into_iter().take(room).chain(notes);
     for (line, keys) in (1..layout.cache_lines).zip(notes) {
         let note = pen.fit(&keys.map(|key| lang.text(key)), layout.gutter);
         parts.push(pen.text("p-small p-soft", 1.0, line_y(pen, line) + 1.0, &note));
@@ -39,7 +52,9 @@ fn line_y(pen: &Pen<'_>, line: usize) -> f64 {
 fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
     let (area, lines) = (pen.cards(at, at, pen.layout.caches), pen.layout.cache_lines);
     let rule = horizontal("p-rule", area.left + 1.0, area.right() - 1.0, area.band.top);
-    let Some(first) = column.cache.first() else { return rule };
+    if column.cache.is_empty() {
+        return rule;
+    }
     let margin = (0.07 * area.width).min(0.7 * pen.em);
     let inner = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area };
     let shown = if column.cache.len() <= lines { lines } else { lines - 1 };
@@ -49,6 +64,7 @@ fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
     if let Some(at) = entries.iter().skip(shown).position(|entry| Some(entry.target) == asked) {
         entries.swap(shown - 1, shown + at);
     }
+    let first = *entries.iter().find(|entry| Some(entry.target) == asked).unwrap_or(&entries[0]);
     let entries = entries.into_iter().take(shown).enumerate();
     let mut parts = vec![rule];
     parts.extend(entries.map(|(line, one)| entry(pen, one, inner, line_y(pen, line))));
@@ -66,9 +82,13 @@ fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
 /// The other store's ID, then the time left of its address, or what is done without one.
 fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
     let (em, id) = (pen.em, entry.target.to_string());
+    let mut running = pen.picture.columns.iter().filter(|column| column.is_running);
     let (tone, sign) = match entry.state {
         CacheState::Retrying(_) => ("p-broken", Some("↻")),
         CacheState::Asking => ("p-message", Some("?")),
+        CacheState::Blacklisted if running.any(|one| one.stores.contains(&entry.target)) => {
+            ("p-broken", Some("✕"))
+        }
         CacheState::Blacklisted => ("p-soft", Some("✕")),
         CacheState::Dialing => ("p-warn", None),
         CacheState::Settled => ("p-soft", None),
@@ -78,7 +98,7 @@ fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
     let name = |text: &str| pen.text(classes!(size, tone), area.left, y, text);
     if let Some(sign) = sign {
         let state = words::cache_state(entry, pen.lang);
-        let state = pen.fit(&[&state, sign, ""], 1.2 * (area.width - used(&id)));
+        let state = pen.fit(&[&state, sign, ""], 1.28 * (area.width - used(&id).max(used("000"))));
         let state = pen.text(classes!("p-tiny", "p-end", tone), area.right(), y, &state);
         return group("", [name(&id), state]);
     }

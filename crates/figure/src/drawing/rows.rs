@@ -6,10 +6,11 @@ use view::EntityRef;
 use view::picture::{Band, Block, Layout, Mark, Member, Rest, Row, Target};
 use yew::{Html, classes, html};
 
+use super::marks;
 use super::pen::{
     Area, Control, Pen, SMALL, circle, group, horizontal, rect, ring, runs, width_in_ems,
 };
-use super::{marks, words};
+use super::words::{self, Grade};
 
 pub(super) fn draw(pen: &Pen<'_>) -> Html {
     let (picture, layout, em) = (pen.picture, pen.layout, pen.em);
@@ -58,9 +59,12 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
     let said: Vec<String> = status.iter().map(|line| line.long.clone()).collect();
     let line = Layout::LINE * pen.em;
     let room = ((block.band.height / line + 0.3) as usize).max(1) - 1;
-    let is_broken = room == 0 && status.iter().any(|line| !line.is_fine);
+    let is_broken = room == 0 && status.iter().any(|line| line.grade == Grade::Broken);
     if room < status.len() {
-        status.sort_by_key(|line| line.is_fine);
+        // While writes succeed, TiFlash says more than they do.
+        if block.accepts_writes {
+            status.rotate_left(1);
+        }
         status.truncate(room);
     }
     let top = block.band.middle() - status.len() as f64 * line / 2.0;
@@ -74,7 +78,11 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
     };
     let mut parts = vec![pen.text(class, 1.0, top, &pen.fit(&[&shown], 0.96 * width))];
     for (at, one) in status.iter().enumerate() {
-        let class = classes!("p-small", if one.is_fine { "p-whole" } else { "p-broken" });
+        let class = match one.grade {
+            Grade::Broken => "p-small p-broken",
+            Grade::Partial => "p-small p-warn",
+            Grade::Fine => "p-small p-whole",
+        };
         let shown = pen.fit(&[&one.long, &one.short], width);
         parts.push(pen.text(class, 1.0, top + (at + 1) as f64 * line, &shown));
     }
@@ -101,7 +109,8 @@ fn row(pen: &Pen<'_>, row: &Row, split: f64, name: &str) -> Html {
     let label = words::row_in_full(pen, row);
     let radius = (0.44 * row.band.height).min(0.85 * pen.em);
     html! {
-        <g data-regions={row.regions.len().to_string()} data-differs={row.differs.then_some("true")}>
+        <g data-regions={row.regions.len().to_string()}
+            data-differs={row.differs.then_some("true")}>
             { pen.control(Control::Disclosure(false), &target, &label, area, name) }
             { edges(pen, row) }
             { members(pen, row, radius, Control::Cell) }
@@ -120,10 +129,19 @@ fn edges(pen: &Pen<'_>, row: &Row) -> Html {
         return Html::default();
     };
     let (from, to) = (reached().next().map_or(right, x), reached().next_back().map_or(right, x));
-    let dashed = if row.is_failing { "p-dashed p-broken" } else { "p-dashed p-faint" };
+    let harmful = || members().filter(|one| !is_led || one.is_harmful || one.is_cut_off).map(x);
+    let (first, last) = (harmful().fold(from, f64::min), harmful().fold(to, f64::max));
+    let (faint, broken) = ("p-dashed p-faint", "p-dashed p-broken");
+    let stretches = [
+        (faint, left, first),
+        (broken, first, from),
+        ("p-edge", from, to),
+        (broken, to, last),
+        (faint, last, right),
+    ];
     let offsets: &[f64] = if row.regions.len() == 1 { &[0.0] } else { &[-1.5, 1.5] };
     let mut lines = Vec::new();
-    for (class, from, to) in [(dashed, left, from), ("p-edge", from, to), (dashed, to, right)] {
+    for (class, from, to) in stretches {
         let offsets = offsets.iter().filter(|_| from < to);
         lines.extend(offsets.map(|offset| horizontal(class, from, to, row.band.middle() + offset)));
     }
@@ -137,6 +155,9 @@ pub(super) fn members(pen: &Pen<'_>, row: &Row, radius: f64, control: Control) -
     for together in row.members.chunk_by(|a, b| a.column == b.column) {
         let width = (layout.card() / together.len() as f64).min(3.0 * radius);
         let first = layout.x(together[0].column) - width * (together.len() - 1) as f64 / 2.0;
+        if 1 < together.len() {
+            parts.push(horizontal("p-edge", first, first + width * (together.len() - 1) as f64, y));
+        }
         for (at, member) in together.iter().enumerate() {
             let area = Area::around(first + at as f64 * width, y, width, row.band.height);
             let shape = mark(pen, row, member, area.middle(), radius.min(0.45 * width));
@@ -160,8 +181,10 @@ fn mark(pen: &Pen<'_>, row: &Row, member: &Member, x: f64, radius: f64) -> Html 
     let (column, y) = (&pen.picture.columns[member.column], row.band.middle());
     let tone = match member.mark == Mark::Learner && column.engine != Engine::TiFlash {
         true => "p-dim",
-        false => marks::tone_class(member.mark, row.is_failing),
+        false => marks::tone_class(member.mark, member.is_harmful),
     };
+    let is_minor = member.mark == Mark::Dead && !member.is_harmful;
+    let radius = if is_minor { (0.55 * radius).max(5.0) } else { radius };
     // The edge must not show through a hollow mark.
     let is_hollow =
         !matches!(member.mark, Mark::Follower | Mark::Learner | Mark::Dead | Mark::Down);

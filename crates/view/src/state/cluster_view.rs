@@ -99,6 +99,8 @@ pub struct Lane {
     pub address: String,
     /// Whether its process runs.
     pub process: Process,
+    /// Whether its disk is lost.
+    pub has_lost_disk: bool,
     /// What PD calls it.
     pub standing: Standing,
     /// What people did to its machine and links.
@@ -201,22 +203,6 @@ pub struct RegionRow {
     pub states: States,
 }
 
-impl RegionRow {
-    /// Whether a majority of the voters can answer; in a joint state, of the old and of the new
-    /// ones. Without it, the region elects no leader and accepts no writes.
-    pub fn has_majority(&self) -> bool {
-        let is_majority = |joint: PeerRole| {
-            let is_voter = |cell: &&Cell| {
-                cell.member.is_some_and(|peer| [PeerRole::Voter, joint].contains(&peer.role))
-            };
-            let voters = self.cells.iter().filter(is_voter);
-            let alive = voters.clone().filter(|cell| !cell.condition.is_dead()).count();
-            voters.count() < 2 * alive
-        };
-        is_majority(PeerRole::IncomingVoter) && is_majority(PeerRole::DemotingVoter)
-    }
-}
-
 /// Where a region and a store cross: what each party believes is there, and how to draw it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
@@ -233,6 +219,11 @@ pub struct Cell {
 }
 
 impl Cell {
+    /// Whether PD's cache has another member here than the Region, or the same in another role.
+    pub fn is_misbelieved(&self) -> bool {
+        self.member.map(|peer| (peer.id, peer.role)) != self.pd.map(|pd| (pd.id, pd.role))
+    }
+
     /// Whether the member is still listed although its store has destroyed it.
     pub fn is_destroyed(&self) -> bool {
         self.member.is_some_and(|peer| self.disk == Disk::Tombstone(peer.id))
@@ -343,6 +334,8 @@ pub struct FailedResolves {
     pub to: StoreId,
     /// How often it failed.
     pub count: u64,
+    /// How many log lines the failures have caused.
+    pub logged: u64,
     /// Whether it still asks.
     pub state: AskState,
 }
