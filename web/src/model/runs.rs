@@ -173,8 +173,9 @@ impl Runs {
     /// inputs `next` are about to be performed in it: should one break the page, it is known.
     pub(super) fn journal(&mut self, next: &[RunInput]) -> String {
         let shown = self.save(next);
-        let runs = [&shown].into_iter().chain(&self.saved).map(Section::of);
-        let text = journal::join(runs.chain(self.unreadable.iter().cloned()));
+        // Unreadable text counts as oldest, or it would displace the run that a new tab offers.
+        let sections = [Section::of(&shown)].into_iter().chain(self.unreadable.iter().cloned());
+        let text = journal::join(sections.chain(self.saved.iter().map(Section::of)));
         self.unkept_ms = -(text.len() as f64 / KEPT_BYTES_A_MS);
         text
     }
