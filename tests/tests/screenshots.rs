@@ -40,9 +40,9 @@ const LAB_VIEWS: [(&str, &str); 11] = [
     ("four-clusters", "copy-world-1"),
 ];
 
-/// Leaves only the name, the headline and the clusters, for the preview of a link.
+/// Leaves only the name, the headline, the clusters and the actions, for the preview of a link.
 const CARD: &str = "const controls = `.site-header nav, .site-controls, .screen-legend,
-        .screen-controls, .screen-time, .screen-link`;
+        .screen-time, .screen-link`;
     for (const part of document.querySelectorAll(controls)) part.style.display = 'none';";
 
 /// The page's sign in so many pixels, as a PNG.
