@@ -35,7 +35,7 @@ impl Cluster {
         if self.history.due_in == 0 {
             self.history.is_full |= MAX_HISTORY_BYTES < self.history_bytes();
             // Each peer has timers in the queue, so the cost for each item stays constant.
-            self.history.due_in = MEASURE_EVERY.max(self.ctx.queue.items().len());
+            self.history.due_in = MEASURE_EVERY.max(self.ctx.queue.items().count());
         }
         self.history.due_in -= 1;
     }

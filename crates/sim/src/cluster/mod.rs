@@ -242,7 +242,7 @@ impl Cluster {
     }
 
     /// The most recent messages.
-    pub fn traffic(&self) -> &crate::traffic::TrafficLog {
+    pub fn traffic(&self) -> &crate::world::traffic::TrafficLog {
         &self.ctx.traffic
     }
 

@@ -1,7 +1,7 @@
 //! What is going to happen, in order of time. What is due at the same moment happens
 //! in the order in which it was scheduled.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer};
@@ -148,10 +148,9 @@ pub(crate) struct ConnectionTimer {
 /// The queue of everything that is scheduled.
 #[derive(Debug, Default)]
 pub(crate) struct EventQueue {
-    /// By time and, at one moment, in the order in which it was scheduled. A large cluster has a
-    /// hundred thousand timers that are minutes away. Most of what is added is due soon and comes
-    /// to stand at the beginning of the tree, which stays in the processor's cache.
-    scheduled: BTreeMap<(Millis, u64), Scheduled>,
+    /// A list for each moment, never empty. Messages come in bursts, so most of them join a list
+    /// and leave the tree as it is.
+    scheduled: BTreeMap<Millis, VecDeque<Scheduled>>,
     seq: u64,
     in_flight: usize,
 }
@@ -163,37 +162,40 @@ impl EventQueue {
             self.in_flight += 1;
         }
         self.seq += 1;
-        self.scheduled.insert((at, self.seq), item);
+        self.scheduled.entry(at).or_default().push_back(item);
     }
 
     /// Takes away the snapshot of a region that is on its way to a peer.
     pub(crate) fn cancel_snapshot(&mut self, region: RegionId, to: PeerId) {
-        self.scheduled.retain(|_, item| {
-            let is_snapshot = if let Scheduled::Raft(envelope) = item {
+        let is_snapshot = |item: &Scheduled| {
+            if let Scheduled::Raft(envelope) = item {
                 matches!(envelope.body, Body::Snapshot(..))
                     && (envelope.region, envelope.to.id) == (region, to)
             } else if let Scheduled::SnapshotSent { region: of, to: peer, .. } = item {
                 (*of, peer.id) == (region, to)
             } else {
                 false
-            };
-            !is_snapshot
+            }
+        };
+        self.scheduled.retain(|_, items| {
+            items.retain(|item| !is_snapshot(item));
+            !items.is_empty()
         });
-        self.in_flight = self.flying().count();
+        self.in_flight = self.items().filter(|item| matches!(item, Scheduled::Raft(_))).count();
     }
 
     /// When the next thing happens.
     pub(crate) fn next_at(&self) -> Option<Millis> {
-        self.scheduled.first_key_value().map(|((at, _), _)| *at)
+        self.scheduled.first_key_value().map(|(at, _)| *at)
     }
 
     /// Takes the next thing if it is due by `until`.
     pub(crate) fn pop(&mut self, until: Millis) -> Option<(Millis, Scheduled)> {
-        let next = self.scheduled.first_entry()?;
-        if until < next.key().0 {
-            return None;
+        let mut next = self.scheduled.first_entry().filter(|next| *next.key() <= until)?;
+        let (at, item) = (*next.key(), next.get_mut().pop_front()?);
+        if next.get().is_empty() {
+            next.remove();
         }
-        let ((at, _), item) = next.remove_entry();
         if let Scheduled::Raft(_) = item {
             self.in_flight -= 1;
         }
@@ -201,21 +203,13 @@ impl EventQueue {
     }
 
     /// Everything that is scheduled.
-    pub(crate) fn items(&self) -> impl ExactSizeIterator<Item = &Scheduled> {
-        self.scheduled.values()
+    pub(crate) fn items(&self) -> impl Iterator<Item = &Scheduled> {
+        self.scheduled.values().flatten()
     }
 
     /// How many Raft messages are under way.
     pub(crate) fn in_flight(&self) -> usize {
         self.in_flight
-    }
-
-    /// The Raft messages under way, in the order in which they arrive.
-    pub(crate) fn flying(&self) -> impl Iterator<Item = (Millis, &Envelope)> {
-        self.scheduled.iter().filter_map(|((at, _), item)| {
-            let Scheduled::Raft(envelope) = item else { return None };
-            Some((*at, &**envelope))
-        })
     }
 
     /// A number no other call has returned.
