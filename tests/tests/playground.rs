@@ -2,6 +2,7 @@
 //! agree with the simulation after any offered actions.
 
 use scenario::{Outcome, Run, Saved, Target, library, parse};
+use sim::disk::DiskUsage;
 use sim::fault::{Fault, Node};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
@@ -333,6 +334,7 @@ fn can_commit(cluster: &Cluster, id: RegionId) -> bool {
     let answers = |peer: &&Peer| {
         let (a, b) = (leader.store().into(), peer.store.into());
         cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some())
+            && cluster.disk(peer.store).is_some_and(|disk| disk.usage() == DiskUsage::Normal)
             && !is_cut(a, b)
             && !is_cut(b, a)
     };

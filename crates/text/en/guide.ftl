@@ -233,4 +233,33 @@ goal-loops = { $count ->
    *[other] At least { $count } needless address lookups repeat
 }
 goal-leaderless = Some Region has no leader
+goal-running = Running: store { $stores }
+goal-down = Down in PD: store { $stores }
+goal-writable = All rows of { $table } can be written
+goal-split-brain = A Region has two leaders
+goal-tiup = TiUP has finished
+goal-at-least = at least { $count }
+goal-at-most = at most { $count }
+goal-leaders = Leaders on store { $store }: { $bound }
+goal-regions = Regions on store { $store }: { $bound }
+goal-tiflash-progress = TiFlash progress of { $table }: { $bound }%
+goal-disk = Disk usage of store { $store }: { $bound }%
+goal-failed-writes = Failed writes: { $bound }
+goal-lost-writes = Lost writes: { $bound }
 goal-not = This is not the case: { $goal }
+
+## Disks
+
+verdict-no-space = { $count ->
+    [one] full disks stop the writes of 1 Region
+   *[other] full disks stop the writes of { $count } Regions
+}
+verdict-disk-full = the disk of store { $store } is full
+verdict-low-space = store { $store } is low on disk space
+now-no-space = A write needs a majority of voters with disk space. Too few are left, so TiKV refuses writes.
+now-disk-full = Store { $store } refuses writes, and hands over the Regions that are written to. The other voters are still a majority.
+now-low-space = Store { $store } is short of disk space. Past low-space-ratio, PD places no new replica on a store.
+did-fill-disk = Disk of store { $store } filled
+did-free-disk = Disk of store { $store } freed
+choice-fill-disk = Fill the disk
+choice-free-disk = Free the disk

@@ -346,6 +346,7 @@ region-pd-differs = outdated in PD
 region-merging = merging
 region-splitting = splitting
 store-mark-paused = paused
+store-mark-waits = waits for PD
 store-mark-cut = network cut
 store-mark-apply-paused = apply paused
 store-mark-slow-disk = slow disk

@@ -188,4 +188,30 @@ goal-dead-peers = 成员列表中至少有 { $count } 个失效成员
 goal-lookups = 地址解析至少失败 { $count } 次
 goal-loops = 至少有 { $count } 个多余的地址解析在循环
 goal-leaderless = 有 Region 没有 leader
+goal-running = store { $stores } 正在运行
+goal-down = store { $stores } 在 PD 中为 Down
+goal-writable = { $table } 的所有行都可以写入
+goal-split-brain = 某个 Region 有两个 leader
+goal-tiup = TiUP 命令已结束
+goal-at-least = 至少 { $count }
+goal-at-most = 至多 { $count }
+goal-leaders = store { $store } 上的 leader 数：{ $bound }
+goal-regions = store { $store } 上的 Region 数：{ $bound }
+goal-tiflash-progress = { $table } 的 TiFlash 同步进度：{ $bound }%
+goal-disk = store { $store } 的磁盘使用率：{ $bound }%
+goal-failed-writes = 失败的写入：{ $bound }
+goal-lost-writes = 丢失的写入：{ $bound }
 goal-not = 以下情况不成立：{ $goal }
+
+## Disks
+
+verdict-no-space = 磁盘已满，{ $count } 个 Region 无法写入
+verdict-disk-full = store { $store } 的磁盘已满
+verdict-low-space = store { $store } 的磁盘空间不足
+now-no-space = 写入需要多数 voter 有磁盘空间。目前数量不够，TiKV 因此拒绝写入。
+now-disk-full = store { $store } 拒绝写入，并移交有写入的 Region 的 leader。其他 voter 仍构成多数派。
+now-low-space = store { $store } 磁盘空间不足。超过 low-space-ratio 后，PD 不再向其放置新副本。
+did-fill-disk = 已占用 store { $store } 的磁盘
+did-free-disk = 已清理 store { $store } 的磁盘
+choice-fill-disk = 写满磁盘
+choice-free-disk = 清理磁盘

@@ -343,6 +343,7 @@ region-pd-differs = PD 信息过时
 region-merging = 合并中
 region-splitting = 分裂中
 store-mark-paused = 已暂停
+store-mark-waits = 等待 PD
 store-mark-cut = 网络中断
 store-mark-apply-paused = apply 已暂停
 store-mark-slow-disk = 慢盘

@@ -6,7 +6,7 @@ use view::picture::{Mark, Picture};
 use yew::{Html, html};
 
 use super::marks::{self, framed, icon};
-use super::pen::{circle, group, horizontal, ring};
+use super::pen::{circle, group, horizontal, path, ring};
 use super::words;
 
 /// The marks in these pictures.
@@ -24,7 +24,13 @@ pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
     let end = |x| circle("p-mark p-dim", x, 0.0, 4.0);
     let row = group("", [horizontal("p-edge", -9.0, 9.0, 0.0), end(-9.0), end(9.0)]);
     let mut items = vec![item(framed(row), ["picture-region", "legend-region-means"])];
-    items.extend(marks_in(pictures).into_iter().map(|mark| item(icon(mark), words::mark(mark))));
+    // A healthy cluster is where newcomers begin, and its legend has room.
+    let marks = marks_in(pictures);
+    if marks.last() == Some(&Mark::Learner) && pictures.len() == 1 {
+        let card = framed(path("p-ring p-dim", "M-8-11H8V11H-8z".into()));
+        items.insert(0, item(card, ["legend-store", "legend-store-means"]));
+    }
+    items.extend(marks.into_iter().map(|mark| item(icon(mark), words::mark(mark))));
     let mut members = pictures.iter().flat_map(|one| one.rows()).flat_map(|row| &row.members);
     if members.any(|member| 0 < member.leads && member.mark != Mark::Leader) {
         let voter = circle(
@@ -45,7 +51,10 @@ pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
     if rows().any(|row| !row.wanted.is_empty()) {
         items.push(item(dashed("p-dashed p-whole p-wanted"), ["legend-goal", "legend-goal-means"]));
     }
-    let dot = framed(circle("p-mark p-message", 0.0, 0.0, 5.5));
+    let dot = framed(group(
+        "p-mark p-message",
+        [circle("", -7.0, 0.0, 5.0), path("", "M2-5.5L13 0 2 5.5z".into())],
+    ));
     items.push(html! { <li>{ dot }<b>{ lang.text("picture-message") }</b></li> });
     html! { <ul class="picture-legend">{ for items }</ul> }
 }

@@ -59,7 +59,7 @@ fn pd_link_class(column: &Column) -> yew::Classes {
     }
 }
 
-/// The label of a lookup, beside the link of the store that asks.
+/// The label of a lookup, on the link of the store that asks.
 fn lookup(pen: &Pen<'_>, lookup: &Lookup) -> (&'static str, Area, String) {
     let (tone, answer) = match &lookup.answer {
         Ok(address) => ("p-message", address.clone()),
@@ -74,7 +74,5 @@ fn lookup(pen: &Pen<'_>, lookup: &Lookup) -> (&'static str, Area, String) {
     let long = if lookup.answer.is_err() { &counted } else { &text };
     let text = pen.fit(&[long, &text], pen.layout.width - 2.0 * pen.em);
     let (x, y) = (pen.layout.x(lookup.column), pen.layout.network.middle());
-    let offset = pen.pill_area(x, y, &text).width / 2.0 + 0.6 * pen.em;
-    let x = if pen.layout.width < 2.0 * x { x - offset } else { x + offset };
     (tone, pen.pill_area(x, y, &text), text)
 }

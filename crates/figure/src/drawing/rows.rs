@@ -94,7 +94,10 @@ fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
 
 fn row_name(pen: &Pen<'_>, row: &Row, room: f64) -> String {
     let long = words::regions(row, pen.lang);
+    // A bare ID among counts would be read as a count.
+    let has_groups = pen.picture.rows().any(|row| 1 < row.regions.len());
     match row.regions[..] {
+        [id] if has_groups => pen.fit(&[&long, &format!("Region {id}"), "×1"], room),
         [id] => pen.fit(&[&long, &format!("Region {id}"), &id.to_string(), "×1"], room),
         _ => pen.fit(&[&long, &format!("×{}", row.regions.len())], room.max(4.0 * pen.em)),
     }

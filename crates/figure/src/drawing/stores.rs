@@ -3,6 +3,7 @@
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, Column, Target};
+use view::state::cluster_view::Space;
 use view::words::marks::store_mark;
 use yew::{Html, classes};
 
@@ -39,7 +40,17 @@ fn card(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
     };
     let label = words::store_in_full(column, pen.lang);
     let name = pen.control(Control::Button, &target, &label, upper, name(pen, column, upper));
-    group("", [behind, rect(class, area, radius), name, below, fault(pen, column, area)])
+    group(
+        "",
+        [
+            behind,
+            rect(class, area, radius),
+            disk(pen, column, area),
+            name,
+            below,
+            fault(pen, column, area),
+        ],
+    )
 }
 
 fn name(pen: &Pen<'_>, column: &Column, area: Area) -> Html {
@@ -70,13 +81,47 @@ fn switch(pen: &Pen<'_>, column: &Column, area: Area) -> Html {
     pen.control(control, &target, &words::store(column), area, shape)
 }
 
+/// How full the disk is: a gauge along the edge of the card, and the figure where there is room.
+fn disk(pen: &Pen<'_>, column: &Column, card: Area) -> Html {
+    let (em, percent) = (pen.em, column.disk_percent);
+    if pen.picture.columns.iter().all(|column| column.disk_percent == 0) {
+        return Html::default();
+    }
+    let tone = match column.space {
+        Space::Enough => "p-soft",
+        Space::Low => "p-warn",
+        Space::Full => "p-broken",
+    };
+    let (top, bottom) = (pen.layout.heads.bottom(), pen.layout.rows.bottom() - 0.3 * em);
+    let bar = |tone, share: f64| {
+        let height = share * (bottom - top);
+        let band = Band { top: bottom - height, height };
+        rect(classes!("p-mark", tone), Area { left: card.left + 2.5, width: 0.3 * em, band }, 2.0)
+    };
+    let (long, short) = (text!(pen.lang, "picture-disk", percent), format!("{percent}%"));
+    let figure = match column.space {
+        Space::Low | Space::Full if column.faults.is_empty() => {
+            badge(pen, tone, &[&long, &short, "!"], card)
+        }
+        Space::Enough | Space::Low | Space::Full => {
+            let text = pen.fit(&[&long, &short, ""], 1.2 * (card.width / 2.0 - 1.4 * em).max(0.0));
+            pen.text(classes!("p-tiny", tone), card.left + 3.0, top - 0.9 * em, &text)
+        }
+    };
+    group("p-inert", [bar("p-faint", 1.0), bar(tone, percent as f64 / 100.0), figure])
+}
+
 /// The worst fault of the machine, as a label on top of the card.
 fn fault(pen: &Pen<'_>, column: &Column, card: Area) -> Html {
     let Some(fault) = column.faults.first() else { return Html::default() };
     let full = store_mark(*fault, pen.lang);
     let brief = full.split(" (").next().unwrap_or_default();
-    let text = pen.fit(&[&full, brief, "!"], pen.layout.column - 1.2 * pen.em);
-    pen.pill("p-warn", pen.pill_area(card.middle(), card.band.top - 0.55 * pen.em, &text), &text)
+    badge(pen, "p-warn", &[&full, brief, "!"], card)
+}
+
+fn badge(pen: &Pen<'_>, tone: &'static str, wordings: &[&str], card: Area) -> Html {
+    let text = pen.fit(wordings, pen.layout.column - 1.2 * pen.em);
+    pen.pill(tone, pen.pill_area(card.middle(), card.band.top - 0.55 * pen.em, &text), &text)
 }
 
 fn zone(pen: &Pen<'_>, first: usize, last: usize) -> Html {

@@ -103,7 +103,8 @@ pub(super) fn store(column: &Column) -> String {
 pub(super) fn store_in_full(column: &Column, lang: Lang) -> String {
     let process = lang.text(if column.is_running { "picture-running" } else { "picture-stopped" });
     let in_pd = text!(lang, "picture-in-pd", state = standing(column.standing, lang));
-    let mut facts = vec![process.to_owned(), in_pd];
+    let mut facts =
+        vec![process.to_owned(), in_pd, text!(lang, "picture-disk", percent = column.disk_percent)];
     facts.extend(column.owes_report.then(|| lang.text("picture-owes-report").to_owned()));
     facts.extend(column.faults.iter().map(|fault| store_mark(*fault, lang)));
     format!("{}: {}", store(column), lang.list(&facts))
@@ -160,6 +161,11 @@ pub(super) fn status(block: &Block, lang: Lang) -> Vec<Status> {
     let writes = lang.text("picture-writes");
     let mut lines = vec![match block.accepts_writes {
         true => line(Grade::Fine, writes, writes),
+        false if block.accepts_some_writes => line(
+            Grade::Broken,
+            lang.text("picture-some-writes-fail"),
+            lang.text("picture-some-fail"),
+        ),
         false => line(Grade::Broken, lang.text("picture-writes-fail"), writes),
     }];
     // TiFlash reads need the leader, so 100% would mislead where that is missing.

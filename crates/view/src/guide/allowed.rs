@@ -92,7 +92,7 @@ impl Kind {
                 | PdCommand::SplitRegion { .. }
                 | PdCommand::RemoveOperator(_),
             ) => Kind::Region,
-            Command::Pd(_) | Command::Upgrade(_) | Command::SetKnobs(_) => Kind::Pd,
+            Command::Pd(_) | Command::File(_) | Command::SetKnobs(_) => Kind::Pd,
         })
     }
 }

@@ -1,7 +1,9 @@
 //! The few actions that a menu shows first. The rest of `control::actions` is under "More".
 
+use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::store::{Engine, StoreStatus};
+use sim::tiup::{Nodes, TiupAction, node_id};
 use sim::{AddOperator, Command, PdCommand, RegionId, StoreId, TableId};
 use text::text;
 
@@ -76,16 +78,24 @@ fn of_store(view: &ClusterView, lane: &Lane, lang: Lang) -> Vec<Option<Choice>> 
     let stop = runs.then(|| run(Command::StopStores(vec![store])));
     let lose_disk = stop.into_iter().chain([run(Command::LoseDisk(store))]).collect();
     let lose_disk = Choice::new(text!(lang, "choice-lose-disk"), Kind::Fail, lose_disk);
-    let scale = match lane.standing {
+    let node = Nodes::At(vec![node_id(lane.engine, &lane.address)]);
+    let scale: Option<(_, Command)> = match lane.standing {
         Standing::Unknown => None,
         Standing::Known(StoreStatus::Tombstone) => {
-            Some(("command-remove-tombstone", PdCommand::RemoveTombstone))
+            Some(("command-remove-tombstone", PdCommand::RemoveTombstone.into()))
         }
         Standing::Known(StoreStatus::Offline) => {
-            Some(("choice-cancel-scale-in", PdCommand::CancelDeleteStore(store)))
+            Some(("choice-cancel-scale-in", PdCommand::CancelDeleteStore(store).into()))
         }
-        Standing::Known(_) => Some(("choice-scale-in", PdCommand::DeleteStore(store))),
+        Standing::Known(_) => {
+            Some(("choice-scale-in", TiupAction::ScaleIn { force: false }.on(node)))
+        }
     };
+    let (key, percent) = match lane.has_other_files {
+        true => ("choice-free-disk", 0),
+        false => ("choice-fill-disk", 100),
+    };
+    let fill = Command::Machine(MachineCommand::FillDisk { store, percent });
     vec![
         choice::switch(view, store, lang).filter(|_| runs || lane.can_return()),
         runs.then(|| choice::restart(view, &[store], lang)),
@@ -93,6 +103,7 @@ fn of_store(view: &ClusterView, lane: &Lane, lang: Lang) -> Vec<Option<Choice>> 
         runs.then_some(isolate),
         (!lane.has_lost_disk && !lane.is_gone()).then_some(lose_disk),
         scale.map(|(key, command)| Choice::single(lang.text(key).to_owned(), Kind::Scale, command)),
+        runs.then(|| Choice::single(lang.text(key).to_owned(), Kind::Fail, fill)),
     ]
 }
 

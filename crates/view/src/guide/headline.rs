@@ -27,6 +27,13 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         }
         Command::AddStores(stores) => text!(lang, "did-add", count = stores.len()),
         Command::LoseDisk(store) => text!(lang, "did-lose-disk", store),
+        Command::Machine(MachineCommand::FillDisk { store, percent: 0 }) => {
+            text!(lang, "did-free-disk", store)
+        }
+        Command::Machine(MachineCommand::FillDisk { store, .. }) => {
+            text!(lang, "did-fill-disk", store)
+        }
+        Command::Tiup(tiup) => format!("TiUP {}", tiup.action.name()),
         Command::Cut(_) => text!(lang, "did-cut"),
         Command::Delay { .. } | Command::SetMessageFaults { .. } => text!(lang, "did-network"),
         Command::Heal(_) => text!(lang, "did-heal"),
@@ -99,7 +106,7 @@ fn outcome(view: &ClusterView, verdict: &Verdict, lang: Lang) -> (Rank, String) 
         (Rank::Electing, text!(lang, "outcome-electing"))
     } else if *finding == Finding::PdSilent {
         (Rank::Outage, text!(lang, "outcome-pd"))
-    } else if matches!(finding, Finding::Gap | Finding::Unregistered(_)) {
+    } else if matches!(finding, Finding::Gap | Finding::NoSpace { .. } | Finding::Unregistered(_)) {
         (Rank::Outage, verdict.finding(lang))
     } else if loops && view.headline.dead_peers == 0 {
         (Rank::Lookups, text!(lang, "outcome-orphaned"))

@@ -141,6 +141,9 @@ fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
         Finding::NoLeader { region, .. } => {
             asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
         }
+        Finding::NoSpace { .. } => plain(text!(lang, "now-no-space")),
+        Finding::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),
+        Finding::LowSpace(store) => plain(text!(lang, "now-low-space", store)),
         Finding::Gap => plain(text!(lang, "now-gap")),
         Finding::PdSilent => asking(text!(lang, "now-pd-silent"), Question::Pd),
         Finding::DeadLearners { tables, region, store } => {

@@ -9,7 +9,7 @@ use text::text;
 use super::allowed::{Allowed, Kind};
 use super::choice::{self, Choice, stores, stores_name, usable};
 use super::verdict::dead_learners;
-use crate::state::cluster_view::{AskState, Lane, Standing};
+use crate::state::cluster_view::{AskState, Lane, Space, Standing};
 use crate::state::marks::StoreMark;
 use crate::{ClusterView, Lang};
 
@@ -35,7 +35,7 @@ impl Suggestion {
             let apply = |rule: &Rule| views.iter().find_map(|view| rule(view, lang));
             rules.iter().filter_map(apply).find(is_allowed)
         };
-        if let Some(choice) = first(&[start_pd, resume, choice::reconnect, register]) {
+        if let Some(choice) = first(&[start_pd, resume, free_disk, choice::reconnect, register]) {
             return Suggestion::Do(choice);
         }
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
@@ -71,6 +71,14 @@ fn resume(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let paused = stores(view, |lane| lane.marks.contains(&StoreMark::Paused))?;
     let label = text!(lang, "choice-resume", stores = stores_name(view, &paused, lang));
     Some(Choice::single(label, Kind::Fail, Command::Machine(MachineCommand::Resume(paused))))
+}
+
+/// Deletes the files that a visitor has filled a disk with.
+fn free_disk(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    let is_filled =
+        |lane: &Lane| lane.space != Space::Enough && lane.has_other_files && !lane.is_stopped();
+    let command = MachineCommand::FillDisk { store: stores(view, is_filled)?[0], percent: 0 };
+    Some(Choice::single(text!(lang, "choice-free-disk"), Kind::Fail, Command::Machine(command)))
 }
 
 fn register(view: &ClusterView, lang: Lang) -> Option<Choice> {

@@ -10,7 +10,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::text;
 
-use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, Standing};
+use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, Space, Standing};
 use crate::state::gauges::Series;
 use crate::state::links::LinkFault;
 use crate::state::marks::StoreMark;
@@ -65,6 +65,9 @@ pub(super) enum Finding {
     Recovering,
     NoMajority { count: usize, region: RegionId },
     NoLeader { count: usize, region: RegionId },
+    NoSpace { count: usize },
+    DiskFull(StoreId),
+    LowSpace(StoreId),
     Gap,
     PdSilent,
     Unregistered(StoreId),
@@ -101,6 +104,9 @@ impl Verdict {
             Finding::Recovering => text!(lang, "verdict-recovering"),
             Finding::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
             Finding::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
+            Finding::NoSpace { count } => text!(lang, "verdict-no-space", count),
+            Finding::DiskFull(store) => text!(lang, "verdict-disk-full", store),
+            Finding::LowSpace(store) => text!(lang, "verdict-low-space", store),
             Finding::Gap => text!(lang, "verdict-gap"),
             Finding::PdSilent => text!(lang, "verdict-pd-silent"),
             Finding::DeadLearners { tables, .. } => {
@@ -174,7 +180,10 @@ fn outage(view: &ClusterView) -> Option<Finding> {
     };
     Some(match matching(view, |row| !matrix.can_elect(row)) {
         Some((count, region)) => Finding::NoMajority { count, region },
-        None => Finding::NoLeader { count, region },
+        None => match matching(view, |row| matrix.lacks_space(row)) {
+            Some((count, _)) => Finding::NoSpace { count },
+            None => Finding::NoLeader { count, region },
+        },
     })
 }
 
@@ -189,6 +198,7 @@ fn degradation(view: &ClusterView) -> Option<Finding> {
         missing_tiflash,
         last_replica,
         unreported,
+        disks,
         few_replicas,
         members,
         stores,
@@ -226,6 +236,16 @@ fn missing_tiflash(view: &ClusterView) -> Option<Finding> {
 fn unregistered(view: &ClusterView) -> Option<Finding> {
     let mut running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
     Some(Finding::Unregistered(running.find(|lane| lane.standing == Standing::Unknown)?.store))
+}
+
+fn disks(view: &ClusterView) -> Option<Finding> {
+    let running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
+    let fullest = running.min_by_key(|lane| Reverse(lane.space))?;
+    match fullest.space {
+        Space::Enough => None,
+        Space::Low => Some(Finding::LowSpace(fullest.store)),
+        Space::Full => Some(Finding::DiskFull(fullest.store)),
+    }
 }
 
 fn last_replica(view: &ClusterView) -> Option<Finding> {

@@ -5,7 +5,7 @@ use sim::fault::Node;
 use sim::store::Engine;
 
 use super::{CacheEntry, Focus, Size};
-use crate::state::cluster_view::{Lane, Matrix, PlanProgress, Standing};
+use crate::state::cluster_view::{Lane, Matrix, PlanProgress, Space, Standing};
 use crate::state::links::LinkFault;
 use crate::state::marks::StoreMark;
 use crate::{ClusterView, EntityRef};
@@ -25,6 +25,10 @@ pub struct Column {
     pub is_running: bool,
     /// Their state in PD.
     pub standing: Standing,
+    /// The room on their disks.
+    pub space: Space,
+    /// How full the fullest of them is.
+    pub disk_percent: u64,
     /// The faults of their machines, the worst first.
     pub faults: Vec<StoreMark>,
     /// The worst fault of their links to PD.
@@ -96,7 +100,8 @@ fn cards(lanes: &[Lane], apart: &[StoreId], folding: Folding) -> Vec<Vec<usize>>
             Folding::All => true,
         };
         is_near
-            && (a.engine, a.process, a.standing) == (b.engine, b.process, b.standing)
+            && (a.engine, a.process, a.standing, a.space)
+                == (b.engine, b.process, b.standing, b.space)
             && !apart.contains(&a.store)
             && !apart.contains(&b.store)
     };
@@ -134,6 +139,8 @@ fn column(view: &ClusterView, card: &[usize], focus: &Focus) -> Column {
         host: shared(host),
         is_running: !first.is_stopped(),
         standing: first.standing,
+        space: first.space,
+        disk_percent: card.iter().map(|at| view.matrix.disk_percent[*at]).max().unwrap_or(0),
         faults,
         pd_link: stores.iter().filter_map(|store| view.matrix.link(*store, Node::Pd)).min(),
         owes_report: view.is_recovering()

@@ -21,6 +21,8 @@ pub struct Block {
     pub tables: Vec<(TableId, Rc<str>)>,
     /// Whether all their Regions accept writes, including those without a row here.
     pub accepts_writes: bool,
+    /// Whether at least one of them does.
+    pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
     /// Acknowledged writes that are lost.
@@ -109,6 +111,7 @@ impl Source<'_> {
         let rows: Vec<Row> = rows.collect();
         Block {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            accepts_some_writes: own.clone().any(|row| view.matrix.accepts_writes(row)),
             accepts_writes: !rows.is_empty() && own.all(|row| view.matrix.accepts_writes(row)),
             tiflash: wanted.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
             lost_writes: affected.map(|one| one.lost_writes).sum(),

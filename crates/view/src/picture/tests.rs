@@ -1,11 +1,13 @@
 //! Pictures of small and large clusters.
 
+use sim::command::MachineCommand;
 use sim::region::Key;
 use sim::traffic::Content;
 use sim::{Cluster, Command, Millis, RegionId, Release, Setup, StoreId, TableId};
 
 use super::*;
 use crate::Projector;
+use crate::guide::{Health, Verdict};
 use crate::state::project::testing::{region, two_tables};
 
 const PAGE: Size = Size { width: 660, height: 480 };
@@ -27,7 +29,7 @@ fn large() -> Setup {
     };
     setup.stores = (1..=40).map(store).collect();
     let one = |n: u64| {
-        let key = |n: u64| Key::record(TableId(1), n.try_into().expect("it is small"));
+        let key = |n: u64| Key::record(TableId(1), n);
         let stores = [1 + n % 13, 14 + n % 11, 25 + n % 16];
         region(100 + 10 * n, &stores, key(n), key(n + 1))
     };
@@ -147,5 +149,22 @@ fn targets_are_read_as_they_are_written() {
     }
     for text in ["", "stores:", "switch:-1", "peer:3", "pd:1"] {
         assert_eq!(Target::parse(text), None);
+    }
+}
+
+#[test]
+fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
+    let mut cluster = started(&two_tables());
+    for (store, health) in [(1, Health::Degraded), (2, Health::Unavailable)] {
+        let fill = MachineCommand::FillDisk { store: StoreId(store), percent: 100 };
+        cluster.apply(&Command::Machine(fill)).expect("the store exists");
+        let picture = picture(&cluster, &Focus::default(), PAGE);
+        let percents = picture.columns.iter().map(|column| column.disk_percent);
+        assert_eq!(percents.sum::<u64>(), 100 * store);
+        assert_ne!(
+            picture.blocks[0].accepts_writes,
+            cluster.refuses_writes_for_space(RegionId(10))
+        );
+        assert_eq!(Verdict::of(&Projector::default().project(&cluster)).health, health);
     }
 }

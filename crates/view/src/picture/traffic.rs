@@ -109,8 +109,8 @@ impl Traffic {
                 !on_edge(flight) || importance <= self::importance(flight.message.content)
             });
         }
-        let ahead = self.flights.iter().filter(|flight| on_edge(flight));
-        let (count, last) = (ahead.clone().count(), ahead.last());
+        let mut ahead = self.flights.iter().filter(|flight| on_edge(flight));
+        let (count, last) = (ahead.clone().count(), ahead.next_back());
         let is_next = |last: &Flight| {
             let continues = is_labeled && 1 < importance && count < LONGEST_EXCHANGE;
             last.message.to == message.from

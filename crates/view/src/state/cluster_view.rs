@@ -82,6 +82,9 @@ pub struct Matrix {
     pub arcs: Rc<[FailedResolves]>,
     /// The links that are cut, slow or lossy.
     pub links: Rc<[FaultyLink]>,
+    /// How full each lane's disk is. It is kept apart from the lanes, since every row is made
+    /// again when those change.
+    pub disk_percent: Rc<[u64]>,
     /// Whether some rows of a table belong to none of the Regions.
     pub has_gap: bool,
 }
@@ -101,6 +104,10 @@ pub struct Lane {
     pub process: Process,
     /// Whether its disk is lost.
     pub has_lost_disk: bool,
+    /// Whether its disk has room.
+    pub space: Space,
+    /// Whether `fill disk` has put other files there.
+    pub has_other_files: bool,
     /// What PD calls it.
     pub standing: Standing,
     /// What people did to its machine and links.
@@ -135,6 +142,17 @@ impl Lane {
     pub fn can_return(&self) -> bool {
         self.is_stopped() && self.standing != Standing::Known(StoreStatus::Tombstone)
     }
+}
+
+/// The room on a store's disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Space {
+    /// Nothing is held back for lack of it.
+    Enough,
+    /// The disk is past `low-space-ratio`, so PD places no replica there.
+    Low,
+    /// TiKV refuses writes.
+    Full,
 }
 
 /// A store's process.

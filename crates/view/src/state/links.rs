@@ -3,7 +3,7 @@
 use sim::fault::{Fault, Node};
 use sim::region::PeerRole;
 
-use crate::state::cluster_view::{Lane, Matrix, RegionRow, Shape};
+use crate::state::cluster_view::{Lane, Matrix, RegionRow, Shape, Space};
 use crate::state::marks::StoreMark;
 
 /// A link with a fault in at least one direction.
@@ -64,31 +64,43 @@ impl Matrix {
         at.ok().map(|at| self.links[at].fault)
     }
 
-    /// Whether the Region has a regular leader that reaches a majority of its voters. A leader
-    /// that has lost its majority keeps the role until its next quorum check.
+    /// Whether the Region has a regular leader that reaches a majority of voters with disk space.
+    /// A leader that has lost its majority keeps the role until its next quorum check.
     pub fn accepts_writes(&self, row: &RegionRow) -> bool {
+        self.leads_majority(row, Space::Low)
+    }
+
+    /// Whether only full disks keep the Region from accepting writes.
+    pub fn lacks_space(&self, row: &RegionRow) -> bool {
+        !self.accepts_writes(row) && self.leads_majority(row, Space::Full)
+    }
+
+    fn leads_majority(&self, row: &RegionRow, fullest: Space) -> bool {
         let is_stuck =
             |mark: &StoreMark| matches!(mark, StoreMark::Paused | StoreMark::HeldApplier);
         self.members(row).any(|(cell, lane)| {
             cell.shape == Shape::Leader
                 && !lane.marks.iter().any(is_stuck)
-                && self.reaches_majority(row, lane)
+                && self.reaches_majority(row, lane, fullest)
         })
     }
 
     /// Whether some running voter of the Region reaches a majority, and so could lead it.
     pub fn can_elect(&self, row: &RegionRow) -> bool {
         self.members(row).any(|(cell, lane)| {
-            cell.shape != Shape::Learner && cell.runs_on(lane) && self.reaches_majority(row, lane)
+            cell.shape != Shape::Learner
+                && cell.runs_on(lane)
+                && self.reaches_majority(row, lane, Space::Full)
         })
     }
 
-    fn reaches_majority(&self, row: &RegionRow, from: &Lane) -> bool {
+    fn reaches_majority(&self, row: &RegionRow, from: &Lane, fullest: Space) -> bool {
         [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter().all(|joint| {
             let (mut voters, mut reached) = (0, 0);
             for (cell, lane) in self.members(row) {
                 if cell.member.is_some_and(|peer| [PeerRole::Voter, joint].contains(&peer.role)) {
                     let answers = cell.runs_on(lane)
+                        && lane.space <= fullest
                         && !lane.marks.contains(&StoreMark::Paused)
                         && self.link(from.store, lane.store) != Some(LinkFault::Cut);
                     voters += 1;

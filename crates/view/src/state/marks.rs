@@ -6,6 +6,8 @@ use sim::fault::{Fault, Links, Node};
 /// What people did to a store's machine or links, for as long as it lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StoreMark {
+    /// The process was started, and serves nothing until it reaches PD.
+    WaitsForPd,
     /// The process stalls.
     Paused,
     /// No message passes on some link of it.

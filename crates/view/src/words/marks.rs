@@ -7,6 +7,7 @@ use crate::words::clock::roughly;
 /// What a store's mark means, with its size.
 pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
     let word = match mark {
+        StoreMark::WaitsForPd => "store-mark-waits",
         StoreMark::Paused => "store-mark-paused",
         StoreMark::Cut => "store-mark-cut",
         StoreMark::HeldApplier => "store-mark-apply-paused",
@@ -19,9 +20,11 @@ pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
         StoreMark::SlowDisk(ms) => format!("{word} (+{ms} ms)"),
         StoreMark::ClockOff(ms) if ms < 0 => format!("{word} (−{})", roughly(ms.unsigned_abs())),
         StoreMark::ClockOff(ms) => format!("{word} (+{})", roughly(ms.unsigned_abs())),
-        StoreMark::Paused | StoreMark::Cut | StoreMark::HeldApplier | StoreMark::Disturbed => {
-            word.to_owned()
-        }
+        StoreMark::WaitsForPd
+        | StoreMark::Paused
+        | StoreMark::Cut
+        | StoreMark::HeldApplier
+        | StoreMark::Disturbed => word.to_owned(),
     }
 }
 

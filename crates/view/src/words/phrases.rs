@@ -1,5 +1,6 @@
 //! Short texts with numbers in them.
 
+use commands::{Bound, Measure};
 use sim::ClientStats;
 use sim::Millis;
 use sim::clients::{RequestKind, RequestOutcome};
@@ -18,9 +19,12 @@ pub const ADDRESS_REFRESH_MS: u64 = 60_000;
 /// What a reader is asked to reach.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
-        AllLed, Available, Blacklisted, DeadPeers, Disconnected, FailedResolves, Healthy,
-        NoLearners, OrphanedResolveLoops, RecoveryFailed, RecoveryFinished, StoreIs,
+        AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves, Healthy,
+        NoLearners, OrphanedResolveLoops, RecoveryFailed, RecoveryFinished, Running, SplitBrain,
+        StoreIs, TiupFinished, Within, Writable,
     };
+    let list =
+        |ids: &[sim::StoreId]| lang.list(&Vec::from_iter(ids.iter().map(ToString::to_string)));
     match (condition, holds) {
         (Healthy(table), true) => text!(lang, "goal-healthy", table),
         (DeadPeers { at_least: 1 }, false) => lang.text("goal-no-dead-peer").to_owned(),
@@ -34,11 +38,13 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
             (None, true) => text!(lang, "goal-store-unknown", store),
             (None, false) => text!(lang, "goal-store-known", store),
         },
-        (Disconnected(stores), true) => {
-            let stores: Vec<String> = stores.iter().map(ToString::to_string).collect();
-            let stores = lang.list(&stores);
-            text!(lang, "goal-disconnected", stores)
-        }
+        (Disconnected(ids), true) => text!(lang, "goal-disconnected", stores = list(ids)),
+        (Running(ids), true) => text!(lang, "goal-running", stores = list(ids)),
+        (Down(ids), true) => text!(lang, "goal-down", stores = list(ids)),
+        (Writable(table), true) => text!(lang, "goal-writable", table),
+        (SplitBrain, true) => text!(lang, "goal-split-brain"),
+        (TiupFinished, true) => text!(lang, "goal-tiup"),
+        (Within(measure, bound), true) => bounded(measure, *bound, lang),
         (Available(table), true) => text!(lang, "goal-available", table),
         (NoLearners(table), true) => text!(lang, "goal-no-learners", table),
         (AllLed, true) => lang.text("goal-all-led").to_owned(),
@@ -53,6 +59,22 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (FailedResolves { at_least }, true) => text!(lang, "goal-lookups", count = at_least),
         (OrphanedResolveLoops { at_least }, true) => text!(lang, "goal-loops", count = at_least),
         (other, false) => text!(lang, "goal-not", goal = goal(other, true, lang)),
+    }
+}
+
+fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
+    let bound = match bound {
+        Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
+        Bound::AtMost(count) => text!(lang, "goal-at-most", count),
+        Bound::Exactly(count) => count.to_string(),
+    };
+    match measure {
+        Measure::Leaders(store) => text!(lang, "goal-leaders", store, bound),
+        Measure::Regions(store) => text!(lang, "goal-regions", store, bound),
+        Measure::Progress(table) => text!(lang, "goal-tiflash-progress", table, bound),
+        Measure::Disk(store) => text!(lang, "goal-disk", store, bound),
+        Measure::FailedWrites => text!(lang, "goal-failed-writes", bound),
+        Measure::LostWrites => text!(lang, "goal-lost-writes", bound),
     }
 }
 

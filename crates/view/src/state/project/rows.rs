@@ -3,17 +3,19 @@
 use sim::sorted::{SortedMap, SortedSet};
 use std::rc::Rc;
 
+use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
 use sim::pd::region_tree::RegionInfo;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
+use sim::store::Engine;
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 
 use super::{EventCounts, kept, kept_one};
 use crate::state::cluster_view::{
     AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
-    Shape, Standing, TableRow,
+    Shape, Space, Standing, TableRow,
 };
 use crate::state::links::FaultyLink;
 use crate::state::marks::{State, States, StoreMark};
@@ -29,7 +31,10 @@ pub(super) fn matrix(
     let rows = cache.rows(cluster, tables, &lanes);
     let arcs = kept(last.map(|matrix| &matrix.arcs), &arcs(cluster, tally));
     let links = kept(last.map(|matrix| &matrix.links), &FaultyLink::all(&cluster.faults()));
-    kept_one(last, Matrix { lanes, rows, arcs, links, has_gap: cache.has_gap })
+    let percent = |lane: &Lane| cluster.disk(lane.store).map_or(0, DiskSpace::used_percent);
+    let disk_percent =
+        kept(last.map(|matrix| &matrix.disk_percent), &Vec::from_iter(lanes.iter().map(percent)));
+    kept_one(last, Matrix { disk_percent, lanes, rows, arcs, links, has_gap: cache.has_gap })
 }
 
 /// Zone by zone, in the order of each zone's first store; TiKV before TiFlash.
@@ -55,7 +60,18 @@ fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
         Some(record) => Standing::Known(record.status(cluster.now())),
         None => Standing::Unknown,
     };
+    let is_full = cluster.disk(store.id()).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
+    let space = match store.meta().engine {
+        Engine::TiKv if is_full => Space::Full,
+        _ if is_full || cluster.pd().is_low_space(store.id()) => Space::Low,
+        Engine::TiKv | Engine::TiFlash => Space::Enough,
+    };
+    let waits = store.waits_for_pd().then_some(StoreMark::WaitsForPd);
     Lane {
+        space,
+        has_other_files: faults
+            .iter()
+            .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
         store: store.id(),
         engine: store.meta().engine,
         zone: store.meta().labels.get("zone").cloned().unwrap_or_default(),
@@ -63,7 +79,7 @@ fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
         process: if store.is_running() { Process::Running } else { Process::Stopped },
         has_lost_disk: store.has_lost_disk(),
         standing,
-        marks: StoreMark::of(store.id(), faults).into(),
+        marks: waits.into_iter().chain(StoreMark::of(store.id(), faults)).collect(),
     }
 }
 
