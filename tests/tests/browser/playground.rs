@@ -35,18 +35,23 @@ fn wait_for_learners(browser: &Browser, cluster: usize, mark: &str) -> Result<()
     browser.wait_until(&marks, || Ok(browser.execute(script, &[json!(marks)])? == 2))
 }
 
+/// On a phone, the pressed side of the switch is the cluster's heading.
+fn wait_for_heading(browser: &Browser, cluster: usize, release: &str, role: &str) -> Result<()> {
+    let heading = format!("#world-{cluster} h2, [data-testid=side-{cluster}][aria-pressed=true]");
+    wait_for_text(browser, &heading, role)?;
+    wait_for_text(browser, &format!(":is({heading}) :is(.release-choice > span, b)"), release)
+}
+
 fn shows_the_bug(browser: &Browser) -> Result<()> {
     watch_until(browser, "[data-testid=headline]", "in 8.5.2, stock never gets its TiFlash")?;
-    browser.find("#world-0 h2 [data-release='8.5.2']")?;
-    wait_for_text(browser, "#world-0 h2", "with the bug")?;
+    wait_for_heading(browser, 0, "8.5.2", "with the bug")?;
     wait_for_text(browser, "#world-0 .verdict", "dead learners block TiFlash for stock")?;
     wait_for_learners(browser, 0, "dead")
 }
 
 fn shows_the_fix(browser: &Browser) -> Result<()> {
     watch_until(browser, FIXED_STOCK, "100%")?;
-    browser.find("#world-1 h2 [data-release='8.5.8']")?;
-    wait_for_text(browser, "#world-1 h2", "with the fix")?;
+    wait_for_heading(browser, 1, "8.5.8", "with the fix")?;
     let verdict = text_of(browser, "#world-1 .verdict")?;
     ensure!(!verdict.contains("dead learners"), "8.5.8 says {verdict:?}");
     wait_for_learners(browser, 1, "learner")
