@@ -222,6 +222,7 @@ fn figures(browser: &Browser) -> Result<()> {
     let script = "const [ids] = arguments;
         const figure = id => `<p>Text.</p><p><a href='incidents/${id}.html'>
             <img src='pictures/${id}-1.svg' width='700' height='420' alt='${id}'></a></p>`;
+        document.documentElement.style.scrollBehavior = 'auto';
         document.body.innerHTML = ids.map(figure).join('');
         document.head.append(Object.assign(document.createElement('script'), { src: 'embed.js' }));
         const painted = view => new Promise(done => view.requestAnimationFrame(() => {
