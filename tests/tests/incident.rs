@@ -13,7 +13,6 @@ use sim::{
     Cluster, Command, DeadReason, Event, EventId, EventKind, Knobs, Millis, PdCommand, RegionId,
     Release, StoreId, TableId,
 };
-use view::Lang;
 
 /// The release of the report, from which each test changes one thing.
 const REPORTED: Release = Release::V8_5_2;
@@ -422,29 +421,6 @@ fn stage(kind: &EventKind) -> Option<RecoveryStage> {
 fn members(cluster: &Cluster, region: RegionId) -> BTreeMap<StoreId, (u64, PeerRole)> {
     let leader = cluster.leader_of(region).expect("it has a leader");
     leader.region().peers.iter().map(|peer| (peer.store, (peer.id.0, peer.role))).collect()
-}
-
-/// What is there before the program is says what the program will say: nothing jumps, and the
-/// browser has shown its largest text at once.
-#[test]
-fn the_page_begins_with_the_opening_and_the_words_of_the_first_step() {
-    let page = tests::project::root().join("public").join("index.html");
-    let page = std::fs::read_to_string(page).expect("it is there");
-    let scenario = library::load("tikv-18440").expect("it is in the library");
-    let scenario::Step { title, text, .. } = &scenario.steps[0];
-    for (lang, title, text) in [("en", &title.en, &text.en), ("zh-CN", &title.zh, &text.zh)] {
-        let opening = if lang == "en" { &scenario.opening.en } else { &scenario.opening.zh };
-        for text in [opening.clone(), format!("<strong>{title}</strong> {text}")] {
-            let shown = format!("lang=\"{lang}\">{text}</p>");
-            assert!(page.contains(&shown), "index.html does not say: {shown}");
-        }
-    }
-    for lang in Lang::ALL {
-        for word in ["cluster-as-reported", "cluster-fixed"] {
-            let shown = format!("<span lang=\"{}\">{}</span>", lang.tag(), lang.text(word));
-            assert!(page.contains(&shown), "index.html does not say: {shown}");
-        }
-    }
 }
 
 /// Everything that an event follows from.

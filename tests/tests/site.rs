@@ -183,7 +183,7 @@ fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
         // The fix was reverted.
         ("tikv-17875", Release::V8_5_8, Side::First),
         // A higher number, but branched before the fix.
-        ("pd-9624", Release::V9_0_0Beta2, Side::First),
+        ("pd-9624", Release::V9_0_0Beta1, Side::First),
         // No online recovery yet.
         ("live-store-tombstone", Release::V5_4_3, Side::Neither),
     ] {

@@ -41,7 +41,6 @@ cure-load-on = Let the clients write again
 cure-add-stores = Scale out: add store { $stores }
 cure-metrics = See the metrics of the address lookups
 cure-wait-until = Wait until this holds: { $goal }
-site-lab = Lab
 site-causes = Why it came to this
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, tried on { $release }

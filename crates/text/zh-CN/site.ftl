@@ -38,7 +38,6 @@ cure-load-on = 恢复客户端写入
 cure-add-stores = 扩容：增加 store { $stores }
 cure-metrics = 查看地址解析的监控指标
 cure-wait-until = 等到满足此条件：{ $goal }
-site-lab = 实验室
 site-causes = 为什么会这样
 site-cures = 现在可以怎么做（在 { $release } 上模拟）
 site-prevention = 如何提前避免（已在 { $release } 上验证）

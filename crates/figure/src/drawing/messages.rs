@@ -21,7 +21,11 @@ pub(super) fn draw(pen: &Pen<'_>, moving: Option<&[Dot]>) -> Html {
             labels.push(ring("p-ring p-message", x, y, 0.85 * pen.em, dot.progress));
         }
         if let Some(text) = label(pen, dot) {
-            let area = pen.pill_area(x, y, &text);
+            // Low arcs would carry the label across the marks.
+            let opened =
+                pen.picture.opened.as_ref().filter(|_| matches!(dot.route, Route::Arc(..)));
+            let lowest = opened.map_or(y, |opened| opened.row.band.top - 0.6 * pen.em);
+            let area = pen.pill_area(x, y.min(lowest), &text);
             if taken.iter().all(|(other, said)| !area.overlaps(*other) && *said != dot.content) {
                 taken.push((area, dot.content));
                 labels.push(pen.pill(tone, area, &text));

@@ -154,7 +154,12 @@ fn targets_are_read_as_they_are_written() {
 
 #[test]
 fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
-    let mut cluster = started(&two_tables());
+    // Keys without a Region would make the cluster unavailable by themselves.
+    let mut setup = two_tables();
+    setup.regions[0].region.start = Key::default();
+    setup.regions[2].region.start = Key::table_prefix(TableId(2));
+    setup.regions[2].region.end = Key::default();
+    let mut cluster = started(&setup);
     for (store, health) in [(1, Health::Degraded), (2, Health::Unavailable)] {
         let fill = MachineCommand::FillDisk { store: StoreId(store), percent: 100 };
         cluster.apply(&Command::Machine(fill)).expect("the store exists");
