@@ -178,7 +178,7 @@ fn an_upgrade_after_a_store_was_deleted_succeeds() {
     let (succeeded, output) = program(
         "console",
         "scenario own-cluster\n\nrun\n    cluster 8.5.2\n    until 0s\n",
-        &typed,
+        &format!("{typed}wait until tiup finished\ntiup cluster audit\n"),
     );
     assert!(succeeded && output.contains("Upgraded cluster successfully"), "{output}");
     let (succeeded, output) = program("run", &case("upgrade-after-delete.scn"), "");

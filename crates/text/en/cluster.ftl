@@ -607,10 +607,6 @@ clients-writes = writes: { $counts }
 clients-reads = reads: { $counts }
 clients-succeeded = { $count } succeeded
 clients-queries = TiFlash queries: { $answered } succeeded, { $refused } failed
-operators = { $count ->
-    [one] { $count } operator
-   *[other] { $count } operators
-}
 replicas-deferred = → { $count } deferred
 log-repeats = … repeats every { $interval } ({ $more } more)
 resolver-retry = retry { $seconds }s
@@ -880,9 +876,11 @@ refused-limit = RegionScope does not simulate { $excess }
 refused-tiup-busy = too many TiUP commands are running already
 refused-wrong-file = { $file } is a file for another command
 refused-not-in-release = “{ $what }” needs v{ $since } or later
-refused-not-simulated = RegionScope does not simulate { $what }
 refused-too-many-rules = RegionScope simulates at most { $most } custom placement rules
 refused-overfull = the disk of store { $store } cannot be more than 100% full
+refused-pd-member = RegionScope does not simulate the removal of a PD member
+refused-tiflash-voters = RegionScope does not simulate voters on TiFlash stores
+refused-engine-label = RegionScope does not simulate a change of the label engine
 instead-within-limits = This is a limit of the simulation, not of TiKV. It applies to the size that the cluster would grow to.
 instead-write-file = Files exist only in the simulation. Paste a here-document, or write one in a line: `echo -e 'tikv_servers:\n- host: 10.0.1.9' > scale-out.yml`.
 instead-use = Name the table with its database, or select one with USE first.

@@ -51,7 +51,9 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
             let path = path.strip_prefix(root()).unwrap_or(&path);
             format!("{}:{line}", path.display())
         };
-        let uses = calls(&source, "text!(").chain(calls(&source, ".text("));
+        // `Lang::text` takes only a key. With more arguments, it is the picture's `Pen::text`.
+        let plain = calls(&source, ".text(").filter(|(_, _, given)| given.is_empty());
+        let uses = calls(&source, "text!(").chain(plain);
         for (at, key, given) in uses {
             match messages.get(key) {
                 None => faults.push(format!("{}: English has no {key}", place(at))),
@@ -72,7 +74,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 25] = [
+const NOT_OURS: [&str; 34] = [
     // What the real tools print and log.
     "view/src/tools/answer/",
     "view/src/tools/log",
@@ -81,8 +83,14 @@ const NOT_OURS: [&str; 25] = [
     "commands/src/pd_config.rs",
     "commands/src/queries.rs",
     "commands/src/recovery.rs",
+    "commands/src/rules.rs",
+    "commands/src/schedulers.rs",
+    "commands/src/store_config.rs",
     "commands/src/tiup.rs",
     "plan/src/progress.rs",
+    "sim/src/cluster/tiup/steps.rs",
+    "sim/src/pd/rule_commands.rs",
+    "sim/src/pd/rules.rs",
     "sim/src/pd/steps.rs",
     "sim/src/pd/unsafe_recovery/",
     "sim/src/proto/policy.rs",
@@ -90,10 +98,13 @@ const NOT_OURS: [&str; 25] = [
     "sim/src/tikv/raftstore/",
     // Refusals: mostly the tools' answers. The page shows them as they are.
     "sim/src/base/limits.rs",
+    "sim/src/proto/config_fault.rs",
     "sim/src/proto/fault.rs",
     "sim/src/proto/refusal.rs",
+    "sim/src/proto/tiup.rs",
     // The words of a command.
     "commands/src/waits.rs",
+    "scenario/src/file/check.rs",
     "scenario/src/migration/phrases.rs",
     // Errors of the build and the command line, which are in English.
     "site/src/assets.rs",

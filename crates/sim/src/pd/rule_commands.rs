@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::Pd;
 use crate::base::ids::{EventId, Millis};
 use crate::base::limits::Limit;
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
 use crate::proto::refusal::Refusal;
 
@@ -72,7 +72,7 @@ impl Pd {
         } else if !has_store && !self.stores.is_empty() {
             format!("rule '{id}' from rule group '{group}' can not match any store")
         } else if rule.role != RuleRole::Learner && rule.allows_tiflash() {
-            return Err(ConfigFault::NotSimulated("voters on TiFlash stores").into());
+            return Err(ConfigFault::NotSimulated(Unsupported::TiflashVoters).into());
         } else {
             return Limit::RuleCount.check(*count).map_err(Refusal::Limit);
         };

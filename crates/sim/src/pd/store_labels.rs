@@ -6,7 +6,7 @@ use crate::base::ids::{EventId, Millis, StoreId};
 use crate::base::release::{PdCommands, RestartLabels};
 use crate::base::sorted::SortedMap;
 use crate::base::store::StoreMeta;
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::setting::LabelChange;
 
 type Labels = SortedMap<String, String>;
@@ -39,7 +39,7 @@ impl Pd {
         // `StoreMeta` keeps the engine apart from the other labels.
         match labels.remove("engine").unwrap_or_default() == meta.label("engine") {
             true => Ok(labels),
-            false => Err(ConfigFault::NotSimulated("a change of the label `engine`")),
+            false => Err(ConfigFault::NotSimulated(Unsupported::EngineLabel)),
         }
     }
 

@@ -49,9 +49,20 @@ pub enum ConfigFault {
         since: &'static str,
     },
     /// PD accepts this, but the simulation does not follow what comes of it.
-    NotSimulated(&'static str),
+    NotSimulated(Unsupported),
     /// More than [`MAX_CUSTOM_RULES`].
     TooManyRules,
+}
+
+/// A change that the simulation does not follow.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unsupported {
+    /// The removal of a PD member.
+    PdMember,
+    /// Voters on TiFlash stores.
+    TiflashVoters,
+    /// A change of the label `engine`.
+    EngineLabel,
 }
 
 impl ConfigFault {
@@ -138,7 +149,14 @@ impl fmt::Display for ConfigFault {
             ),
             Self::NoRoute => f.write_str("404 page not found"),
             Self::NotInRelease { what, since } => write!(f, "`{what}` needs v{since} or later"),
-            Self::NotSimulated(what) => write!(f, "RegionScope does not simulate {what}"),
+            Self::NotSimulated(what) => {
+                let what = match what {
+                    Unsupported::PdMember => "the removal of a PD member",
+                    Unsupported::TiflashVoters => "voters on TiFlash stores",
+                    Unsupported::EngineLabel => "a change of the label engine",
+                };
+                write!(f, "RegionScope does not simulate {what}")
+            }
             Self::TooManyRules => {
                 write!(f, "RegionScope simulates at most {MAX_CUSTOM_RULES} custom placement rules")
             }

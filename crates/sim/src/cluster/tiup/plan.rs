@@ -7,7 +7,7 @@ use crate::base::ids::{SECOND, StoreId};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::cluster::Cluster;
 use crate::proto::command::{Command, PdCommand};
-use crate::proto::config_fault::ConfigFault;
+use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{
     NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, TiupFault, is_pd,
@@ -88,7 +88,7 @@ impl Cluster {
                 [vec![Step::Install(*release)], self.plan_rolling(&nodes, true, *rolling)?].concat()
             }
             TiupAction::ScaleIn { .. } if with_pd => {
-                return Err(ConfigFault::NotSimulated("the removal of a PD member").into());
+                return Err(ConfigFault::NotSimulated(Unsupported::PdMember).into());
             }
             TiupAction::ScaleIn { force } => self.plan_scale_in(&nodes, &all, *force)?,
             TiupAction::ScaleOut(new) => self.plan_scale_out(new, &all)?,

@@ -2,7 +2,7 @@
 //! the reader's language where this program itself has to say something.
 
 use commands::Problem;
-use sim::config_fault::ConfigFault;
+use sim::config_fault::{ConfigFault, Unsupported};
 use sim::fault::{FaultRefusal, Node};
 use sim::refusal::{PdFault, StartFault};
 use sim::tiup::TiupFault;
@@ -64,7 +64,11 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Config(ConfigFault::NotInRelease { what, since }) => {
             text!(lang, "refused-not-in-release", what, since)
         }
-        R::Config(ConfigFault::NotSimulated(what)) => text!(lang, "refused-not-simulated", what),
+        R::Config(ConfigFault::NotSimulated(what)) => match what {
+            Unsupported::PdMember => lang.text("refused-pd-member").to_owned(),
+            Unsupported::TiflashVoters => lang.text("refused-tiflash-voters").to_owned(),
+            Unsupported::EngineLabel => lang.text("refused-engine-label").to_owned(),
+        },
         R::Config(ConfigFault::TooManyRules) => {
             text!(lang, "refused-too-many-rules", most = sim::limits::MAX_CUSTOM_RULES)
         }
