@@ -33,6 +33,8 @@ pub enum Finding {
     DeadPeer,
     /// A region has more voters than the rules ask for, and the one that will never answer stays.
     DeadSurplusVoter,
+    /// A member on a store without a record stays, because PD does not send its removal.
+    RemovalNotSent,
     /// A store that is alive is never dialled again, since PD once did not know it.
     BlacklistedLiveStore,
     /// A store that is alive is never dialled again, since it once was a Tombstone.
@@ -93,6 +95,7 @@ impl Finding {
             Finding::DeadAfterFailedRecovery => "dead learner after a failed recovery",
             Finding::DeadPeer => "dead peer",
             Finding::DeadSurplusVoter => "dead surplus voter",
+            Finding::RemovalNotSent => "removal of a lost peer not sent",
             Finding::BlacklistedLiveStore => "running store blacklisted",
             Finding::BuriedStoreReturned => "returned store blacklisted",
             Finding::RecoveryNeededRestart => "recovery needed a restart",
@@ -171,11 +174,23 @@ pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
     found
 }
 
+/// Whether the Region's running operator is one that PD did not send.
+fn is_removal_unsent(cluster: &Cluster, broken: &Broken) -> bool {
+    let operator = broken.region.and_then(|region| cluster.pd().operator(region));
+    operator.is_some_and(|operator| {
+        cluster.events().iter().any(|event| {
+            matches!(event.kind, EventKind::OperatorNotSent { .. })
+                && event.causes.contains(&operator.created_by)
+        })
+    })
+}
+
 fn finding_of(broken: &Broken, cluster: &Cluster) -> Finding {
     match broken.invariant {
         Invariant::NoDeadPeers if was_repaired_by_operator(cluster, broken.region) => {
             Finding::OperatorDuringRecovery
         }
+        Invariant::NoDeadPeers if is_removal_unsent(cluster, broken) => Finding::RemovalNotSent,
         Invariant::NoDeadPeers if has_dead_surplus_voter(cluster, broken.region) => {
             Finding::DeadSurplusVoter
         }

@@ -3,7 +3,9 @@
 //! it about ([`super::finding`]), never by its seed.
 
 use sim::Knobs;
-use sim::release::{FailedStoresFrom, ForcedCommit, LearnersOnDemotion, NotFound, OrphanedPeers};
+use sim::release::{
+    FailedStoresFrom, ForcedCommit, LearnersOnDemotion, LostPeerRemoval, NotFound, OrphanedPeers,
+};
 
 use super::finding::Finding;
 
@@ -44,7 +46,7 @@ impl Evidence {
 }
 
 /// Every finding that is no defect of this program.
-pub const KNOWN_LIMITS: [KnownLimit; 19] = [
+pub const KNOWN_LIMITS: [KnownLimit; 20] = [
     KnownLimit {
         finding: Finding::TikvCtlMisused,
         applies: |_| true,
@@ -60,6 +62,14 @@ pub const KNOWN_LIMITS: [KnownLimit; 19] = [
         source: "pd: unsafe_recovery_controller.go, TombstoneTiFlashLearner",
         sentence: "A recovery that fails after it has destroyed a TiFlash learner leaves it a \
                    member of its region, on a live store that refuses it.",
+    },
+    KnownLimit {
+        finding: Finding::RemovalNotSent,
+        applies: |knobs| knobs.lost_peer_removal != LostPeerRemoval::AtOnce,
+        evidence: Evidence::Reported,
+        source: "pd#5279",
+        sentence: "PD sends the removal of a peer on a store without a record only in answer to a \
+                   Region heartbeat, and the operator times out before the next one.",
     },
     KnownLimit {
         finding: Finding::DeadSurplusVoter,
