@@ -8,12 +8,13 @@ use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
-use sim::{Cluster, DeadReason, RegionId, StoreId};
+use sim::{Cluster, DeadReason, EventKind, RegionId, StoreId};
 use view::guide::{
     Allowed, Awaited, Bar, Choice, Health, Kind, Sentence, Suggestion, Verdict, continues, fitting,
 };
 use view::picture::{Detail, Focus, Mark, Picture, Size, compose};
 use view::state::cluster_view::Standing;
+use view::why::WhyGraph;
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// A run with the views that the screen would show.
@@ -127,6 +128,45 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
     }
 }
 
+#[test]
+fn an_election_is_traced_to_the_failure_of_the_previous_leader() {
+    for line in ["stop store 1", "restart store 1", "pause store 1", "cut 1 2,5,502,503,pd"] {
+        let mut visit = Visit::of(library::PLAYGROUND);
+        let before = visit.cluster(0).events().len();
+        visit.enter(line);
+        let is_elected = (0..120).any(|_| {
+            visit.wait(SECOND / 2);
+            visit.sentence(0).contains("won the election")
+        });
+        assert!(is_elected, "{line}");
+        let events = visit.cluster(0).events();
+        let why = Sentence::of(&visit.views[0], events, Lang::En).why;
+        let election = why.and_then(|why| why.answer(events)).expect("it has an answer");
+        let root = WhyGraph::of(events, election).chain(events).pop().expect("it has a root");
+        let kind = &events[root.0 as usize].kind;
+        let is_command = matches!(kind, EventKind::Commanded(_));
+        assert!(is_command && before <= root.0 as usize, "{line}: {kind:?}");
+    }
+}
+
+#[test]
+fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    (0..2).for_each(|_| drop(visit.follow()));
+    visit.suggestion();
+    visit.wait(10 * SECOND);
+    assert_eq!(visit.verdicts(), [BLOCKED, "degraded: only 1 TiFlash store for 2 replicas"]);
+    visit.follow();
+    let mut seen = Vec::new();
+    for _ in 0..120 {
+        seen.push(visit.verdicts());
+        visit.wait(SECOND / 2);
+    }
+    seen.dedup();
+    let is_coming = |world: usize| seen.iter().any(|both| both[world].contains("on its way"));
+    assert!(!is_coming(0) && is_coming(1), "{seen:?}");
+}
+
 fn at_the_bug() -> Visit {
     let mut visit = Visit::of(library::PLAYGROUND);
     (0..3).for_each(|_| drop(visit.follow()));
@@ -139,7 +179,7 @@ fn further_suggestions_show_the_lookup_loop_and_the_cures() {
     let mut visit = at_the_bug();
     for (label, verdict, sentence) in [
         ("Add 2 TiKV stores", BLOCKED, "still listed"),
-        ("Make PD lose its records", BLOCKED, "logs an error each time"),
+        ("As in the incident: lose PD's records", BLOCKED, "logs an error each time"),
         ("Remove the dead learners", "cannot look up store 502", "until it is restarted"),
         ("Restart", HEALTHY, "no store is looking one up"),
     ] {

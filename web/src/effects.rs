@@ -17,7 +17,7 @@ pub(crate) mod storage;
 pub(crate) mod screen;
 
 pub(crate) use overlays::{
-    Focus, Gesture, Gestures, has_command_key, on_gesture, place, point_above, reveal, select_part,
+    Focus, Gesture, Gestures, has_command_key, on_gesture, place, reveal, select_part,
 };
 
 use crate::model::Theme;

@@ -4,6 +4,8 @@
 addEventListener("DOMContentLoaded", () => {
   /** After this time the frame is shown even if it is not ready, because it says what went wrong. */
   const PATIENCE_MS = 10_000;
+  /** A narrower frame has no room for a headline, or for "Back" beside its time bar. */
+  const NARROW_PX = 640;
   const story = document.querySelector("article.story");
   const bar = story?.querySelector(".detour");
   if (!(story instanceof HTMLElement && bar instanceof HTMLElement)) return;
@@ -34,7 +36,20 @@ addEventListener("DOMContentLoaded", () => {
     }
     return url.href;
   };
+  /** Tells the frame where the step has its picture, and how much room the button "Back" needs. */
+  const align = () => {
+    // A sandboxed story cannot reach into its frame, which then keeps the layout of an embed.
+    const root = live?.frame.contentDocument?.documentElement;
+    const picture = [...story.querySelectorAll(".now .half .picture")].find((it) => it.clientWidth);
+    if (!live || !root || !(picture instanceof SVGSVGElement)) return;
+    const { top, width } = live.frame.getBoundingClientRect();
+    for (const it of [root, live.frame]) it.toggleAttribute("data-aligned", NARROW_PX <= width);
+    root.style.setProperty("--picture-top", `${(picture.getScreenCTM()?.f ?? top) - top}px`);
+    root.style.setProperty("--back-width", `${back.clientWidth}px`);
+    root.style.setProperty("--back-height", `${bar.clientHeight}px`);
+  };
   const reveal = () => {
+    align();
     story.dataset.detour = "shown";
     live?.frame.focus({ preventScroll: true });
   };
@@ -57,6 +72,7 @@ addEventListener("DOMContentLoaded", () => {
     // In a frame of this name, the keys of a presentation remote send "back".
     frame.name = "stage";
     live = { frame, opener, timer: setTimeout(reveal, PATIENCE_MS) };
+    frame.addEventListener("load", align);
     bar.before(frame);
     bar.hidden = false;
     status.textContent = bar.dataset.loading ?? "";
@@ -81,6 +97,7 @@ addEventListener("DOMContentLoaded", () => {
   });
   story.addEventListener("step", stop);
   back.addEventListener("click", stop);
+  addEventListener("resize", align);
   // The key that returns must not also turn the page, so this listener captures it.
   addEventListener("keydown", (event) => {
     if (!live || !["Escape", "PageUp", "PageDown"].includes(event.key)) return;

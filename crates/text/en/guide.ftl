@@ -27,11 +27,17 @@ verdict-recovering = unsafe recovery is running
 verdict-pd-silent = PD does not respond
 verdict-dead-learners = dead learners block TiFlash for { $tables }
 verdict-tiflash = TiFlash replica missing for { $tables }
+verdict-tiflash-few-stores = { $count ->
+    [one] only { $count } TiFlash store for { $wanted } replicas
+   *[other] only { $count } TiFlash stores for { $wanted } replicas
+}
+verdict-tiflash-no-store = no TiFlash store is in service
+verdict-tiflash-coming = TiFlash replica on its way for { $tables }
 verdict-tiflash-partial = TiFlash replicas incomplete for { $tables }
 verdict-few-replicas = only { $count } of { $wanted } TiKV replicas left
 verdict-dead-members = { $count ->
-    [one] { $count } dead member is still listed
-   *[other] { $count } dead members are still listed
+    [one] { $count } dead replica is still listed
+   *[other] { $count } dead replicas are still listed
 }
 verdict-store = store { $store } is out of service
 verdict-offline = store { $store } is being scaled in (Offline)
@@ -60,8 +66,8 @@ guide-stores = { $count ->
 outcome-recovering = PD rebuilds the Regions from what is left
 outcome-no-majority = without a majority, Regions accept no writes
 outcome-electing = writes wait for new leaders
-outcome-lookups = dead members cause endless address lookups
-outcome-orphaned = no dead member is left, but the lookups go on
+outcome-lookups = dead replicas still cause endless lookups
+outcome-orphaned = no dead replica is left, but the lookups go on
 outcome-pd = nothing is repaired until PD answers again
 outcome-blocked = { $tables } never gets its TiFlash replica
 outcome-dead-learners = writes are back, but dead learners remain
@@ -79,6 +85,7 @@ did-add = { $count ->
 }
 did-lose-disk = Disk of { $store } lost
 did-lose-records = PD lost its records
+did-lose-records-restart = PD records lost, stores restarted
 did-lose-pd-leader = PD leader lost
 did-cut = Links cut
 did-network = Network changed
@@ -89,8 +96,8 @@ did-write = One write
 did-scale-in = Scale-in of { $store }
 did-split = Region split
 did-remove = { $count ->
-    [one] Removal of a member
-   *[other] Removal of { $count } members
+    [one] Removal of a replica
+   *[other] Removal of { $count } replicas
 }
 did-lead = Leader transfer
 did-command = Command run
@@ -100,41 +107,42 @@ did-differ = Releases differ
 
 now-healthy = Each row is a Region: a range of a table. Its leader takes every write and copies it to the followers.
 now-healthy-tiflash = Each row is a Region: a range of a table. Its leader copies writes to followers, which vote, and learners, which do not.
-now-repaired = Every Region has all its replicas again, and no dead member is left.
-now-no-lookups = No Region lists a member on a lost store, and no store is looking one up.
+now-repaired = Every Region has all its replicas again, and no dead replica is left.
+now-no-lookups = No Region lists a replica on a lost store, and no store is looking one up.
 now-event = { $event }.
 now-elected = Store { $store } won the election in Region { $region }: a majority of the voters made it the leader.
 now-new-replica = Region { $region } has a new, empty replica on store { $store }. The leader sends it a snapshot of the data.
 now-snapshot = A snapshot filled the replica of Region { $region } on store { $store }. From here on, it follows the leader's log.
-now-removed = Region { $region } no longer lists a member on store { $store }.
+now-removed = Region { $region } no longer lists a replica on store { $store }.
 now-started = Store { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
 now-disconnected = PD has not heard from store { $store } for 20 seconds. It waits for max-store-down-time before it replaces replicas.
 now-down = Store { $store } is Down. PD replaces each of its replicas if another store can take it.
-now-forgotten = PD is back without its records of the stores. Only stores that restart register again.
+now-tombstone = Store { $store } is now a Tombstone: PD has removed it from the cluster for good.
+now-forgotten = PD has lost its store records. Stores must restart to register again, and address lookups for lost stores will fail.
 now-appended = The leader on store { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
 now-committed = A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 now-no-majority = A write or an election needs most of a Region's voters, and too few can be reached. Learners have no vote.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Without PD, Raft goes on, but nothing is repaired. A real TiDB would also lack timestamps for transactions.
-now-collect = PD gives up the failed stores, and asks the others which replicas they have and how long their logs are.
+now-collect = PD marks the failed stores as Tombstone (removed for good), and asks the others which replicas they have.
 now-destroy = Some TiFlash learners have a newer log than any voter that is left. They cannot lead, so recovery destroys them.
 now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
-now-demote = The forced leaders take the vote from the failed members. The survivors are then a majority again.
+now-demote = The forced leaders take the vote from the failed replicas. The survivors are then a majority again.
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
 now-recovery-failed = Unsafe recovery failed, and Regions still have no majority.
-now-learners-left = Recovery destroyed the learners of { $tables } on store { $store }, but left them in the Regions' lists of members.
+now-learners-left = Recovery destroyed the learners of { $tables } on store { $store }, but their Regions still list them.
 now-learners-block = The destroyed learners of { $tables } are still listed on store { $store }. That store is up, so PD keeps them and adds none.
-now-learners-removed = The destroyed learners are no longer members. But { $table } wants more TiFlash replicas than there are TiFlash stores.
-now-tiflash-back = The destroyed learners were taken off the lists of members, so PD could add new ones. TiFlash is back.
+now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
+now-tiflash-back = The destroyed learners are no longer listed, so PD could add new ones. TiFlash is back.
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags: leaders report to PD, and TiDB polls.
 now-tiflash-no-store = Too few TiFlash stores are up for the replicas that { $table } asks for.
 now-tiflash-held = The change of the TiFlash replicas waits until { $table } passes its health check.
 now-store-out = Store { $store } is out of service. Every Region still has a majority of its voters, so writes go on.
 now-offline = Store { $store } is being scaled in. It becomes a Tombstone once PD has moved all its replicas to other stores.
 now-unregistered = Store { $store } runs, but PD has no record of it and cannot give out its address. A restart registers it again.
-now-replacing = Some Regions lack a replica or list a dead member. PD repairs them one by one, where its rules allow it.
+now-replacing = Some Regions lack a replica or list a dead one. PD repairs them one by one, where its rules allow it.
 now-few-stores = Writes work, but too few TiKV stores are left: each replica of a Region needs a store of its own.
 now-cut = No message passes a cut link. Every leader still reaches a majority, so writes go on.
 now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
@@ -166,6 +174,7 @@ choice-add = { $count ->
    *[other] Add { $count } { $engine } stores
 }
 choice-lose-records = Make PD lose its records
+choice-lose-records-suggested = As in the incident: lose PD's records
 choice-remove-learners = Remove the dead learners
 choice-write = Write a row
 choice-isolate = Isolate from the network
@@ -173,7 +182,7 @@ choice-lose-disk = Lose the disk
 choice-scale-in = Scale in
 choice-cancel-scale-in = Cancel the scale-in
 choice-split = Split Region { $region }
-choice-remove = Remove this member
+choice-remove = Remove this replica
 choice-lead = Make it the leader
 bar-fail = Fail something
 bar-recovery = Unsafe recovery
@@ -197,10 +206,10 @@ guide-cached = Store { $from } keeps the address of store { $to } for 60 seconds
 awaited-pd = PD has a leader in { $time }
 awaited-recovery = Recovery is running
 awaited-election = Waiting for elections
-awaited-disconnected = Store { $store } is Disconnected in { $time }
+awaited-disconnected = { $time } until PD marks store { $store } Disconnected
 awaited-replicas = Waiting for replicas
 awaited-reports = Waiting for Region reports
-awaited-down = Store { $store } is Down in { $time }
+awaited-down = { $time } until PD marks store { $store } Down
 pace-skip = Skip
 pace-skip-minute = Skip 1 min
 pace-slowed = Slow motion
@@ -221,8 +230,8 @@ goal-store-known = PD has a record of store { $store }
 goal-recovery-failed = Unsafe recovery has failed
 goal-blacklisted = Store { $by } has stopped looking up store { $store }
 goal-dead-peers = { $count ->
-    [one] At least { $count } dead member is listed
-   *[other] At least { $count } dead members are listed
+    [one] At least { $count } dead replica is listed
+   *[other] At least { $count } dead replicas are listed
 }
 goal-lookups = { $count ->
     [one] At least { $count } address lookup has failed

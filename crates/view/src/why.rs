@@ -2,6 +2,7 @@
 //! events of a run form a graph by their recorded causes; the walk prefers events that matter.
 
 mod about;
+mod election;
 mod path;
 mod question;
 mod scope;
@@ -36,6 +37,12 @@ impl WhyGraph {
         let root = graph.add_node(event);
         let mut nodes = SortedMap::from([(event, root)]);
         let mut open = vec![event];
+        if let Some(failure) = election::failure_before(events, event) {
+            let node = graph.add_node(failure);
+            graph.add_edge(root, node, cost(events, failure, 0));
+            nodes.insert(failure, node);
+            open = vec![failure];
+        }
         while let Some(effect) = open.pop() {
             let from = nodes[&effect];
             let causes = &events[index(effect)].causes;

@@ -77,8 +77,8 @@ fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>>
     let mut faults = [overlaps(&ink), overlaps(&areas(browser, BLOCKS)?)].concat();
     let outside = ink.iter().filter(|(_, area)| area[0] < -1.0 || window[2] + 1.0 < area[2]);
     faults.extend(outside.map(|(name, _)| format!("{name:?} leaves the window")));
-    // The lab gives part of the screen to its instruments.
-    if browser.count("[data-testid=instruments]")? == 0 {
+    // In a small window, the lab's instruments take their room from the picture.
+    if 1280.0 <= window[2] || browser.count("[data-testid=instruments]")? == 0 {
         let size = |area| shared(area, window).iter().product::<f64>();
         let pictures = areas(browser, ".screen svg.picture")?;
         let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);

@@ -79,8 +79,7 @@ impl Component for MenuBox {
         let shown = Some((menu.name.clone(), menu.items.len()));
         if self.placed != shown {
             self.placed = shown;
-            let above = || effects::point_above(menu.place.button.as_ref()?, "menu-box");
-            effects::place("menu-box", self.opened, menu.place.at.or_else(above));
+            effects::place("menu-box", self.opened, menu.place.at, menu.place.button.as_deref());
             effects::focus("menu");
         }
         effects::reveal(&item_id(menu.active));

@@ -5,9 +5,10 @@ use view::export::share::link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::sends;
+use super::world::{name, release_name};
 use crate::effects::share as files;
 use crate::model::share::{AddressMsg, Export, SHARE, Share, ShareMsg};
-use crate::model::{Model, Msg};
+use crate::model::{Mode, Model, Msg};
 
 /// The button that opens the dialog.
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
@@ -136,13 +137,13 @@ fn exports(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="segments" role="group" aria-label={lang.text("share-world")}>
                     { for (0..worlds).map(|world| {
                         let chosen = world == model.share.world.min(worlds - 1);
-                        let letter = ["A", "B", "C", "D"][world % 4];
                         html! {
                             <button type="button" aria-pressed={chosen.to_string()}
                                 class={classes!(chosen.then_some("on"))}
                                 data-testid={format!("export-world-{world}")}
                                 onclick={sends(send, Msg::Share(ShareMsg::World(world)))}>
-                                { letter }
+                                if model.mode == Mode::Lab { { name(world) }{ " " } }
+                                { release_name(model, world) }
                             </button>
                         }
                     }) }

@@ -32,8 +32,8 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
                 <rect class="rail" x="0" y="15" width="1000" height="4" />
                 <rect class="past" x="0" y="15" width={done} height="4" />
+                { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
                 if model.mode == Mode::Lab {
-                    { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
                     { for model.branch_rows().iter().map(|row| fork(row, timeline)) }
                     { for timeline.marks().iter().map(|mark| tick(mark, timeline)) }
                     { for bookmarks.iter().map(|bookmark| flag(bookmark, timeline)) }

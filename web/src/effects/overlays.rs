@@ -157,9 +157,17 @@ fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
     }
 }
 
-/// Puts a box where it was asked for, or where its thing is, and all of it into the window. Its
+/// The distance between a menu and the point that was clicked, which keeps a mark there visible.
+const CLEARANCE_PX: i32 = 24;
+
+/// Puts a box beside a point, above a button or beside its entity, and within the window. Its
 /// style sheet has the last word: on a phone it lies at the bottom.
-pub(crate) fn place(id: &str, thing: Option<EntityRef>, at: Option<(i32, i32)>) {
+pub(crate) fn place(
+    id: &str,
+    thing: Option<EntityRef>,
+    at: Option<(i32, i32)>,
+    button: Option<&str>,
+) {
     let (Some(element), Some(window)) = (element(id), web_sys::window()) else { return };
     let Some(placed) = element.dyn_ref::<HtmlElement>() else { return };
     let size = |value: Result<wasm_bindgen::JsValue, _>| {
@@ -168,8 +176,16 @@ pub(crate) fn place(id: &str, thing: Option<EntityRef>, at: Option<(i32, i32)>) 
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let (w, h) = (placed.offset_width(), placed.offset_height());
     let middle = ((width - w) / 2, (height - h) / 2);
-    let near = || thing.map_or_else(|| above_opener(h), |it| point_of(&Target::Entity(it)));
-    let (x, y) = at.or_else(near).unwrap_or(middle);
+    let clear = |at: i32, length: i32, room: i32| match at + CLEARANCE_PX + length + 8 <= room {
+        true => at + CLEARANCE_PX,
+        false => at - CLEARANCE_PX - length,
+    };
+    let beside = |(x, y)| (clear(x, w, width), clear(y, h, height));
+    let near = || match thing {
+        Some(entity) => point_of(&Target::Entity(entity)).map(beside),
+        None => above("held-open", h),
+    };
+    let (x, y) = at.map(beside).or_else(|| above(button?, h)).or_else(near).unwrap_or(middle);
     let x = x.min(width - w - 8).max(8);
     let y = y.min(height - h - 8).max(8);
     for (name, value) in [("--x", x), ("--y", y)] {
@@ -177,9 +193,9 @@ pub(crate) fn place(id: &str, thing: Option<EntityRef>, at: Option<(i32, i32)>) 
     }
 }
 
-/// What concerns no one thing belongs to the button that opens it: above that, for a box so high.
-fn above_opener(height: i32) -> Option<(i32, i32)> {
-    let button = element("held-open")?.get_bounding_client_rect();
+/// The point at which a box of this height ends just above a button.
+fn above(button: &str, height: i32) -> Option<(i32, i32)> {
+    let button = element(button)?.get_bounding_client_rect();
     Some((button.x() as i32, button.y() as i32 - height - 6))
 }
 
@@ -259,11 +275,4 @@ pub(crate) fn reveal(id: &str) {
 pub(crate) fn has_command_key() -> bool {
     let platform = web_sys::window().and_then(|window| window.navigator().platform().ok());
     platform.is_some_and(|name| name.starts_with("Mac") || name.starts_with("iP"))
-}
-
-/// The point at which a box ends just above a button.
-pub(crate) fn point_above(button: &str, id: &str) -> Option<(i32, i32)> {
-    let button = element(button)?.get_bounding_client_rect();
-    let height = element(id)?.get_bounding_client_rect().height();
-    Some((button.x() as i32, (button.y() - height) as i32 - 6))
 }

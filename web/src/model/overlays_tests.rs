@@ -129,7 +129,7 @@ fn a_menu_is_walked_by_arrows_and_by_the_letters_of_its_items() {
     send(&mut model, MenuMsg::Type("l".to_owned()));
     assert_eq!(active(&model), "Slow down disk writes…");
     send(&mut model, MenuMsg::Type("c".to_owned()));
-    assert_eq!(active(&model), "Clear the faults on its links");
+    assert_eq!(active(&model), "Change the capacity of the disk…");
     send(&mut model, MenuMsg::Close);
     assert_eq!(model.overlays.menu, None);
 }

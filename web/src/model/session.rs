@@ -28,6 +28,8 @@ const SLICE_ITEMS: usize = 150;
 const RECORD_EVERY_MS: u64 = 1_000;
 /// In a quiet stretch views are this far apart, and ever further: what only repeats needs few.
 const RECORD_QUIET_EVERY_MS: std::ops::RangeInclusive<u64> = 5_000..=600_000;
+/// The playground is watched in real time, so its time line shortens only what is quiet for longer.
+const TO_SCALE_MS: u64 = 60_000;
 /// Of a quiet stretch there is a view each time it has grown by this part of its length.
 const QUIET_PART: u64 = 16;
 
@@ -287,7 +289,10 @@ impl Session {
         if std::mem::take(&mut self.is_passing) {
             self.timeline.drop_newest();
         }
-        let stretch = if self.is_quiet() { Stretch::Quiet } else { Stretch::Eventful };
+        let is_to_scale =
+            self.run.scenario().warm_up().is_some() && now <= self.noticed_at.after(TO_SCALE_MS);
+        let stretch =
+            if self.is_quiet() && !is_to_scale { Stretch::Quiet } else { Stretch::Eventful };
         self.timeline.record(now, worlds, stretch);
         for (log, world) in self.logs.iter_mut().zip(self.run.worlds()) {
             log.read(world.cluster.events(), &world.cluster.knobs());

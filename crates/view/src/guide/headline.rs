@@ -14,7 +14,10 @@ use crate::{ClusterView, Lang};
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare commands share a label")]
 pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Option<String> {
     if commands.contains(&&Command::Pd(PdCommand::RecoverPd)) {
-        return Some(text!(lang, "did-lose-records"));
+        return Some(match commands.last()? {
+            Command::Machine(MachineCommand::Restart(_)) => text!(lang, "did-lose-records-restart"),
+            _ => text!(lang, "did-lose-records"),
+        });
     }
     let name = |ids: &[StoreId]| stores_name(view, ids, lang);
     Some(match commands.last()? {

@@ -88,6 +88,9 @@ fn news(view: &ClusterView, event: &Event, lang: Lang) -> Option<String> {
         E::StoreStatusChanged { store, to: StoreStatus::Down, .. } => {
             text!(lang, "now-down", store)
         }
+        E::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
+            text!(lang, "now-tombstone", store)
+        }
         E::StoreForgotten(_) => text!(lang, "now-forgotten"),
         E::StoreStatusChanged { .. }
         | E::StorePanicked { .. }

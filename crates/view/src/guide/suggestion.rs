@@ -141,7 +141,8 @@ fn lose_records(view: &ClusterView, lang: Lang) -> Option<Choice> {
         let mut members = view.matrix.members(row);
         members.any(|(_, lane)| lane.standing == Standing::Known(StoreStatus::Tombstone))
     });
-    choice::lose_records(view, lang).filter(|_| is_listed)
+    let choice = choice::lose_records(view, lang).filter(|_| is_listed)?;
+    Some(Choice { label: text!(lang, "choice-lose-records-suggested"), ..choice })
 }
 
 fn end_lookups(view: &ClusterView, lang: Lang) -> Option<Choice> {

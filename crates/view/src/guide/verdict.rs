@@ -10,7 +10,8 @@ use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::text;
 
-use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, Space, Standing};
+use super::choice::usable;
+use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, Space, Standing, TableRow};
 use crate::state::gauges::Series;
 use crate::state::links::LinkFault;
 use crate::state::marks::StoreMark;
@@ -72,7 +73,7 @@ pub(super) enum Finding {
     PdSilent,
     Unregistered(StoreId),
     DeadLearners { tables: Vec<Rc<str>>, region: RegionId, store: StoreId },
-    TiflashMissing { tables: Vec<Rc<str>>, first: TableId, is_partial: bool },
+    TiflashMissing { tables: Vec<Rc<str>>, first: TableId, shortage: Shortage },
     FewReplicas { count: u64, wanted: u64 },
     DeadMembers { count: usize },
     Offline(StoreId),
@@ -82,6 +83,15 @@ pub(super) enum Finding {
     Lookups { from: StoreId, to: StoreId },
     Unreported { count: usize },
     None,
+}
+
+/// What is known about TiFlash replicas that are not ready.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Shortage {
+    FewStores { count: u64, wanted: u64 },
+    Coming,
+    Partial,
+    Missing,
 }
 
 impl Verdict {
@@ -112,11 +122,17 @@ impl Verdict {
             Finding::DeadLearners { tables, .. } => {
                 text!(lang, "verdict-dead-learners", tables = table_names(tables, lang))
             }
-            Finding::TiflashMissing { tables, is_partial: true, .. } => {
-                text!(lang, "verdict-tiflash-partial", tables = table_names(tables, lang))
-            }
-            Finding::TiflashMissing { tables, .. } => {
-                text!(lang, "verdict-tiflash", tables = table_names(tables, lang))
+            Finding::TiflashMissing { tables, shortage, .. } => {
+                let tables = table_names(tables, lang);
+                match shortage {
+                    Shortage::FewStores { count: 0, .. } => text!(lang, "verdict-tiflash-no-store"),
+                    Shortage::FewStores { count, wanted } => {
+                        text!(lang, "verdict-tiflash-few-stores", count, wanted)
+                    }
+                    Shortage::Coming => text!(lang, "verdict-tiflash-coming", tables),
+                    Shortage::Partial => text!(lang, "verdict-tiflash-partial", tables),
+                    Shortage::Missing => text!(lang, "verdict-tiflash", tables),
+                }
             }
             Finding::FewReplicas { count, wanted } => {
                 text!(lang, "verdict-few-replicas", count, wanted)
@@ -228,9 +244,34 @@ fn blocked_tiflash(view: &ClusterView) -> Option<Finding> {
 fn missing_tiflash(view: &ClusterView) -> Option<Finding> {
     let missing = view.tables.iter().filter(|table| table.is_wanted() && !table.is_ready());
     let first = missing.clone().next()?.id;
-    let is_partial = missing.clone().all(|table| 0 < table.progress_bp);
+    let count = usable(view, Engine::TiFlash);
+    let wanted = missing.clone().map(|table| table.replica_count).min()?;
+    let shortage = if count < wanted {
+        Shortage::FewStores { count, wanted }
+    } else if missing.clone().all(|table| is_coming(view, table)) {
+        Shortage::Coming
+    } else if missing.clone().all(|table| 0 < table.progress_bp) {
+        Shortage::Partial
+    } else {
+        Shortage::Missing
+    };
     let tables = missing.map(|table| table.name.clone()).collect();
-    Some(Finding::TiflashMissing { tables, first, is_partial })
+    Some(Finding::TiflashMissing { tables, first, shortage })
+}
+
+/// Whether each Region that counts as short of a TiFlash replica is getting it, or already has it.
+fn is_coming(view: &ClusterView, table: &TableRow) -> bool {
+    let is_served = |row: &Rc<RegionRow>| {
+        let has_operator = view.pd.operators.iter().any(|operator| operator.region == row.region);
+        let learners = view.matrix.members(row).filter(|(cell, lane)| {
+            let is_working = has_operator || cell.condition == Condition::Well;
+            lane.engine == Engine::TiFlash && !lane.is_stopped() && is_working
+        });
+        table.replica_count <= learners.count() as u64
+    };
+    let mut short =
+        view.matrix.rows.iter().filter(|row| row.short && row.table_id == Some(table.id));
+    table.held.is_none() && short.all(is_served)
 }
 
 fn unregistered(view: &ClusterView) -> Option<Finding> {

@@ -54,7 +54,7 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     assert!(model.guide.headline.contains("simulator"));
     let seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
     assert!(seen.len() < 600, "{} tenths of a second", seen.len());
-    for stage in ["gives up", "destroys them", "forces the survivor", "take the vote"] {
+    for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(20 <= seen.iter().filter(|it| it.contains(stage)).count(), "{stage}");
     }
     let headline = "Replicas set to 1: in 8.5.2, stock never gets its TiFlash replica.";
@@ -135,7 +135,8 @@ fn a_refusal_appears_at_the_click() {
     send(&mut model, MenuMsg::Choose(None).into());
     let menu = model.overlays.menu.expect("PD does not answer");
     let refused = menu.note.and_then(|note| note.refused).map(|(line, _)| line);
-    assert_eq!((menu.place.at, refused.as_deref()), (Some((7, 9)), Some("pd-ctl store delete 1")));
+    let line = "tiup cluster scale-in regionscope -N 10.0.1.1:20160";
+    assert_eq!((menu.place.at, refused.as_deref()), (Some((7, 9)), Some(line)));
 }
 
 #[test]
