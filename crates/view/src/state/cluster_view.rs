@@ -6,6 +6,7 @@
 //! would make every part differ from moment to moment.
 
 use sim::sorted::SortedSet;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
@@ -539,14 +540,10 @@ impl Matrix {
 
 /// The rows of two worlds in which something to be seen differs.
 pub fn differing_rows(a: &Matrix, b: &Matrix) -> SortedSet<RegionId> {
-    let mut differing = SortedSet::new();
-    for row in a.rows.iter() {
-        let same = b.row(row.region).is_some_and(|other| look_alike(row, other));
-        if !same {
-            differing.insert(row.region);
-        }
-    }
-    differing
+    let others = BTreeMap::from_iter(b.rows.iter().map(|row| (row.region, row)));
+    let is_same =
+        |row: &Rc<RegionRow>| others.get(&row.region).is_some_and(|other| look_alike(row, other));
+    a.rows.iter().filter(|row| !is_same(row)).map(|row| row.region).collect()
 }
 
 /// Whether two rows have the same members in the same condition; who leads may differ.
@@ -557,5 +554,8 @@ fn look_alike(a: &Rc<RegionRow>, b: &Rc<RegionRow>) -> bool {
     let looks = |cell: &Cell| (cell.member.map(|peer| peer.role), cell.condition.is_dead());
     a.short == b.short
         && a.cells.len() == b.cells.len()
-        && a.cells.iter().zip(b.cells.iter()).all(|(a, b)| looks(a) == looks(b))
+        && a.occupied
+            .iter()
+            .chain(&*b.occupied)
+            .all(|at| looks(&a.cells[*at]) == looks(&b.cells[*at]))
 }
