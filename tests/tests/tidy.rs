@@ -52,14 +52,15 @@ const REPLACED: [(&str, &str); 21] = [
 ];
 
 /// The layers of the simulation, and which of the others each may import.
-const LAYERS: [(&str, &[&str]); 7] = [
+const LAYERS: [(&str, &[&str]); 8] = [
     ("base", &[]),
     ("proto", &["base"]),
     ("world", &["base", "proto"]),
     ("pd", &["base", "proto"]),
     ("tikv", &["base", "proto", "world"]),
     ("tidb", &["base", "proto", "world", "pd", "tikv"]),
-    ("cluster", &["base", "proto", "world", "pd", "tikv", "tidb"]),
+    ("diagnosis", &["base", "proto", "pd"]),
+    ("cluster", &["base", "proto", "world", "pd", "tikv", "tidb", "diagnosis"]),
 ];
 
 /// The folders whose runs must be the same everywhere.

@@ -8,7 +8,7 @@ use yew::{Html, html};
 pub fn verdict(verdict: &Verdict, lang: Lang) -> Html {
     html! {
         <p class="verdict" data-verdict={verdict.health.name()}>
-            <strong>{ verdict.health.text(lang) }</strong>
+            <strong>{ view::guide::health_text(verdict.health, lang) }</strong>
             { format!(" · {}", verdict.finding(lang)) }
             if let Some(losses) = verdict.losses(lang) {
                 { " " }<span class="verdict-loss">{ format!("· {losses}") }</span>

@@ -84,6 +84,7 @@
 //! - [`pd`]: Placement Driver;
 //! - `tikv`: a store with its peers, and the client of their messages;
 //! - [`tidb`]: tables, their TiFlash replicas, and clients;
+//! - [`diagnosis`]: the rules that judge a cluster, simulated or real;
 //! - `cluster`: all of them together.
 
 mod base;
@@ -92,6 +93,7 @@ mod world;
 pub mod pd;
 mod tikv;
 pub mod tidb;
+pub mod diagnosis;
 mod cluster;
 
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};

@@ -74,7 +74,9 @@ impl Lang {
             ($folder:literal) => {
                 concat!(
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/diagnosis.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),
+                    include_str!(concat!("../", $folder, "/findings.ftl")),
                     include_str!(concat!("../", $folder, "/guide.ftl")),
                     include_str!(concat!("../", $folder, "/health.ftl")),
                     include_str!(concat!("../", $folder, "/lab.ftl")),

@@ -137,7 +137,11 @@ fn announcement(model: &Model) -> String {
         let is_paused = !model.playback.clock.is_playing();
         let finding =
             if is_paused { format!("{}. ", verdict.finding(lang)) } else { String::new() };
-        format!("{}: {}. {finding}", release_name(model, index), verdict.health.text(lang))
+        format!(
+            "{}: {}. {finding}",
+            release_name(model, index),
+            view::guide::health_text(verdict.health, lang)
+        )
     };
     (0..model.frame.worlds.len()).map(sentence).collect()
 }

@@ -185,7 +185,11 @@ fn outcome(row: &BranchRow, model: &Model) -> Html {
         .iter()
         .map(|view| {
             let verdict = Verdict::of(view);
-            format!("{} · {}", verdict.health.text(lang), verdict.finding(lang))
+            format!(
+                "{} · {}",
+                view::guide::health_text(verdict.health, lang),
+                verdict.finding(lang)
+            )
         })
         .enumerate();
     html! {

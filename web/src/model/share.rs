@@ -263,7 +263,7 @@ impl Model {
         let panel = |(world, picture): (usize, _)| {
             let release = self.runs.shown.knobs()[world].0;
             let release = release.map_or(lang.text("release-custom"), sim::Release::name);
-            let health = Verdict::of(self.world(world)).health.text(lang);
+            let health = view::guide::health_text(Verdict::of(self.world(world)).health, lang);
             let heading = format!("TiKV {release} · {health}");
             Panel { heading, picture: Rc::new(picture), sentence: String::new() }
         };

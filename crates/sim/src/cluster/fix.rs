@@ -8,9 +8,9 @@ use super::Cluster;
 use crate::base::ids::{RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::PdCommands;
-use crate::base::release::{FailedStoresFrom, OnlineRecovery};
 use crate::base::sorted::SortedSet;
 use crate::base::store::{StoreState, StoreStatus};
+use crate::diagnosis::recovery::{Recovery, RecoveryStep};
 use crate::pd::stores::StoreRecord;
 use crate::proto::command::{AddOperator, Command, PdCommand, RecoveryOptions};
 use crate::proto::event::Subject;
@@ -141,6 +141,11 @@ impl Cluster {
     fn steps(&self, issues: &[HealthIssue], stores_return: bool) -> SortedSet<FixStep> {
         let mut steps = SortedSet::new();
         issues.iter().for_each(|issue| self.add_steps(issue, stores_return, &mut steps));
+        // `store delete` does not help a Region that has lost its majority with the store.
+        let deletes = |step: &FixStep| matches!(step, FixStep::Delete(_));
+        if steps.iter().any(deletes) && self.recovery_of_stopped().is_needed() {
+            steps.insert(FixStep::Recover);
+        }
         steps
     }
 
@@ -168,7 +173,8 @@ impl Cluster {
             HealthIssue::OfflineStoreAtRisk(store) => {
                 steps.insert(FixStep::CancelDelete(*store));
             }
-            HealthIssue::NoLeader { region, quorum_lost: false, .. } => {
+            HealthIssue::NoLeader { region, quorum_lost: false, .. }
+            | HealthIssue::CannotCommit(region) => {
                 self.enable_election(*region, steps);
             }
             HealthIssue::NoLeader { stopped, quorum_lost: true, .. } => {
@@ -274,9 +280,6 @@ impl Cluster {
         if step.is_some() || self.is_running(id) {
             return step;
         }
-        if !self.missing_voters().is_empty() {
-            return Some(FixStep::Recover);
-        }
         let state = self.pd.stores().get(&id).map(|record| record.state);
         (state == Some(StoreState::Up)).then_some(FixStep::Delete(id))
     }
@@ -328,40 +331,36 @@ impl Cluster {
         self.ctx.network.has_fault(store, Node::Pd).then_some(FixStep::Heal(store, Node::Pd))
     }
 
-    /// Unsafe recovery, or what it needs first. PD buries the stores that are named for good, and
-    /// waits for a report of each other one that it has on record, of TiFlash too: it fails at the
-    /// timeout if one is missing. PD: `unsafe_recovery_controller.go:RemoveFailedStores`.
+    /// The unsafe recovery that gives up every store that is stopped now.
+    pub fn recovery_of_stopped(&self) -> Recovery {
+        let snapshot = self.snapshot();
+        Recovery::of(&snapshot, &snapshot.failed_stores())
+    }
+
+    /// Unsafe recovery, or what it needs first. PD waits for a report of each store that it has in
+    /// service and that is not named, of TiFlash too: it fails at the timeout if one is missing.
+    /// PD: `unsafe_recovery_controller.go:RemoveFailedStores`.
     fn recover(&self, stores_return: bool) -> Vec<Command> {
-        let is_offered = self.ctx.knobs.online_recovery == OnlineRecovery::Staged;
-        if !is_offered || self.pd.recovery().stage().is_running() {
-            return Vec::new();
-        }
-        let in_service = || {
-            let records = self.pd.stores().values();
-            records.filter(|record| record.state != StoreState::Tombstone)
+        let is_unheard = |record: &&StoreRecord| {
+            record.state != StoreState::Tombstone
+                && (!self.is_running(record.meta.id) || record.is_disconnected(self.ctx.now))
         };
-        let runs = |record: &&StoreRecord| self.is_running(record.meta.id);
-        let is_heard =
-            |record: &&StoreRecord| runs(record) && !record.is_disconnected(self.ctx.now);
-        let unheard = in_service().filter(|record| !is_heard(record)).map(|record| record.meta.id);
+        let unheard = self.pd.stores().values().filter(is_unheard).map(|record| record.meta.id);
         let mut steps = SortedSet::new();
         steps.extend(unheard.filter_map(|store| self.bring_back(store, stores_return)));
-        if !steps.is_empty() {
+        if !steps.is_empty() && !self.pd.recovery().stage().is_running() {
             return reconnect(&steps, self.ctx.knobs.pd_commands);
         }
-        let failed = self.pd.stores().values().filter(|record| !runs(record));
-        let failed: Vec<StoreId> = failed.map(|record| record.meta.id).collect();
-        let has_record = |store: &StoreId| self.pd.stores().contains_key(store);
-        let is_forgotten = self.missing_voters().iter().any(|store| !has_record(store));
-        let auto_detect = failed.is_empty() || is_forgotten && in_service().all(|r| runs(&r));
-        if auto_detect && self.ctx.knobs.failed_stores_from == FailedStoresFrom::Command {
-            return Vec::new();
-        }
-        let stores = if auto_detect { Vec::new() } else { failed };
-        let options = RecoveryOptions::default();
-        let timeout_s = None;
-        let recover = PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options };
-        vec![Command::Pd(recover)]
+        let command = |step| {
+            let (stores, auto_detect) = match step {
+                RecoveryStep::CancelDelete(store) => return PdCommand::CancelDeleteStore(store),
+                RecoveryStep::RemoveFailedStores(stores) => (stores, false),
+                RecoveryStep::AutoDetect => (Vec::new(), true),
+            };
+            let options = RecoveryOptions::default();
+            PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s: None, options }
+        };
+        self.recovery_of_stopped().steps.into_iter().map(command).map(Command::Pd).collect()
     }
 
     /// A store that waits for PD is alive: it needs its links back, not a start or a recovery.

@@ -23,6 +23,7 @@ mod limits;
 mod lost_stores;
 mod merge_checker;
 pub mod operator;
+pub(crate) mod outlook;
 mod patrol;
 mod ranges;
 pub mod region_check;
@@ -77,7 +78,7 @@ use operator::{Occasion, Operator, Operators};
 use patrol::Patrol;
 use region_tree::{RegionInfo, RegionTree};
 use replication::Replication;
-use rules::RuleSet;
+pub use rules::RuleSet;
 use schedulers::Schedulers;
 use store_check::STORE_CHECK_MS;
 use stores::{IdAllocator, StoreRecord, StoreTable};
@@ -474,6 +475,11 @@ impl Pd {
     /// All placement rules in the order in which they are applied.
     pub fn rules(&self) -> &[Arc<Rule>] {
         self.rules.all()
+    }
+
+    /// The rules with the ranges in which they apply.
+    pub(crate) fn rule_set(&self) -> &RuleSet {
+        &self.rules
     }
 
     /// The rules for a region, in order; `None` if it would have to be split first.

@@ -16,7 +16,7 @@ pub(super) const DEFAULT_MAX_REPLICAS: u64 = 3;
 /// The rules in the order in which they are applied, and for each range of keys those that hold
 /// there.
 #[derive(Clone, Debug)]
-pub(super) struct RuleSet {
+pub struct RuleSet {
     rules: Vec<Arc<Rule>>,
     ranges: Vec<RuleRange>,
     /// Configured groups, which outlast their rules. A group with rules is as these have it.
@@ -35,7 +35,7 @@ struct RuleRange {
 
 impl RuleSet {
     /// These rules, of which one has to cover each key.
-    pub(super) fn new(rules: Vec<Rule>) -> RuleSet {
+    pub fn new(rules: Vec<Rule>) -> RuleSet {
         let config = rules.iter().find(|rule| rule.is_default()).cloned();
         // TiDB configures this group when it starts, before it has any rule.
         let tiflash = Rule::tiflash(TableId(0), 0, None).group;
@@ -50,7 +50,7 @@ impl RuleSet {
     }
 
     /// All rules in the order in which they are applied.
-    pub(super) fn all(&self) -> &[Arc<Rule>] {
+    pub fn all(&self) -> &[Arc<Rule>] {
         &self.rules
     }
 
@@ -199,10 +199,25 @@ impl RuleSet {
         (!is_across).then(|| self.ranges[next - 1].rules.as_slice())
     }
 
+    /// The rules for a key, in order.
+    pub fn at(&self, key: &Key) -> &[Arc<Rule>] {
+        &self.ranges[self.place_of(key)].rules
+    }
+
+    /// The first key from which on the same rules hold as for this one.
+    pub(crate) fn start_at(&self, key: &Key) -> &Key {
+        &self.ranges[self.place_of(key)].start
+    }
+
+    /// The first range begins at the first key, so every key is in one.
+    fn place_of(&self, key: &Key) -> usize {
+        self.ranges.partition_point(|range| range.start <= *key) - 1
+    }
+
     /// Where rules begin or end inside a region. PD: `RuleManager.GetSplitKeys`.
-    pub(super) fn edges_inside(&self, region: &Region) -> Vec<Key> {
-        let edges = self.ranges.iter().map(|range| &range.start);
-        edges.filter(|edge| region.start < **edge && region.contains(edge)).cloned().collect()
+    pub(crate) fn edges_inside(&self, region: &Region) -> Vec<Key> {
+        let edges = self.ranges[self.place_of(&region.start) + 1..].iter().map(|it| &it.start);
+        edges.take_while(|edge| region.contains(edge)).cloned().collect()
     }
 
     /// Whether places matter to some rule.

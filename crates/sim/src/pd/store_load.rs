@@ -43,16 +43,22 @@ impl Score {
     }
 }
 
+/// Whether PD takes a disk with so many Regions for low on space. `ratio` is `low-space-ratio` in
+/// thousandths. PD: `IsLowSpace`.
+pub fn is_low_space(space: DiskSpace, ratio: u64, regions: impl FnOnce() -> u64) -> bool {
+    let DiskSpace { capacity_mib, available_mib, .. } = space;
+    available_mib.saturating_mul(ONE) < capacity_mib.saturating_mul(ONE.saturating_sub(ratio))
+        && (available_mib <= INITIAL_MIN_MIB || FEW_REGIONS <= regions())
+}
+
 impl StoreRecord {
-    /// Whether the rule checker gives the store no more peers. PD: `IsLowSpace`.
+    /// Whether the rule checker gives the store no more peers.
     pub(super) fn is_low_space(
         &self,
         regions: impl FnOnce() -> u64,
         config: &ScheduleConfig,
     ) -> bool {
-        let DiskSpace { capacity_mib, available_mib, .. } = self.space;
-        available_mib * ONE < capacity_mib * (ONE - config.low_space_ratio)
-            && (available_mib <= INITIAL_MIN_MIB || FEW_REGIONS <= regions())
+        is_low_space(self.space, config.low_space_ratio, regions)
     }
 
     /// The leader score with so many leaders. PD: `LeaderScore`, for the policy "count".

@@ -128,7 +128,7 @@ pub(super) fn distance_of(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta])
 /// Whether the rule's isolation level, if it has one, allows the store beside the others: it has
 /// to differ from each in some label down to that level. Without others PD takes none.
 /// PD: `isolationFilter`.
-fn is_isolated(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta]) -> bool {
+pub(super) fn is_isolated(store: &StoreMeta, rule: &Rule, beside: &[&StoreMeta]) -> bool {
     let labels = &rule.location_labels;
     if labels.is_empty() || rule.isolation_level.is_empty() {
         return true;

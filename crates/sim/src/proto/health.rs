@@ -30,6 +30,8 @@ pub enum HealthIssue {
         /// Whether those that do run are too few to elect a leader.
         quorum_lost: bool,
     },
+    /// The region's leader cannot commit: it hangs, leads by force, or reaches no majority.
+    CannotCommit(RegionId),
     /// PD's cache does not have the region: its leader has not reported yet.
     UnknownToPd(RegionId),
     /// PD refuses the heartbeats of a region: it has read another one from its storage, of a newer
@@ -113,6 +115,7 @@ impl HealthIssue {
     pub fn region(&self) -> Option<RegionId> {
         match self {
             HealthIssue::NoLeader { region, .. }
+            | HealthIssue::CannotCommit(region)
             | HealthIssue::UnknownToPd(region)
             | HealthIssue::RefusedByPd { region, .. }
             | HealthIssue::Disagreement { region, .. }
@@ -150,6 +153,7 @@ impl HealthIssue {
             | HealthIssue::OfflineStoreAtRisk(store) => Some(*store),
             HealthIssue::PdSilent
             | HealthIssue::NoLeader { .. }
+            | HealthIssue::CannotCommit(_)
             | HealthIssue::UnknownToPd(_)
             | HealthIssue::RefusedByPd { .. }
             | HealthIssue::RowsWithoutRegion
@@ -163,7 +167,9 @@ impl HealthIssue {
     pub(crate) fn cause(&self, events: &EventLog) -> Option<EventId> {
         match self {
             HealthIssue::PdSilent => events.latest(Subject::PdLeader),
-            HealthIssue::NoLeader { region, .. } => events.latest(Subject::Leader(*region)),
+            HealthIssue::NoLeader { region, .. } | HealthIssue::CannotCommit(region) => {
+                events.latest(Subject::Leader(*region))
+            }
             HealthIssue::UnknownToPd(_)
             | HealthIssue::RowsWithoutRegion
             | HealthIssue::RecoveryRuns(_) => events.latest(Subject::Recovery),

@@ -109,7 +109,7 @@ fn outcome(view: &ClusterView, verdict: &Verdict, lang: Lang) -> (Rank, String) 
         (Rank::Electing, text!(lang, "outcome-electing"))
     } else if *finding == Finding::PdSilent {
         (Rank::Outage, text!(lang, "outcome-pd"))
-    } else if matches!(finding, Finding::Gap | Finding::NoSpace { .. } | Finding::Unregistered(_)) {
+    } else if verdict.health == Health::Unavailable || matches!(finding, Finding::Unregistered(_)) {
         (Rank::Outage, verdict.finding(lang))
     } else if loops && view.headline.dead_peers == 0 {
         (Rank::Lookups, text!(lang, "outcome-orphaned"))

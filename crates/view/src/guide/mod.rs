@@ -20,5 +20,5 @@ pub use fitting::{fitting, fitting_group};
 pub use headline::{Judged, action_label, headline};
 pub use sentence::Sentence;
 pub use suggestion::Suggestion;
-pub use verdict::{Health, Verdict};
+pub use verdict::{Health, Verdict, health_text};
 pub use write::Write;

@@ -175,6 +175,7 @@ fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
             asking(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
         }
         Finding::Unreported { .. } => plain(text!(lang, "now-unreported")),
+        Finding::Other(code) => plain(crate::words::findings::meaning(*code, lang).to_owned()),
         Finding::None => {
             let lanes = &view.matrix.lanes;
             plain(if lanes.iter().any(|lane| lane.standing == Standing::Unknown) {

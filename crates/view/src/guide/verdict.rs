@@ -1,51 +1,29 @@
-//! One verdict per cluster, with its leading finding. It applies the rules of the health check to
-//! a recorded view, and also counts failures that PD has not noticed yet.
+//! The verdict on a cluster in words, with the finding that it leads with. The rules of the
+//! diagnosis have judged the cluster; here their first finding gets the details that it is told
+//! with.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use sim::region::PeerRole;
-use sim::sorted::SortedSet;
-use sim::store::{Engine, StoreStatus};
+use sim::diagnosis::Code;
+pub use sim::diagnosis::Health;
+use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::choice::usable;
-use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, Space, Standing, TableRow};
-use crate::state::gauges::Series;
-use crate::state::links::LinkFault;
-use crate::state::marks::StoreMark;
+use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, TableRow};
+use crate::state::findings::FindingRow;
 use crate::{ClusterView, Lang};
 
-/// How a cluster is doing, the best first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Health {
-    /// There is no finding.
-    Healthy,
-    /// Every Region accepts writes, but something needs attention.
-    Degraded,
-    /// Some rows cannot be written.
-    Unavailable,
-}
-
-impl Health {
-    /// The value of the attribute `data-verdict`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Health::Healthy => "healthy",
-            Health::Degraded => "degraded",
-            Health::Unavailable => "unavailable",
-        }
-    }
-
-    /// The word on the screen.
-    pub fn text(self, lang: Lang) -> &'static str {
-        lang.text(match self {
-            Health::Healthy => "verdict-healthy",
-            Health::Degraded => "verdict-degraded",
-            Health::Unavailable => "verdict-unavailable",
-        })
-    }
+/// A verdict as the word on the screen.
+pub fn health_text(health: Health, lang: Lang) -> &'static str {
+    lang.text(match health {
+        Health::Healthy => "verdict-healthy",
+        Health::Unknown => "verdict-unknown",
+        Health::Degraded => "verdict-degraded",
+        Health::Unavailable => "verdict-unavailable",
+    })
 }
 
 /// The verdict on a cluster at one moment.
@@ -60,7 +38,7 @@ pub struct Verdict {
     pub(super) leading: Finding,
 }
 
-/// What is wrong. `region` and `store` name the first case.
+/// The leading finding. `region` and `store` name its first case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
     Recovering,
@@ -82,6 +60,7 @@ pub(super) enum Finding {
     Behind { count: usize },
     Lookups { from: StoreId, to: StoreId },
     Unreported { count: usize },
+    Other(Code),
     None,
 }
 
@@ -95,15 +74,18 @@ pub(super) enum Shortage {
 }
 
 impl Verdict {
-    /// Judges a cluster, in time proportional to the number of its peers.
+    /// The verdict on a view.
     pub fn of(view: &ClusterView) -> Verdict {
-        let (health, leading) = match (outage(view), view.is_recovering()) {
-            (Some(_), true) => (Health::Unavailable, Finding::Recovering),
-            (Some(finding), false) => (Health::Unavailable, finding),
-            (None, true) => (Health::Degraded, Finding::Recovering),
-            (None, false) => degradation(view)
-                .map_or((Health::Healthy, Finding::None), |finding| (Health::Degraded, finding)),
-        };
+        let findings = &view.findings;
+        // Of the findings that leave a cluster available, only those about TiFlash and PD matter
+        // more than a Region's last replica.
+        let last_replica =
+            findings.get(Code::FewReplicas).filter(|it| matches!(it.voters, Some((1, _))));
+        let first = findings.faults.first();
+        let first = first.filter(|it| it.code <= Code::TiflashMissing).or(last_replica).or(first);
+        let health = findings.health;
+        let leading =
+            first.map_or(Finding::None, |row| told(view, row).unwrap_or(Finding::Other(row.code)));
         let emptied_regions = view.affected.iter().map(|table| table.empty_regions).sum();
         Verdict { health, lost_writes: view.headline.lost, emptied_regions, leading }
     }
@@ -145,6 +127,7 @@ impl Verdict {
             Finding::Behind { count } => text!(lang, "verdict-behind", count),
             Finding::Lookups { from, to } => text!(lang, "verdict-lookups", from, to),
             Finding::Unreported { count } => text!(lang, "verdict-unreported", count),
+            Finding::Other(code) => crate::words::findings::name(*code, lang).to_owned(),
             Finding::None => text!(lang, "verdict-no-findings"),
         }
     }
@@ -182,45 +165,57 @@ pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
     }
 }
 
-/// How many rows match, and the Region of the first.
-fn matching(view: &ClusterView, test: impl Fn(&RegionRow) -> bool) -> Option<(usize, RegionId)> {
-    let mut rows = view.matrix.rows.iter().filter(|row| test(row));
-    let first = rows.next()?;
-    Some((1 + rows.count(), first.region))
-}
-
-fn outage(view: &ClusterView) -> Option<Finding> {
-    let matrix = &view.matrix;
-    let Some((count, region)) = matching(view, |row| !matrix.accepts_writes(row)) else {
-        return matrix.has_gap.then_some(Finding::Gap);
-    };
-    Some(match matching(view, |row| !matrix.can_elect(row)) {
-        Some((count, region)) => Finding::NoMajority { count, region },
-        None => match matching(view, |row| matrix.lacks_space(row)) {
-            Some((count, _)) => Finding::NoSpace { count },
-            None => Finding::NoLeader { count, region },
+/// A finding with the details that it is told with; `None` if its name has to do.
+fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
+    let (count, store) = (row.regions, row.stores.first().copied());
+    let tables = || view.tables.iter().filter(|table| row.tables.contains(&table.id));
+    let names = || tables().map(|table| table.name.clone()).collect();
+    Some(match row.code {
+        Code::RecoveryHangs | Code::RecoveryRunning => Finding::Recovering,
+        Code::NoMajority => Finding::NoMajority { count, region: row.region? },
+        Code::WritesRefused => Finding::NoSpace { count },
+        Code::NoLeader => Finding::NoLeader { count, region: row.region? },
+        Code::RowsWithoutRegion => Finding::Gap,
+        Code::PdUnavailable => Finding::PdSilent,
+        Code::StoreUnregistered => Finding::Unregistered(store?),
+        Code::DeadLearner => {
+            Finding::DeadLearners { tables: names(), region: row.region?, store: store? }
+        }
+        Code::TiflashMissing => Finding::TiflashMissing {
+            tables: names(),
+            first: tables().next()?.id,
+            shortage: shortage(view, tables())?,
         },
+        Code::RegionUnreported => Finding::Unreported { count },
+        Code::DiskFull => Finding::DiskFull(store?),
+        Code::LowSpace => Finding::LowSpace(store?),
+        Code::FewReplicas => {
+            row.voters.map(|(count, wanted)| Finding::FewReplicas { count, wanted })?
+        }
+        Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
+            Finding::DeadMembers { count: view.headline.dead_peers }
+        }
+        Code::StoreDown => Finding::OutOfService(store?),
+        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Finding::Behind { count },
+        Code::OfflineAtRisk | Code::StoreOffline => Finding::Offline(store?),
+        Code::NetworkFault => Finding::Cut,
+        Code::StoreBlacklisted | Code::AddressLookup => {
+            failing_lookup(view).map(|(from, to)| Finding::Lookups { from, to })?
+        }
+        Code::RegionRefused
+        | Code::RecoveryFailed
+        | Code::DeadPeer
+        | Code::RuleUnmet
+        | Code::StartRefused
+        | Code::StorePanic
+        | Code::SchedulingHalted
+        | Code::LimitZero
+        | Code::EvictLeader
+        | Code::OperatorRunning
+        | Code::OperatorTimeout
+        | Code::TombstoneKept
+        | Code::PastErrors => return None,
     })
-}
-
-/// The first finding of the rules, which are in order of priority.
-fn degradation(view: &ClusterView) -> Option<Finding> {
-    if !view.pd.is_serving {
-        return Some(Finding::PdSilent);
-    }
-    let rules = [
-        unregistered,
-        blocked_tiflash,
-        missing_tiflash,
-        last_replica,
-        unreported,
-        disks,
-        few_replicas,
-        members,
-        stores,
-        lookups,
-    ];
-    rules.iter().find_map(|rule| rule(view))
 }
 
 /// Learners that a Region lists on a running TiFlash store, although that store has destroyed them.
@@ -233,30 +228,21 @@ pub(super) fn dead_learners(view: &ClusterView) -> impl Iterator<Item = (&Region
     })
 }
 
-fn blocked_tiflash(view: &ClusterView) -> Option<Finding> {
-    let (row, store) = dead_learners(view).next()?;
-    let ids = SortedSet::from_iter(dead_learners(view).filter_map(|(row, _)| row.table_id));
-    let blocked = view.tables.iter().filter(|table| table.is_wanted() && ids.contains(&table.id));
-    let tables: Vec<Rc<str>> = blocked.map(|table| table.name.clone()).collect();
-    (!tables.is_empty()).then_some(Finding::DeadLearners { tables, region: row.region, store })
-}
-
-fn missing_tiflash(view: &ClusterView) -> Option<Finding> {
-    let missing = view.tables.iter().filter(|table| table.is_wanted() && !table.is_ready());
-    let first = missing.clone().next()?.id;
+fn shortage<'a>(
+    view: &ClusterView,
+    mut missing: impl Iterator<Item = &'a TableRow> + Clone,
+) -> Option<Shortage> {
     let count = usable(view, Engine::TiFlash);
     let wanted = missing.clone().map(|table| table.replica_count).min()?;
-    let shortage = if count < wanted {
+    Some(if count < wanted {
         Shortage::FewStores { count, wanted }
     } else if missing.clone().all(|table| is_coming(view, table)) {
         Shortage::Coming
-    } else if missing.clone().all(|table| 0 < table.progress_bp) {
+    } else if missing.all(|table| 0 < table.progress_bp) {
         Shortage::Partial
     } else {
         Shortage::Missing
-    };
-    let tables = missing.map(|table| table.name.clone()).collect();
-    Some(Finding::TiflashMissing { tables, first, shortage })
+    })
 }
 
 /// Whether each Region that counts as short of a TiFlash replica is getting it, or already has it.
@@ -274,61 +260,6 @@ fn is_coming(view: &ClusterView, table: &TableRow) -> bool {
     table.held.is_none() && short.all(is_served)
 }
 
-fn unregistered(view: &ClusterView) -> Option<Finding> {
-    let mut running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
-    Some(Finding::Unregistered(running.find(|lane| lane.standing == Standing::Unknown)?.store))
-}
-
-fn disks(view: &ClusterView) -> Option<Finding> {
-    let running = view.matrix.lanes.iter().filter(|lane| !lane.is_stopped());
-    let fullest = running.min_by_key(|lane| Reverse(lane.space))?;
-    match fullest.space {
-        Space::Enough => None,
-        Space::Low => Some(Finding::LowSpace(fullest.store)),
-        Space::Full => Some(Finding::DiskFull(fullest.store)),
-    }
-}
-
-fn last_replica(view: &ClusterView) -> Option<Finding> {
-    few_replicas(view).filter(|finding| matches!(finding, Finding::FewReplicas { count: 1, .. }))
-}
-
-fn few_replicas(view: &ClusterView) -> Option<Finding> {
-    // A placement policy may ask for fewer voters than `max-replicas`.
-    let is_short = |row: &&Rc<RegionRow>| 0 < row.dead || 0 < view.gauges.get(Series::MissPeer);
-    let voters = |row: &Rc<RegionRow>| {
-        let live = view.matrix.members(row).filter(|(cell, lane)| cell.runs_on(lane));
-        let peers = live.filter_map(|(cell, _)| cell.member);
-        peers.filter(|peer| peer.role != PeerRole::Learner).count() as u64
-    };
-    let count = view.matrix.rows.iter().filter(is_short).map(voters).min()?;
-    let wanted = view.pd.max_replicas;
-    (count < wanted).then_some(Finding::FewReplicas { count, wanted })
-}
-
-fn members(view: &ClusterView) -> Option<Finding> {
-    if let count @ 1.. = view.headline.dead_peers {
-        return Some(Finding::DeadMembers { count });
-    }
-    let lags = |row: &RegionRow| {
-        view.matrix.members(row).any(|(cell, _)| cell.condition != Condition::Well)
-    };
-    matching(view, lags).map(|(count, _)| Finding::Behind { count })
-}
-
-fn stores(view: &ClusterView) -> Option<Finding> {
-    let is_stuck = |mark: &StoreMark| matches!(mark, StoreMark::Paused | StoreMark::HeldApplier);
-    let is_out =
-        |lane: &&Lane| !lane.is_gone() && (!lane.is_up() || lane.marks.iter().any(is_stuck));
-    if let Some(lane) = view.matrix.lanes.iter().find(is_out) {
-        return Some(match lane.standing == Standing::Known(StoreStatus::Offline) {
-            true => Finding::Offline(lane.store),
-            false => Finding::OutOfService(lane.store),
-        });
-    }
-    view.matrix.live_links().any(|link| link.fault == LinkFault::Cut).then_some(Finding::Cut)
-}
-
 /// Of the lookups that fail, the one that the picture spells out.
 pub(super) fn failing_lookup(view: &ClusterView) -> Option<(StoreId, StoreId)> {
     let is_up = |store| view.matrix.lane(store).is_some_and(Lane::is_up);
@@ -338,12 +269,4 @@ pub(super) fn failing_lookup(view: &ClusterView) -> Option<(StoreId, StoreId)> {
         AskState::Over => false,
     });
     failing.map(|arc| (arc.from, arc.to)).max_by_key(|(from, to)| (Reverse(*from), *to))
-}
-
-fn lookups(view: &ClusterView) -> Option<Finding> {
-    failing_lookup(view).map(|(from, to)| Finding::Lookups { from, to })
-}
-
-fn unreported(view: &ClusterView) -> Option<Finding> {
-    matching(view, |row| row.pd_leader.is_none()).map(|(count, _)| Finding::Unreported { count })
 }

@@ -5,10 +5,12 @@
 //! mostly to compare pointers. Moments are kept as such (`resolved_at`), never as ages: an age
 //! would make every part differ from moment to moment.
 
-use sim::sorted::SortedSet;
+use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use sim::diagnosis::Code;
+pub use sim::diagnosis::Space;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
@@ -17,6 +19,7 @@ use sim::store::{Engine, StoreStatus};
 use sim::{Millis, PeerId, RegionId, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
+use crate::state::findings::Findings;
 use crate::state::gauges::Gauges;
 
 use crate::state::links::FaultyLink;
@@ -35,6 +38,8 @@ pub struct ClusterView {
     pub log_lines: u64,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected: Rc<[AffectedTable]>,
+    /// What the rules of the diagnosis find.
+    pub findings: Rc<Findings>,
     /// How the world is doing, in numbers.
     pub headline: Headline,
     /// What the time series are made of.
@@ -86,8 +91,8 @@ pub struct Matrix {
     /// How full each lane's disk is. It is kept apart from the lanes, since every row is made
     /// again when those change.
     pub disk_percent: Rc<[u64]>,
-    /// Whether some rows of a table belong to none of the Regions.
-    pub has_gap: bool,
+    /// The Regions that accept no writes, each with the finding that says why.
+    pub outages: Rc<SortedMap<RegionId, Code>>,
 }
 
 /// One store.
@@ -143,17 +148,6 @@ impl Lane {
     pub fn can_return(&self) -> bool {
         self.is_stopped() && self.standing != Standing::Known(StoreStatus::Tombstone)
     }
-}
-
-/// The room on a store's disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Space {
-    /// Nothing is held back for lack of it.
-    Enough,
-    /// The disk is past `low-space-ratio`, so PD places no replica there.
-    Low,
-    /// TiKV refuses writes.
-    Full,
 }
 
 /// A store's process.

@@ -1,10 +1,9 @@
 //! Faults of the network, and whether a Region can commit a write despite them.
 
+use sim::diagnosis::Code;
 use sim::fault::{Fault, Node};
-use sim::region::PeerRole;
 
-use crate::state::cluster_view::{Lane, Matrix, RegionRow, Shape, Space};
-use crate::state::marks::StoreMark;
+use crate::state::cluster_view::{Matrix, RegionRow};
 
 /// A link with a fault in at least one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,51 +63,15 @@ impl Matrix {
         at.ok().map(|at| self.links[at].fault)
     }
 
-    /// Whether the Region has a regular leader that reaches a majority of voters with disk space.
-    /// A leader that has lost its majority keeps the role until its next quorum check.
+    /// Whether the Region has a leader, and the diagnosis finds nothing that keeps it from
+    /// committing.
     pub fn accepts_writes(&self, row: &RegionRow) -> bool {
-        self.leads_majority(row, Space::Low)
-    }
-
-    /// Whether only full disks keep the Region from accepting writes.
-    pub fn lacks_space(&self, row: &RegionRow) -> bool {
-        !self.accepts_writes(row) && self.leads_majority(row, Space::Full)
-    }
-
-    fn leads_majority(&self, row: &RegionRow, fullest: Space) -> bool {
-        let is_stuck =
-            |mark: &StoreMark| matches!(mark, StoreMark::Paused | StoreMark::HeldApplier);
-        self.members(row).any(|(cell, lane)| {
-            cell.shape == Shape::Leader
-                && !lane.marks.iter().any(is_stuck)
-                && self.reaches_majority(row, lane, fullest)
-        })
+        row.leader.is_some() && !self.outages.contains_key(&row.region)
     }
 
     /// Whether some running voter of the Region reaches a majority, and so could lead it.
     pub fn can_elect(&self, row: &RegionRow) -> bool {
-        self.members(row).any(|(cell, lane)| {
-            cell.shape != Shape::Learner
-                && cell.runs_on(lane)
-                && self.reaches_majority(row, lane, Space::Full)
-        })
-    }
-
-    fn reaches_majority(&self, row: &RegionRow, from: &Lane, fullest: Space) -> bool {
-        [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter().all(|joint| {
-            let (mut voters, mut reached) = (0, 0);
-            for (cell, lane) in self.members(row) {
-                if cell.member.is_some_and(|peer| [PeerRole::Voter, joint].contains(&peer.role)) {
-                    let answers = cell.runs_on(lane)
-                        && lane.space <= fullest
-                        && !lane.marks.contains(&StoreMark::Paused)
-                        && self.link(from.store, lane.store) != Some(LinkFault::Cut);
-                    voters += 1;
-                    reached += usize::from(answers);
-                }
-            }
-            voters < 2 * reached
-        })
+        self.outages.get(&row.region) != Some(&Code::NoMajority)
     }
 
     /// The faulty links that matter: those of which neither end is a stopped store.

@@ -4,6 +4,7 @@ pub mod affected;
 pub mod branches;
 pub mod cluster_view;
 pub mod entity;
+pub mod findings;
 pub mod gauges;
 pub mod project;
 pub mod replicas;

@@ -12,11 +12,13 @@ mod tests;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
 
+use sim::diagnosis::Diagnosis;
 use sim::event::RecoveryStage;
 use sim::{Cluster, Event, EventKind, Millis, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
-use crate::state::cluster_view::{ClusterView, Headline, RegionRow, TableRow};
+use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
+use crate::state::findings::{self, Findings};
 use crate::state::gauges::Gauges;
 use crate::tools::log;
 
@@ -37,6 +39,7 @@ impl Projector {
         let tables = tables(cluster, last.as_ref().map(|view| &view.tables));
         let old = last.as_ref().map(|view| &view.matrix);
         let matrix = rows::matrix(cluster, &tables, &self.tally, &mut self.rows, old);
+        let (matrix, findings) = judged(cluster, matrix, &tables, last.as_ref());
         let broken: Vec<String> =
             cluster.broken_invariants().iter().map(ToString::to_string).collect();
         let headline = headline(cluster, &tables, &matrix.rows);
@@ -47,6 +50,7 @@ impl Projector {
             events: cluster.events().len(),
             log_lines: self.tally.log_lines,
             affected: kept(last.as_ref().map(|view| &view.affected), &AffectedTable::all(cluster)),
+            findings,
             headline,
             gauges: kept_one(last.as_ref().map(|view| &view.gauges), gauges),
             pd: pd::panel(cluster, &self.tally, last.as_ref().map(|view| &view.pd)),
@@ -58,6 +62,29 @@ impl Projector {
         self.last = Some(view.clone());
         view
     }
+}
+
+/// The findings, and the matrix with their outages. The rules visit every peer, so they run only if
+/// something has happened since the last view.
+fn judged(
+    cluster: &Cluster,
+    mut matrix: Rc<Matrix>,
+    tables: &Rc<[TableRow]>,
+    last: Option<&ClusterView>,
+) -> (Rc<Matrix>, Rc<Findings>) {
+    if let Some(last) = last
+        && last.events == cluster.events().len()
+        && Rc::ptr_eq(&last.matrix, &matrix)
+        && Rc::ptr_eq(&last.tables, tables)
+    {
+        return (matrix, last.findings.clone());
+    }
+    let diagnosis = Diagnosis::of(&cluster.snapshot());
+    let outages = findings::outages(&diagnosis);
+    if *matrix.outages != outages {
+        Rc::make_mut(&mut matrix).outages = Rc::new(outages);
+    }
+    (matrix, kept_one(last.map(|view| &view.findings), Findings::of(diagnosis)))
 }
 
 /// What is counted over all events, so that it is counted once.

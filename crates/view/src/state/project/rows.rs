@@ -3,19 +3,18 @@
 use sim::sorted::{SortedMap, SortedSet};
 use std::rc::Rc;
 
-use sim::disk::{DiskSpace, DiskUsage};
+use sim::disk::DiskSpace;
 use sim::fault::Fault;
 use sim::pd::region_tree::RegionInfo;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
-use sim::store::Engine;
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 
 use super::{EventCounts, kept, kept_one};
 use crate::state::cluster_view::{
     AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
-    Shape, Space, Standing, TableRow,
+    Shape, Standing, TableRow,
 };
 use crate::state::links::FaultyLink;
 use crate::state::marks::{State, States, StoreMark};
@@ -34,7 +33,9 @@ pub(super) fn matrix(
     let percent = |lane: &Lane| cluster.disk(lane.store).map_or(0, DiskSpace::used_percent);
     let disk_percent =
         kept(last.map(|matrix| &matrix.disk_percent), &Vec::from_iter(lanes.iter().map(percent)));
-    kept_one(last, Matrix { disk_percent, lanes, rows, arcs, links, has_gap: cache.has_gap })
+    // They are judged again if anything else has changed.
+    let outages = last.map_or_else(Rc::default, |matrix| matrix.outages.clone());
+    kept_one(last, Matrix { disk_percent, lanes, rows, arcs, links, outages })
 }
 
 /// Zone by zone, in the order of each zone's first store; TiKV before TiFlash.
@@ -60,15 +61,9 @@ fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
         Some(record) => Standing::Known(record.status(cluster.now())),
         None => Standing::Unknown,
     };
-    let is_full = cluster.disk(store.id()).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
-    let space = match store.meta().engine {
-        Engine::TiKv if is_full => Space::Full,
-        _ if is_full || cluster.pd().is_low_space(store.id()) => Space::Low,
-        Engine::TiKv | Engine::TiFlash => Space::Enough,
-    };
     let waits = store.waits_for_pd().then_some(StoreMark::WaitsForPd);
     Lane {
-        space,
+        space: cluster.space(store),
         has_other_files: faults
             .iter()
             .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
@@ -121,7 +116,6 @@ pub(super) struct Cache {
     shared: Option<Shared>,
     rows: SortedMap<RegionId, Kept>,
     sorted: Option<Rc<[Rc<RegionRow>]>>,
-    has_gap: bool,
 }
 
 /// What every row depends on.
@@ -168,9 +162,6 @@ impl Cache {
         for (region, known) in &survey {
             has_changed |= self.refresh(*region, known, &frame);
         }
-        if has_changed {
-            self.has_gap = has_gap(&survey, tables);
-        }
         let sorted = match &self.sorted {
             Some(sorted) if !has_changed => sorted.clone(),
             Some(_) | None => self.sort(),
@@ -215,30 +206,6 @@ impl Cache {
             Some(_) | None => rows.into(),
         }
     }
-}
-
-/// Whether some rows of a table belong to no Region.
-fn has_gap(survey: &SortedMap<RegionId, Known<'_>>, tables: &[TableRow]) -> bool {
-    let regions = survey.values().map(|known| known.newest).filter(|it| !it.peers.is_empty());
-    let mut regions: Vec<&Region> = regions.collect();
-    regions.sort_by(|a, b| a.start.cmp(&b.start));
-    let has_rows = |from: &Key, to: Option<&Key>| {
-        tables.iter().any(|table| {
-            let end = Key::table_prefix(TableId(table.id.0 + 1));
-            *from < end && to.is_none_or(|to| Key::record_prefix(table.id) < *to)
-        })
-    };
-    let mut covered = &Key::default();
-    for region in regions {
-        if *covered < region.start && has_rows(covered, Some(&region.start)) {
-            return true;
-        }
-        if region.end.is_empty() {
-            return false;
-        }
-        covered = covered.max(&region.end);
-    }
-    has_rows(covered, None)
 }
 
 fn is_same(a: &[Rc<RegionRow>], b: &[Rc<RegionRow>]) -> bool {

@@ -34,8 +34,8 @@ pub use pd::{
     metrics, operator, operators, placement_rules, recovery, recovery_json, replication,
     replication_status, rule_groups, rules_of_region, schedulers, without_pd,
 };
-pub(crate) use precheck::issue_words;
-pub use precheck::{Finding, Precheck, precheck};
+
+pub use precheck::{Finding, Precheck, issue_words, precheck};
 pub use refused::refused;
 pub use region::{
     region, region_of_key, regions, regions_by_key, regions_on, regions_with, siblings, top_regions,

@@ -1,6 +1,7 @@
 //! `precheck`: the health check in words, and what to do about it.
 
 use serde::Serialize;
+use sim::diagnosis::recovery::{Obstacle, Recovery};
 use sim::health::{HealthIssue, Scope};
 use sim::region::{Peer, RegionEpoch};
 use sim::{Advisor, Cluster, Refusal};
@@ -8,6 +9,7 @@ use text::text;
 
 use super::advice::{self, AdviceText};
 use crate::Lang;
+use crate::words::findings;
 use crate::words::narration::stage;
 
 /// How much happens in a copy of the cluster between two words of progress.
@@ -25,6 +27,9 @@ pub struct Precheck {
     /// What to do about it: see [`Precheck::advise`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<Vec<AdviceText>>,
+    /// Why unsafe recovery is not among the advice, although Regions have lost their majority.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub withheld: Vec<String>,
 }
 
 /// An issue, in words.
@@ -69,7 +74,14 @@ impl Precheck {
         };
         let (healthy, table) = (issues.is_empty(), table.to_owned());
         let findings = issues.iter().map(finding).collect();
-        Ok(Precheck { table, healthy, findings, advice: None })
+        let recovery =
+            (!healthy).then(|| cluster.recovery_of_stopped()).filter(Recovery::is_needed);
+        // PD stops hearing from a stopped store within 20 s, and the advice waits for that.
+        let lasts =
+            |it: &&Obstacle| !matches!(it, Obstacle::StillUp(_) | Obstacle::OfflineNamed(_));
+        let obstacles = recovery.iter().flat_map(|recovery| &recovery.obstacles).filter(lasts);
+        let withheld = obstacles.map(|obstacle| findings::obstacle(obstacle, lang)).collect();
+        Ok(Precheck { table, healthy, findings, advice: None, withheld })
     }
 
     /// Adds what to do, which is tried in copies of the cluster. That may take seconds: `goes_on`
@@ -101,6 +113,9 @@ impl Precheck {
         if let Some(advice) = &self.advice {
             answer += &format!("\n{}", advice::text(advice, lang));
         }
+        for reason in &self.withheld {
+            answer += &format!("\n{reason}");
+        }
         answer
     }
 }
@@ -109,6 +124,7 @@ fn kind(issue: &HealthIssue) -> &'static str {
     match issue {
         HealthIssue::PdSilent => "pd_silent",
         HealthIssue::NoLeader { .. } => "no_leader",
+        HealthIssue::CannotCommit(_) => "cannot_commit",
         HealthIssue::UnknownToPd(_) => "unknown_to_pd",
         HealthIssue::RefusedByPd { .. } => "refused_by_pd",
         HealthIssue::RowsWithoutRegion => "rows_without_region",
@@ -126,7 +142,7 @@ fn kind(issue: &HealthIssue) -> &'static str {
 }
 
 /// An issue in one sentence.
-pub(crate) fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
+pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
     match issue {
         HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
         HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
@@ -135,6 +151,7 @@ pub(crate) fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
         HealthIssue::NoLeader { region, quorum_lost: false, .. } => {
             text!(lang, "issue-no-leader", region)
         }
+        HealthIssue::CannotCommit(region) => text!(lang, "issue-cannot-commit", region),
         HealthIssue::UnknownToPd(region) => text!(lang, "issue-unknown-to-pd", region),
         HealthIssue::RefusedByPd { region, by } => text!(lang, "issue-refused-by-pd", region, by),
         HealthIssue::RowsWithoutRegion => lang.text("issue-rows-without-region").to_owned(),

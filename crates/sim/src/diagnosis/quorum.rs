@@ -1,7 +1,7 @@
 //! Which Regions can elect a leader without some stores, and what the others lack for it.
 
-use sim::StoreId;
-use sim::region::{Peer, PeerRole, Region};
+use crate::base::ids::StoreId;
+use crate::base::region::{Peer, PeerRole, Region};
 
 /// How a Region stands while some stores are dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -41,30 +41,43 @@ pub fn standing(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> (Standing
     (standing, shortages)
 }
 
-/// Whether `region` can elect a leader with the living stores.
-pub(crate) fn has_majority(region: &Region, is_alive: impl Fn(StoreId) -> bool) -> bool {
-    shortages(region, |store| !is_alive(store)).is_empty()
+/// Whether the peers that answer are enough to elect a leader and to commit.
+pub fn has_majority(region: &Region, answers: impl Fn(Peer) -> bool) -> bool {
+    configurations(region).all(|voters| missing(voters, &answers) == 0)
 }
 
-/// What `region` lacks for a majority; nothing if it can elect a leader. In a joint state each of
-/// the two configurations needs a majority. Learners never count.
-/// PD: `unsafe_recovery_controller.go:canElectLeader`.
+/// What `region` lacks for a majority; nothing if it can elect a leader.
 fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage> {
-    let incoming = |role| matches!(role, PeerRole::Voter | PeerRole::IncomingVoter);
-    let outgoing = |role| matches!(role, PeerRole::Voter | PeerRole::DemotingVoter);
-    let lacks = |votes: fn(PeerRole) -> bool| {
-        let voters = || region.peers.iter().filter(move |peer| votes(peer.role));
-        let majority = voters().count() / 2 + 1;
-        let alive = voters().filter(|peer| !is_dead(peer.store)).count();
-        (alive < majority).then(|| {
-            let dead = voters().map(|peer| peer.store).filter(|store| is_dead(*store));
+    let lacking = configurations(region).filter_map(|voters| {
+        let missing = missing(voters.clone(), |peer| !is_dead(peer.store));
+        (missing > 0).then(|| {
+            let dead = voters.map(|peer| peer.store).filter(|store| is_dead(*store));
             let mut dead: Vec<StoreId> = dead.collect();
             dead.sort_unstable();
-            Shortage { dead, missing: majority - alive }
+            Shortage { dead, missing }
         })
-    };
-    let mut shortages: Vec<Shortage> = lacks(incoming).into_iter().chain(lacks(outgoing)).collect();
-    // Outside a joint state both are the same configuration.
+    });
+    let mut shortages: Vec<Shortage> = lacking.collect();
     shortages.dedup();
     shortages
+}
+
+/// The voters of each configuration. In a joint state there are two, and each needs a majority.
+/// Learners never count. PD: `unsafe_recovery_controller.go:canElectLeader`.
+fn configurations(region: &Region) -> impl Iterator<Item = impl Iterator<Item = Peer> + Clone> {
+    let halves = [PeerRole::IncomingVoter, PeerRole::DemotingVoter].into_iter();
+    halves.take(1 + usize::from(region.in_joint_state())).map(|half| {
+        region
+            .peers
+            .iter()
+            .copied()
+            .filter(move |peer| [PeerRole::Voter, half].contains(&peer.role))
+    })
+}
+
+/// How many more voters have to answer.
+fn missing(voters: impl Iterator<Item = Peer>, answers: impl Fn(Peer) -> bool) -> usize {
+    let (all, answering) =
+        voters.fold((0_usize, 0), |(all, some), peer| (all + 1, some + usize::from(answers(peer))));
+    (all / 2 + 1).saturating_sub(answering)
 }

@@ -1,0 +1,330 @@
+//! Findings: the cases of one kind taken together, and the verdict that follows from them.
+
+use std::collections::BTreeSet;
+
+use super::rules::{self, Case};
+use super::snapshot::Snapshot;
+use crate::base::ids::{RegionId, StoreId, TableId};
+use crate::base::region::PeerRole;
+use crate::base::sorted::SortedMap;
+use crate::base::store::Engine;
+
+/// Declares each code once, with its stable name and its severity.
+macro_rules! codes {
+    ($($(#[$doc:meta])* $code:ident: $name:literal, $severity:ident;)+) => {
+        /// A kind of finding, the most important first.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Code {
+            $($(#[$doc])* $code,)+
+        }
+
+        impl Code {
+            /// All of them.
+            pub const ALL: &[Code] = &[$(Code::$code),+];
+
+            /// The name that scripts rely on. It never changes.
+            pub fn name(self) -> &'static str {
+                match self { $(Code::$code => $name,)+ }
+            }
+
+            /// How much such a finding weighs.
+            pub fn severity(self) -> Severity {
+                match self { $(Code::$code => Severity::$severity,)+ }
+            }
+        }
+    };
+}
+
+codes! {
+    /// Unsafe recovery waits for a dead store, or takes far longer than usual.
+    RecoveryHangs: "recovery-hangs", Degraded;
+    /// Unsafe recovery is running.
+    RecoveryRunning: "recovery-running", Degraded;
+    /// Too few voters of a Region answer to elect a leader.
+    NoMajority: "no-majority", Unavailable;
+    /// Too few voters of a Region have the disk space to commit a write.
+    WritesRefused: "writes-refused", Unavailable;
+    /// A Region has its majority, and no working leader that is known.
+    NoLeader: "no-leader", Unavailable;
+    /// Rows of a table belong to no Region.
+    RowsWithoutRegion: "rows-without-region", Unavailable;
+    /// PD refuses the heartbeats of a Region because of a dead one from its storage.
+    RegionRefused: "region-refused", Unavailable;
+    /// Unsafe recovery has failed, and Regions still lack their majority.
+    RecoveryFailed: "recovery-failed", Degraded;
+    /// PD does not answer.
+    PdUnavailable: "pd-unavailable", Degraded;
+    /// A store runs, and PD has no record of it.
+    StoreUnregistered: "store-unregistered", Degraded;
+    /// A TiFlash learner is still a member although its living store has destroyed it.
+    DeadLearner: "dead-learner", Degraded;
+    /// A table has fewer working TiFlash replicas than it wants.
+    TiflashMissing: "tiflash-replica-missing", Degraded;
+    /// PD has had no heartbeat of a Region.
+    RegionUnreported: "region-unreported", Degraded;
+    /// A store's disk is so full that it refuses writes.
+    DiskFull: "disk-full", Degraded;
+    /// A store's disk is past `low-space-ratio`.
+    LowSpace: "low-space", Degraded;
+    /// A Region has fewer working voters than its rules ask for.
+    FewReplicas: "few-replicas", Degraded;
+    /// A store in service has stopped, hangs, or does not reach PD.
+    StoreDown: "store-down", Degraded;
+    /// A member will never answer: its store was removed, or does not have it.
+    DeadPeer: "dead-peer", Degraded;
+    /// A leader does not hear from a member on a living store.
+    DownPeer: "down-peer", Degraded;
+    /// The snapshots for a pending member are canceled again and again.
+    SnapshotCanceled: "snapshot-canceled", Degraded;
+    /// A member waits for a snapshot.
+    PendingPeer: "pending-peer", Degraded;
+    /// A living Offline store may become a Tombstone when an unsafe recovery finishes.
+    OfflineAtRisk: "offline-at-risk", Degraded;
+    /// A store is being scaled in.
+    StoreOffline: "store-offline", Degraded;
+    /// A Region has enough voters, but not on the stores that a rule asks for.
+    RuleUnmet: "rule-unmet", Degraded;
+    /// Running nodes cannot connect to each other.
+    NetworkFault: "network-fault", Degraded;
+    /// A store takes a living one for a Tombstone, and no longer connects to it.
+    StoreBlacklisted: "store-blacklisted", Degraded;
+    /// A store asks PD for an address in vain, again and again.
+    AddressLookup: "address-lookup-fails", Degraded;
+    /// A store cannot start because PD refuses it.
+    StartRefused: "start-refused", Degraded;
+    /// A store's process ended with a fatal error.
+    StorePanic: "store-panic", Degraded;
+    /// `halt-scheduling` is set.
+    SchedulingHalted: "scheduling-halted", Degraded;
+    /// A schedule limit is 0.
+    LimitZero: "schedule-limit-zero", Degraded;
+    /// An evict-leader scheduler keeps leaders off a store.
+    EvictLeader: "evict-leader", Degraded;
+    /// PD is changing a Region, or has yet to hear of its change.
+    OperatorRunning: "operator-running", Note;
+    /// An operator of PD timed out.
+    OperatorTimeout: "operator-timeout", Note;
+    /// PD did not remove the record of a Tombstone that still has peers.
+    TombstoneKept: "tombstone-kept", Note;
+    /// A log has errors that have ended, or that are expected.
+    PastErrors: "past-errors", Note;
+}
+
+/// How much a finding weighs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    /// It is worth knowing, and no fault.
+    Note,
+    /// It needs attention.
+    Degraded,
+    /// Some keys cannot be read or written.
+    Unavailable,
+}
+
+/// The verdict on a cluster, the best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Health {
+    /// There is no fault, and enough is known to say so.
+    Healthy,
+    /// Too little is known. This is never the verdict on a simulated cluster.
+    Unknown,
+    /// Something needs attention, and no Region is known to be unavailable.
+    Degraded,
+    /// Some keys cannot be read or written.
+    Unavailable,
+}
+
+/// A part of the cluster that the rules can check only if it was given.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    /// The stores and their states.
+    Stores,
+    /// The Regions with their members.
+    Regions,
+    /// The TiFlash replicas that tables want.
+    Tiflash,
+    /// The placement rules.
+    Placement,
+    /// The space on the stores' disks.
+    Disks,
+    /// The schedule limits.
+    Limits,
+    /// The schedulers.
+    Schedulers,
+    /// The logs, which alone show failing address lookups.
+    Logs,
+}
+
+/// All cases of one kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The kind.
+    pub code: Code,
+    /// The stores at fault, ascending.
+    pub stores: Vec<StoreId>,
+    /// The Regions that are affected, in the order of their keys.
+    pub regions: Vec<RegionId>,
+    /// The tables of those Regions, ascending.
+    pub tables: Vec<TableId>,
+    /// The working and the wanted voters of the Region with the fewest, for
+    /// [`Code::FewReplicas`].
+    pub voters: Option<(u64, u64)>,
+    /// The places of its evidence in [`Snapshot::sightings`].
+    pub sightings: Vec<usize>,
+}
+
+/// Everything that the rules find.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Diagnosis {
+    /// The verdict.
+    pub health: Health,
+    /// The findings in the order of their codes.
+    pub findings: Vec<Finding>,
+    /// The subjects that were not checked, each with whether that alone forbids
+    /// [`Health::Healthy`].
+    pub unchecked: Vec<(Subject, bool)>,
+}
+
+impl Health {
+    /// The name in JSON, and in the attribute `data-verdict`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Health::Healthy => "healthy",
+            Health::Unknown => "unknown",
+            Health::Degraded => "degraded",
+            Health::Unavailable => "unavailable",
+        }
+    }
+}
+
+impl Severity {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Severity::Note => "note",
+            Severity::Degraded => "degraded",
+            Severity::Unavailable => "unavailable",
+        }
+    }
+}
+
+impl Subject {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Subject::Stores => "stores",
+            Subject::Regions => "regions",
+            Subject::Tiflash => "tiflash",
+            Subject::Placement => "placement",
+            Subject::Disks => "disks",
+            Subject::Limits => "limits",
+            Subject::Schedulers => "schedulers",
+            Subject::Logs => "logs",
+        }
+    }
+}
+
+impl Diagnosis {
+    /// Applies the rules, in time proportional to the number of peers.
+    pub fn of(snapshot: &Snapshot<'_>) -> Diagnosis {
+        let mut groups: SortedMap<Code, Group> = SortedMap::new();
+        rules::check(snapshot, &mut |case| {
+            groups.entry(case.code).or_default().add(snapshot, &case);
+        });
+        let findings: Vec<Finding> =
+            groups.into_iter().map(|(code, group)| group.finish(code)).collect();
+        let unchecked = unchecked(snapshot);
+        // A log tells what happened, and not how the cluster is now.
+        let is_only_logs = snapshot.is_pd_serving.is_none()
+            && snapshot.tables.iter().all(|table| table.is_tiflash_ready.is_none());
+        let health = match findings.iter().map(|finding| finding.code.severity()).max() {
+            _ if is_only_logs => Health::Unknown,
+            Some(Severity::Unavailable) => Health::Unavailable,
+            Some(Severity::Degraded) => Health::Degraded,
+            _ if unchecked.iter().any(|(_, is_essential)| *is_essential) => Health::Unknown,
+            Some(Severity::Note) | None => Health::Healthy,
+        };
+        Diagnosis { health, findings, unchecked }
+    }
+
+    /// The finding with this code.
+    pub fn get(&self, code: Code) -> Option<&Finding> {
+        self.findings.iter().find(|finding| finding.code == code)
+    }
+}
+
+/// A finding while its cases arrive.
+#[derive(Default)]
+struct Group {
+    stores: BTreeSet<StoreId>,
+    regions: Vec<RegionId>,
+    /// Regions that only a log names.
+    logged: BTreeSet<RegionId>,
+    tables: BTreeSet<TableId>,
+    voters: Option<(u64, u64)>,
+    sightings: Vec<usize>,
+}
+
+impl Group {
+    fn add(&mut self, snapshot: &Snapshot<'_>, case: &Case<'_>) {
+        self.stores.extend(case.store);
+        self.tables.extend(case.table);
+        self.voters = self.voters.into_iter().chain(case.voters).min();
+        if let Some((at, sighting)) = case.sighting {
+            self.sightings.push(at);
+            self.logged.extend(sighting.message.region());
+        }
+        // The cases of one Region follow each other.
+        if let Some(facts) = case.region.filter(|it| self.regions.last() != Some(&it.region.id)) {
+            self.regions.push(facts.region.id);
+            if !matches!(case.code, Code::DeadLearner | Code::TiflashMissing) {
+                self.tables.extend(snapshot.tables_of(facts).iter().map(|table| table.id));
+            }
+        }
+    }
+
+    fn finish(mut self, code: Code) -> Finding {
+        if self.regions.is_empty() {
+            self.regions.extend(self.logged);
+        }
+        Finding {
+            code,
+            stores: self.stores.into_iter().collect(),
+            regions: self.regions,
+            tables: self.tables.into_iter().collect(),
+            voters: self.voters,
+            sightings: self.sightings,
+        }
+    }
+}
+
+/// PD's default `max-replicas`. With fewer voters, a Region survives no failure.
+const USUAL_VOTERS: usize = 3;
+
+fn unchecked(snapshot: &Snapshot<'_>) -> Vec<(Subject, bool)> {
+    let stores = || snapshot.stores.values().filter(|store| !store.is_removed());
+    let knows_stores = snapshot.knows_stores && stores().all(|store| store.runs().is_some());
+    let has_tiflash = stores().any(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
+    // Few voters may be what was asked for, or what is left.
+    let may_lack_voters = || {
+        snapshot.max_replicas.is_none()
+            && snapshot.regions.iter().any(|facts| {
+                let voters = facts.region.peers.iter().filter(|it| it.role != PeerRole::Learner);
+                voters.count() < USUAL_VOTERS
+            })
+    };
+    let scheduling = &snapshot.scheduling;
+    let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
+    let knows_disks = stores().all(|store| store.space.is_some() || !store.is_up());
+    let all = [
+        (!knows_stores).then_some((Subject::Stores, true)),
+        (!snapshot.knows_regions).then_some((Subject::Regions, true)),
+        (!snapshot.knows_tiflash).then_some((Subject::Tiflash, has_tiflash)),
+        (!snapshot.knows_rules).then(|| (Subject::Placement, may_lack_voters())),
+        (!knows_disks || snapshot.stores.is_empty()).then_some((Subject::Disks, false)),
+        limits.contains(&None).then_some((Subject::Limits, false)),
+        scheduling.evicts.is_none().then_some((Subject::Schedulers, false)),
+        snapshot.sightings.is_none().then_some((Subject::Logs, false)),
+    ];
+    all.into_iter().flatten().collect()
+}

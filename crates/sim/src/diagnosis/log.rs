@@ -1,0 +1,86 @@
+//! The messages in the logs of TiKV, PD and TiDB that the rules understand.
+
+use crate::base::ids::{RegionId, StoreId, TableId};
+
+/// A kind of log line, with its subject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Message {
+    /// TiKV asked PD for a store's address, and PD has no record of that store.
+    StoreNotFound(StoreId),
+    /// TiKV asked PD for a store's address, and takes the store for a Tombstone.
+    StoreTombstone(StoreId),
+    /// An address lookup failed with any other error.
+    ResolveFailed(StoreId),
+    /// TiKV has the address of a store, and cannot connect.
+    ConnectFailed(StoreId),
+    /// A store gets messages for a peer that it has destroyed.
+    DestroyedPeer(RegionId),
+    /// A leader canceled a snapshot before it was sent.
+    SnapshotCanceled(RegionId),
+    /// TiKV found its disk full, and has not found room since.
+    DiskFull,
+    /// PD refused a starting store because it is a Tombstone.
+    RefusedAsTombstone,
+    /// PD refused a starting store because another one has its address.
+    DuplicateAddress,
+    /// A starting store belongs to another cluster than PD.
+    ClusterIdMismatch,
+    /// A starting store cannot reach PD.
+    PdUnreachable,
+    /// A store ended with any other fatal error.
+    Panic,
+    /// An operator of PD timed out.
+    OperatorTimeout(RegionId),
+    /// PD kept the record of a Tombstone, since Regions still have peers there.
+    TombstoneKept(StoreId),
+    /// TiDB waits for the TiFlash replica of a table.
+    TiflashNotReady(TableId),
+}
+
+/// All lines of one file with one message. Times are milliseconds since the Unix epoch.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Sighting {
+    /// The message.
+    pub message: Message,
+    /// The file's name.
+    pub file: String,
+    /// How many lines have the message.
+    pub count: u64,
+    /// The time of the last such line.
+    pub last_ms: Option<u64>,
+    /// The time of the file's last line.
+    pub log_end_ms: Option<u64>,
+}
+
+impl Message {
+    /// The store that the message is about. That is never the store that logs it.
+    pub fn store(self) -> Option<StoreId> {
+        match self {
+            Message::StoreNotFound(store)
+            | Message::StoreTombstone(store)
+            | Message::ResolveFailed(store)
+            | Message::ConnectFailed(store)
+            | Message::TombstoneKept(store) => Some(store),
+            Message::DestroyedPeer(_)
+            | Message::SnapshotCanceled(_)
+            | Message::DiskFull
+            | Message::RefusedAsTombstone
+            | Message::DuplicateAddress
+            | Message::ClusterIdMismatch
+            | Message::PdUnreachable
+            | Message::Panic
+            | Message::OperatorTimeout(_)
+            | Message::TiflashNotReady(_) => None,
+        }
+    }
+
+    /// The Region that the message is about.
+    pub fn region(self) -> Option<RegionId> {
+        use Message::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
+        let (DestroyedPeer(region) | SnapshotCanceled(region) | OperatorTimeout(region)) = self
+        else {
+            return None;
+        };
+        Some(region)
+    }
+}

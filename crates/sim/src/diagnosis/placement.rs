@@ -1,0 +1,100 @@
+//! What PD repairs by itself, found by running its rule checker on the snapshot. A silent store is
+//! taken for Down, which it becomes after `max-store-down-time`.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::snapshot::{RegionFacts, Snapshot, Space, StoreFacts};
+use crate::base::disk::{DiskSpace, TIB};
+use crate::base::ids::{Millis, StoreId};
+use crate::base::region::{Key, Peer, PeerRole, Region};
+use crate::base::release::Knobs;
+use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
+pub use crate::pd::outlook::{Hindrance, Shortfall};
+use crate::pd::outlook::{NOW, Outlook};
+use crate::pd::stores::{StoreRecord, Weights};
+
+/// So many parts of a Region are checked if it reaches across the edges of rules.
+const MOST_PARTS: usize = 16;
+
+/// PD's rule checker for a snapshot, or for a variation of it.
+pub struct Placement<'a> {
+    snapshot: &'a Snapshot<'a>,
+    outlook: Outlook<'a>,
+    /// Regions with the same rules and the same members end alike, and there may be a million.
+    known: BTreeMap<Shape, Rc<Ending>>,
+}
+
+/// Where the Region's rules begin, and each member's store and role, and whether it is down.
+type Shape = (Key, Vec<(StoreId, PeerRole, bool)>);
+
+/// A Region after PD has done all that it can.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ending {
+    /// The rules that it does not meet.
+    pub shortfalls: Vec<Shortfall>,
+    /// The stores on which it keeps a member that is dead, or should leave.
+    pub kept: Vec<StoreId>,
+}
+
+impl<'a> Placement<'a> {
+    /// The checker of a release.
+    pub fn new(snapshot: &'a Snapshot<'a>, knobs: Knobs) -> Placement<'a> {
+        let stores = snapshot.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
+        let outlook = Outlook::new(knobs, stores.collect(), &snapshot.rules);
+        Placement { snapshot, outlook, known: BTreeMap::new() }
+    }
+
+    /// How a Region ends, provided that it has a leader: one ending for each part with rules of its
+    /// own, into which PD splits it first.
+    pub fn endings(&mut self, facts: &RegionFacts<'_>) -> Vec<Rc<Ending>> {
+        let region = facts.region;
+        let mut edges = vec![region.start.clone()];
+        edges.extend(self.snapshot.rules.edges_inside(region));
+        edges.push(region.end.clone());
+        let parts = if facts.has_range { MOST_PARTS } else { 1 };
+        edges.windows(2).take(parts).map(|part| self.ending(region, &part[0], &part[1])).collect()
+    }
+
+    fn ending(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<Ending> {
+        let Placement { snapshot, outlook, known } = self;
+        let is_down =
+            |peer: &Peer| !snapshot.may_answer(*peer) || snapshot.peer(peer.id).down_s.is_some();
+        let mut members: Vec<_> =
+            region.peers.iter().map(|it| (it.store, it.role, is_down(it))).collect();
+        members.sort_unstable();
+        let shape = (snapshot.rules.start_at(start).clone(), members);
+        let ending = known.entry(shape).or_insert_with(|| {
+            let down: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();
+            let part = Region { start: start.clone(), end: end.clone(), ..region.clone() };
+            let info = outlook.repaired(part, &down);
+            let is_bad = |peer: &&Peer| info.is_down(peer.id) || !outlook.stays(peer.store);
+            let kept = info.region.peers.iter().filter(is_bad).map(|peer| peer.store).collect();
+            Rc::new(Ending { shortfalls: outlook.shortfalls(&info), kept })
+        });
+        ending.clone()
+    }
+}
+
+/// The record from which the checker draws the same conclusions as from the real one.
+fn record(store: &StoreFacts<'_>) -> Option<StoreRecord> {
+    let state = match store.status().filter(|_| !store.is_compute)? {
+        StoreStatus::Up | StoreStatus::Disconnected | StoreStatus::Down => StoreState::Up,
+        StoreStatus::Offline => StoreState::Offline,
+        StoreStatus::Tombstone => StoreState::Tombstone,
+    };
+    let available_mib = if store.space > Some(Space::Enough) { 0 } else { TIB };
+    Some(StoreRecord {
+        meta: store.meta.clone(),
+        state,
+        preparing: false,
+        started: Millis::ZERO,
+        physically_destroyed: store.is_destroyed,
+        down_after_ms: DOWN_AFTER,
+        last_heartbeat: (store.runs() != Some(false)).then_some(NOW),
+        region_count: 0,
+        space: DiskSpace { capacity_mib: TIB, used_mib: 0, available_mib },
+        weights: Weights::default(),
+        last_event: None,
+    })
+}

@@ -1,0 +1,110 @@
+//! Rules on PD, on the stores, and on the connections between them.
+
+use super::{Case, Sink};
+use crate::base::ids::{MINUTE, StoreId};
+use crate::base::store::StoreStatus;
+use crate::diagnosis::finding::Code;
+use crate::diagnosis::snapshot::{Process, Record, RecoveryFacts, Snapshot, Space, StoreFacts};
+use crate::proto::event::RecoveryStage;
+use crate::proto::fault::Node;
+use crate::proto::health::HealthIssue;
+
+/// A recovery has at most seven stages, and each usually takes two store heartbeats of 10 s.
+const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
+
+/// Reports PD's absence, its recovery, and the settings that hold it back.
+pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+    if snapshot.is_pd_serving == Some(false) {
+        sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
+    }
+    match &snapshot.recovery {
+        Some(recovery) if recovery.stage.is_running() => running(snapshot, recovery, sink),
+        Some(RecoveryFacts { stage: RecoveryStage::Failed, .. }) if has_lost_majority => {
+            sink(Case::new(Code::RecoveryFailed));
+        }
+        Some(_) | None => {}
+    }
+    let scheduling = &snapshot.scheduling;
+    // A recovery halts scheduling in any case.
+    if scheduling.is_halted == Some(true) && !snapshot.is_recovering() {
+        sink(Case::new(Code::SchedulingHalted));
+    }
+    if [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit]
+        .contains(&Some(0))
+    {
+        sink(Case::new(Code::LimitZero));
+    }
+    if scheduling.evicts == Some(true) {
+        sink(Case::new(Code::EvictLeader));
+        scheduling.evicted.iter().for_each(|store| sink(Case::on_store(Code::EvictLeader, *store)));
+    }
+}
+
+/// PD waits for a report of every store that it has in service and that was not named.
+/// PD: `unsafe_recovery_controller.go:CollectReport`.
+fn running<'a>(snapshot: &'a Snapshot<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 'a>) {
+    let is_silent = |id: &StoreId| snapshot.stores.get(id).is_some_and(StoreFacts::is_silent);
+    let dead: Vec<StoreId> = recovery.awaited.iter().copied().filter(is_silent).collect();
+    let is_overdue = recovery.lasted_ms.is_some_and(|ms| ms > USUAL_RECOVERY_MS);
+    let (code, stores) = match (dead.is_empty(), is_overdue) {
+        (false, _) => (Code::RecoveryHangs, dead.as_slice()),
+        (true, true) => (Code::RecoveryHangs, recovery.awaited.as_slice()),
+        (true, false) => (Code::RecoveryRunning, &[][..]),
+    };
+    sink(Case::new(code).with(HealthIssue::RecoveryRuns(recovery.stage)));
+    stores.iter().for_each(|store| sink(Case::on_store(code, *store)));
+}
+
+/// Reports the stores that are out of service, leaving, or short of space.
+pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+    for (&id, store) in &snapshot.stores {
+        let mut report =
+            |code, issue: Option<HealthIssue>| sink(Case::on_store(code, id).with(issue));
+        let runs = store.runs() == Some(true);
+        if store.is_silent() {
+            let issue = HealthIssue::HeartbeatStale { store: id, silent_ms: store.silent_ms };
+            report(Code::StoreDown, Some(issue));
+        } else if !store.is_removed() && store.process.is_some_and(|it| it != Process::Running) {
+            report(Code::StoreDown, None);
+        }
+        if store.record == Record::Missing && runs {
+            report(Code::StoreUnregistered, None);
+        }
+        if store.status() == Some(StoreStatus::Offline) {
+            report(Code::StoreOffline, None);
+            // A recovery ends by clearing PD's Region cache, so that the store looks empty.
+            // PD: `cluster.go:checkStore`.
+            if runs && !store.is_destroyed && (has_lost_majority || snapshot.is_recovering()) {
+                report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
+            }
+        }
+        match store.space.filter(|_| runs) {
+            Some(Space::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
+            Some(Space::Low) => report(Code::LowSpace, None),
+            Some(Space::Enough) | None => {}
+        }
+    }
+}
+
+/// Reports cut links between running nodes, and address lookups that fail.
+pub(super) fn connections<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
+    for (a, b) in &snapshot.cuts {
+        let stores = [a, b].into_iter().filter_map(|node| match node {
+            Node::Store(store) => Some(*store),
+            Node::Pd => None,
+        });
+        if stores.clone().all(|store| snapshot.runs(store) == Some(true)) {
+            stores.for_each(|store| sink(Case::on_store(Code::NetworkFault, store)));
+        }
+    }
+    for lookup in &snapshot.lookups {
+        let store = lookup.target;
+        if !lookup.is_blacklisted {
+            let is_in_vain = snapshot.record(store) == Record::Missing;
+            let issue = is_in_vain.then_some(HealthIssue::LookedUpInVain { by: lookup.by, store });
+            sink(Case::on_store(Code::AddressLookup, store).with(issue));
+        } else if snapshot.stores.get(&store).is_some_and(StoreFacts::is_up) {
+            sink(Case::on_store(Code::StoreBlacklisted, store));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Rules on single members of a Region.
+
+use super::logs::Evidence;
+use super::{Case, Sink};
+use crate::base::ids::MINUTE;
+use crate::base::region::Peer;
+use crate::base::store::{Engine, StoreStatus};
+use crate::diagnosis::finding::Code;
+use crate::diagnosis::snapshot::{Record, RegionFacts, Snapshot};
+use crate::proto::health::HealthIssue;
+
+/// Reports each member that does not work. Returns how many are dead learners.
+pub(super) fn check<'a>(
+    snapshot: &'a Snapshot<'a>,
+    evidence: &Evidence,
+    facts: &'a RegionFacts<'a>,
+    sink: Sink<'_, 'a>,
+) -> u64 {
+    let mut dead_learners = 0;
+    for peer in facts.region.peers.iter().copied() {
+        let Some(code) = code(snapshot, evidence, facts, peer) else { continue };
+        let case = || Case { store: Some(peer.store), ..Case::in_region(code, facts) };
+        sink(case().with(issue(snapshot, facts, peer)));
+        if code == Code::DeadLearner {
+            dead_learners += 1;
+            for table in snapshot.tiflash_tables_of(facts) {
+                sink(Case { table: Some(table.id), ..case() });
+            }
+        }
+    }
+    dead_learners
+}
+
+/// The first fault of a member whose cure also cures the others.
+fn code(
+    snapshot: &Snapshot<'_>,
+    evidence: &Evidence,
+    facts: &RegionFacts<'_>,
+    peer: Peer,
+) -> Option<Code> {
+    let marks = snapshot.peer(peer.id);
+    let Some(store) = snapshot.stores.get(&peer.store) else {
+        let is_removed = snapshot.record(peer.store) == Record::Missing;
+        return is_removed.then_some(Code::DeadPeer).or(marks.down_s.map(|_| Code::DownPeer));
+    };
+    let runs = store.runs();
+    if runs == Some(true)
+        && (marks.is_destroyed || seems_destroyed(snapshot, evidence, facts, peer))
+    {
+        let is_wanted = !facts.has_range || snapshot.tiflash_tables_of(facts).next().is_some();
+        let blocks = store.meta.engine == Engine::TiFlash && is_wanted;
+        return Some(if blocks { Code::DeadLearner } else { Code::DeadPeer });
+    }
+    Some(match store.record {
+        Record::Missing if runs == Some(true) => Code::StoreUnregistered,
+        Record::Missing | Record::Status(StoreStatus::Tombstone) => Code::DeadPeer,
+        _ if store.is_silent() || runs == Some(false) && !store.is_destroyed => Code::StoreDown,
+        Record::Status(StoreStatus::Offline) => Code::StoreOffline,
+        _ if marks.is_absent && !marks.is_empty => Code::DeadPeer,
+        _ if marks.down_s.is_some() => Code::DownPeer,
+        _ if marks.is_pending && evidence.cancels_snapshots(facts.region.id) => {
+            Code::SnapshotCanceled
+        }
+        _ if marks.is_pending || marks.is_empty => Code::PendingPeer,
+        Record::Status(_) | Record::Unknown => return None,
+    })
+}
+
+/// Whether files show a TiFlash learner that its living store has destroyed. PD cannot tell: it
+/// sees a pending peer for ten minutes, and then a down one. A broken network looks the same, but
+/// leaves failed connections in the logs.
+fn seems_destroyed(
+    snapshot: &Snapshot<'_>,
+    evidence: &Evidence,
+    facts: &RegionFacts<'_>,
+    peer: Peer,
+) -> bool {
+    let marks = snapshot.peer(peer.id);
+    if marks.down_s.is_none() && !marks.is_pending {
+        return false;
+    }
+    let (store, region) = (&snapshot.stores[&peer.store], facts.region.id);
+    let was_destroyed = || {
+        let mut recoveries = snapshot.recovery.iter();
+        recoveries.any(|recovery| recovery.destroyed.binary_search(&region).is_ok())
+    };
+    // After a restart, the peers of a store stay down until their leaders report again.
+    let is_new = snapshot
+        .now_ms
+        .zip(store.started_ms)
+        .is_some_and(|(now, started)| now.saturating_sub(started) <= 2 * MINUTE);
+    let is_down = marks.down_s.is_some() && !is_new && !evidence.is_unreachable(peer.store);
+    store.process.is_none()
+        && store.meta.engine == Engine::TiFlash
+        && (is_down || facts.operator.is_none() && (was_destroyed() || evidence.destroys(region)))
+}
+
+/// The fault of a member as PD shows it; `None` if PD has not noticed any.
+fn issue(snapshot: &Snapshot<'_>, facts: &RegionFacts<'_>, peer: Peer) -> Option<HealthIssue> {
+    let region = facts.region.id;
+    let status = match snapshot.record(peer.store) {
+        Record::Status(StoreStatus::Up) | Record::Unknown => {
+            let marks = snapshot.peer(peer.id);
+            let down = marks.down_s.map(|seconds| HealthIssue::PeerDown { region, peer, seconds });
+            return down.or(marks.is_pending.then_some(HealthIssue::PeerPending { region, peer }));
+        }
+        Record::Status(status) => Some(status),
+        Record::Missing => None,
+    };
+    Some(HealthIssue::StoreNotUp { region, peer, status })
+}

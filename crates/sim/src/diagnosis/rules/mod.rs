@@ -1,0 +1,70 @@
+//! The rules. Each reports a case only from facts that are known, so that leaving out a file never
+//! invents a fault.
+
+mod cluster;
+mod logs;
+mod members;
+mod regions;
+mod replicas;
+
+use super::finding::Code;
+use super::log::Sighting;
+use super::snapshot::{RegionFacts, Snapshot};
+use crate::base::ids::{StoreId, TableId};
+use crate::proto::health::HealthIssue;
+
+/// One occurrence of a finding.
+pub(super) struct Case<'a> {
+    pub(super) code: Code,
+    pub(super) store: Option<StoreId>,
+    pub(super) region: Option<&'a RegionFacts<'a>>,
+    pub(super) table: Option<TableId>,
+    /// The working and the wanted voters of the Region.
+    pub(super) voters: Option<(u64, u64)>,
+    /// The log lines, with their place in the snapshot.
+    pub(super) sighting: Option<(usize, &'a Sighting)>,
+    /// Its details, if it speaks against changing a table's replicas.
+    pub(super) issue: Option<HealthIssue>,
+}
+
+/// Takes the cases one by one: a million Regions can have several each.
+type Sink<'s, 'a> = &'s mut dyn FnMut(Case<'a>);
+
+impl<'a> Case<'a> {
+    fn new(code: Code) -> Case<'a> {
+        let (store, region, table, voters, sighting, issue) = (None, None, None, None, None, None);
+        Case { code, store, region, table, voters, sighting, issue }
+    }
+
+    fn on_store(code: Code, store: StoreId) -> Case<'a> {
+        Case { store: Some(store), ..Case::new(code) }
+    }
+
+    fn in_region(code: Code, region: &'a RegionFacts<'a>) -> Case<'a> {
+        Case { region: Some(region), ..Case::new(code) }
+    }
+
+    fn with(self, issue: impl Into<Option<HealthIssue>>) -> Case<'a> {
+        Case { issue: issue.into(), ..self }
+    }
+}
+
+/// Reports every case. Those of the Regions come in the order of their keys.
+pub(super) fn check<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
+    let evidence = logs::Evidence::of(snapshot);
+    let mut tiflash = replicas::Tiflash::default();
+    let mut has_lost_majority = false;
+    for region in &snapshot.regions {
+        has_lost_majority |= regions::availability(snapshot, region, sink);
+        regions::in_pd(region, sink);
+        let dead_learners = members::check(snapshot, &evidence, region, sink);
+        replicas::voters(snapshot, region, sink);
+        tiflash.check_region(snapshot, region, dead_learners, sink);
+    }
+    tiflash.check_tables(snapshot, sink);
+    regions::coverage(snapshot, sink);
+    cluster::pd(snapshot, has_lost_majority, sink);
+    cluster::stores(snapshot, has_lost_majority, sink);
+    cluster::connections(snapshot, sink);
+    logs::check(snapshot, sink);
+}

@@ -1,0 +1,132 @@
+//! Rules on whole Regions: whether each can be written, and whether PD knows it.
+
+use super::{Case, Sink};
+use crate::base::ids::StoreId;
+use crate::base::region::{Key, Peer, PeerRole};
+use crate::base::store::StoreStatus;
+use crate::diagnosis::finding::Code;
+use crate::diagnosis::quorum::has_majority;
+use crate::diagnosis::snapshot::{InPd, Leader, Process, Record, RegionFacts, Snapshot, Space};
+use crate::proto::event::RecoveryStage;
+use crate::proto::health::HealthIssue;
+
+/// Reports a Region that accepts no writes. Returns whether it is without a leader because too few
+/// of its voters run.
+pub(super) fn availability<'a>(
+    snapshot: &'a Snapshot<'a>,
+    facts: &'a RegionFacts<'a>,
+    sink: Sink<'_, 'a>,
+) -> bool {
+    let region = facts.region;
+    let store = |id: StoreId| snapshot.stores.get(&id);
+    let process = |id: StoreId| store(id).and_then(|store| store.process);
+    let is_full = |peer: Peer| store(peer.store).is_some_and(|it| it.space == Some(Space::Full));
+    let answers =
+        |peer: Peer| snapshot.may_answer(peer) && process(peer.store) != Some(Process::Paused);
+    let reaches = |from: StoreId, peer: Peer| answers(peer) && !snapshot.is_cut(from, peer.store);
+    let voters = || region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner);
+
+    let leads = |leader: StoreId| {
+        snapshot.runs(leader) != Some(false)
+            && matches!(process(leader), None | Some(Process::Running))
+            && has_majority(region, |peer| reaches(leader, peer))
+    };
+    if let Leader::Elected(leader) | Leader::Reported(leader) = facts.leader
+        && leads(leader)
+    {
+        if voters().any(is_full)
+            && !has_majority(region, |peer| reaches(leader, peer) && !is_full(peer))
+        {
+            for peer in voters().filter(|peer| is_full(*peer)) {
+                sink(Case {
+                    store: Some(peer.store),
+                    ..Case::in_region(Code::WritesRefused, facts)
+                });
+            }
+        }
+        return false;
+    }
+
+    let can_elect = voters()
+        .any(|from| answers(from) && has_majority(region, |peer| reaches(from.store, peer)));
+    if can_elect && facts.leader == Leader::Unknown {
+        return false;
+    }
+    let silent = voters().filter(|peer| !snapshot.may_answer(*peer));
+    let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
+    let quorum_lost = !has_majority(region, |peer| snapshot.may_answer(peer));
+    let code = match can_elect {
+        true => Code::NoLeader,
+        false if is_left_from_recovery(snapshot, facts) => Code::RegionRefused,
+        false => Code::NoMajority,
+    };
+    for store in &stopped {
+        sink(Case { store: Some(*store), ..Case::in_region(code, facts) });
+    }
+    // A leader that has lost its majority keeps the role until its next quorum check.
+    let has_leader = matches!(facts.leader, Leader::Elected(_) | Leader::Forced);
+    sink(Case::in_region(code, facts).with(match has_leader {
+        true => HealthIssue::CannotCommit(region.id),
+        false => HealthIssue::NoLeader { region: region.id, stopped, quorum_lost },
+    }));
+    quorum_lost && !has_leader
+}
+
+/// Whether PD has only loaded a Region from its storage, with a majority on Tombstones. Only a
+/// recovery makes Tombstones of stores with voters, and it leaves every key with a leader. So this
+/// copy is from before it. See `docs/findings/recovered-region-refused.md`.
+fn is_left_from_recovery(snapshot: &Snapshot<'_>, facts: &RegionFacts<'_>) -> bool {
+    let is_tombstone =
+        |peer: Peer| snapshot.record(peer.store) == Record::Status(StoreStatus::Tombstone);
+    // A recovery that PD still shows has not been followed by a restart.
+    let is_shown = snapshot.recovery.as_ref().is_some_and(|it| it.stage != RecoveryStage::Idle);
+    facts.leader == Leader::Unreported
+        && !is_shown
+        && !has_majority(facts.region, |peer| !is_tombstone(peer))
+}
+
+/// Reports a Region of which PD has another picture than its leader, or that PD is changing.
+pub(super) fn in_pd<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
+    let region = facts.region.id;
+    if let Some(name) = facts.operator {
+        let issue = HealthIssue::OperatorUnderWay { region, name };
+        sink(Case::in_region(Code::OperatorRunning, facts).with(issue));
+    }
+    let (code, issue) = match facts.in_pd {
+        None => return,
+        Some(InPd::Unreported) => (Code::RegionUnreported, HealthIssue::UnknownToPd(region)),
+        Some(InPd::RefusedFor(by)) => {
+            (Code::RegionRefused, HealthIssue::RefusedByPd { region, by })
+        }
+        Some(InPd::Outdated(pd)) => {
+            let leader = facts.region.epoch;
+            (Code::OperatorRunning, HealthIssue::Disagreement { region, pd: *pd, leader })
+        }
+    };
+    sink(Case::in_region(code, facts).with(issue));
+}
+
+/// Reports each table with rows that belong to no Region.
+pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
+    if !snapshot.knows_regions {
+        return;
+    }
+    let mut report = |from: &Key, to: Option<&Key>| {
+        let tables = snapshot.tables.iter();
+        for table in tables.filter(|it| *from < it.end && to.is_none_or(|to| it.rows < *to)) {
+            let case = Case { table: Some(table.id), ..Case::new(Code::RowsWithoutRegion) };
+            sink(case.with(HealthIssue::RowsWithoutRegion));
+        }
+    };
+    let mut covered = &Key::default();
+    for RegionFacts { region, .. } in snapshot.regions.iter().filter(|facts| facts.has_range) {
+        if *covered < region.start {
+            report(covered, Some(&region.start));
+        }
+        if region.end.is_empty() {
+            return;
+        }
+        covered = covered.max(&region.end);
+    }
+    report(covered, None);
+}

@@ -1,0 +1,395 @@
+//! The facts that the rules read. `None` and `Unknown` mean that nobody gave a fact.
+//!
+//! Files show what PD believes. The simulation also knows what PD has not noticed yet, such as a
+//! process that has just stopped.
+
+use std::borrow::Cow;
+
+use super::log::Sighting;
+use crate::base::disk::{DiskSpace, DiskUsage};
+use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
+use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
+use crate::base::release::Knobs;
+use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::store::{Engine, StoreMeta, StoreStatus};
+use crate::pd::RuleSet;
+use crate::proto::event::{OperatorName, RecoveryStage};
+use crate::proto::fault::Node;
+
+/// A cluster at one moment, as far as it is known.
+#[derive(Clone, Debug)]
+pub struct Snapshot<'a> {
+    /// The behavior of the cluster's release.
+    pub knobs: Option<Knobs>,
+    /// The present, in milliseconds since the Unix epoch. Only logs are compared with it.
+    pub now_ms: Option<u64>,
+    /// Whether PD answers.
+    pub is_pd_serving: Option<bool>,
+    /// The stores. PD has no record in service of one that is not listed, unless none is.
+    pub stores: SortedMap<StoreId, StoreFacts<'a>>,
+    /// Whether it is certain which stores there are, which are alive, and which of them vote.
+    pub knows_stores: bool,
+    /// Whether the Tombstones are among the stores. `pd-ctl store` leaves them out.
+    pub knows_tombstones: bool,
+    /// The Regions in the order of their keys, then those without a range.
+    pub regions: Vec<RegionFacts<'a>>,
+    /// Whether no Region is missing, and each comes with its down and pending peers.
+    pub knows_regions: bool,
+    /// The peers of which there is something to say.
+    pub peers: SortedMap<PeerId, PeerFacts>,
+    /// The tables and partitions in the order of their keys.
+    pub tables: Vec<TableFacts>,
+    /// Whether a table without [`TableFacts::tiflash_replicas`] wants none.
+    pub knows_tiflash: bool,
+    /// PD's placement rules, or the likeliest ones.
+    pub rules: Cow<'a, RuleSet>,
+    /// Whether [`Snapshot::rules`] are all of PD's own.
+    pub knows_rules: bool,
+    /// PD's `max-replicas`.
+    pub max_replicas: Option<u64>,
+    /// The settings that can hold PD back.
+    pub scheduling: Scheduling,
+    /// The latest unsafe recovery.
+    pub recovery: Option<RecoveryFacts>,
+    /// The links that carry nothing in at least one direction, each with its smaller end first.
+    pub cuts: SortedSet<(Node, Node)>,
+    /// The address lookups that are known to fail now.
+    pub lookups: Vec<Lookup>,
+    /// Messages in logs; `None` if no log was read.
+    pub sightings: Option<&'a [Sighting]>,
+}
+
+/// A store.
+#[derive(Clone, Copy, Debug)]
+pub struct StoreFacts<'a> {
+    /// Its ID, engine, address and labels.
+    pub meta: &'a StoreMeta,
+    /// Whether no rule can place a peer there, as on a TiFlash compute node.
+    pub is_compute: bool,
+    /// PD's record.
+    pub record: Record,
+    /// Whether PD has had a heartbeat within 20 s. An Offline store keeps its state when it dies.
+    pub is_heard: Option<bool>,
+    /// Milliseconds since its last heartbeat.
+    pub silent_ms: Option<u64>,
+    /// When its process started, in milliseconds since the Unix epoch.
+    pub started_ms: Option<u64>,
+    /// PD's `physically_destroyed`: it was deleted by force, which cannot be canceled.
+    pub is_destroyed: bool,
+    /// Its process.
+    pub process: Option<Process>,
+    /// The room on its disk.
+    pub space: Option<Space>,
+}
+
+/// PD's record of a store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Record {
+    /// The store's `state_name`.
+    Status(StoreStatus),
+    /// There is none. Unless [`Snapshot::knows_tombstones`], it may also be a Tombstone.
+    Missing,
+    /// Its state was not given.
+    Unknown,
+}
+
+/// The process of a store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Process {
+    /// It works.
+    Running,
+    /// It replicates logs, and applies none.
+    NotApplying,
+    /// It exists, and does nothing.
+    Paused,
+    /// It was started, and has not reached PD yet.
+    WaitingForPd,
+    /// It does not exist.
+    Stopped,
+}
+
+/// The room on a store's disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Space {
+    /// Nothing is held back for lack of it.
+    Enough,
+    /// The disk is past `low-space-ratio`, so PD places no replica there.
+    Low,
+    /// TiKV refuses writes.
+    Full,
+}
+
+/// A Region.
+#[derive(Clone, Copy, Debug)]
+pub struct RegionFacts<'a> {
+    /// Its newest known range and members.
+    pub region: &'a Region,
+    /// Whether its keys are known.
+    pub has_range: bool,
+    /// Its leader.
+    pub leader: Leader,
+    /// How PD's copy differs from the leader's. Files show only PD's.
+    pub in_pd: Option<InPd<'a>>,
+    /// The operator that runs on it, if one is known to.
+    pub operator: Option<OperatorName>,
+}
+
+/// The leader of a Region.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Leader {
+    /// The peer on this store leads.
+    Elected(StoreId),
+    /// A peer leads by order of unsafe recovery, and accepts no writes.
+    Forced,
+    /// No peer leads.
+    None,
+    /// The peer on this store sent the last heartbeat. It may have died since.
+    Reported(StoreId),
+    /// PD has had no heartbeat of the Region since it loaded it from its storage.
+    Unreported,
+    /// The leader was not given.
+    Unknown,
+}
+
+/// How PD's copy of a Region differs from the truth.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InPd<'a> {
+    /// PD has had no heartbeat of it.
+    Unreported,
+    /// PD takes its heartbeats for stale, because of this Region that no store has any more.
+    RefusedFor(RegionId),
+    /// PD has another epoch, or other members.
+    Outdated(&'a RegionEpoch),
+}
+
+/// The condition of a peer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PeerFacts {
+    /// For how many seconds its leader has not heard from it; 0 if only "down" was given.
+    pub down_s: Option<u64>,
+    /// Whether only a snapshot can help it.
+    pub is_pending: bool,
+    /// Whether it votes and keeps the log, but no data.
+    pub is_witness: bool,
+    /// Whether it has been added, and has no data yet.
+    pub is_empty: bool,
+    /// Whether its store is known to run without it.
+    pub is_absent: bool,
+    /// Whether its store is known to have destroyed it, and so refuses its ID for good.
+    pub is_destroyed: bool,
+}
+
+/// A table or partition.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TableFacts {
+    /// Its ID.
+    pub id: TableId,
+    /// Its first key.
+    pub start: Key,
+    /// The first key of its rows, which follow its indexes.
+    pub rows: Key,
+    /// The first key after it.
+    pub end: Key,
+    /// How many TiFlash replicas it wants.
+    pub tiflash_replicas: Option<u64>,
+    /// Whether TiDB shows AVAILABLE 1 and PROGRESS 1, and holds back no change.
+    pub is_tiflash_ready: Option<bool>,
+}
+
+/// The settings that can hold PD back.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Scheduling {
+    /// `leader-schedule-limit`.
+    pub leader_limit: Option<u64>,
+    /// `region-schedule-limit`.
+    pub region_limit: Option<u64>,
+    /// `replica-schedule-limit`.
+    pub replica_limit: Option<u64>,
+    /// `halt-scheduling`.
+    pub is_halted: Option<bool>,
+    /// Whether there is an evict-leader scheduler.
+    pub evicts: Option<bool>,
+    /// The stores that it is known to take the leaders from.
+    pub evicted: Vec<StoreId>,
+}
+
+/// An unsafe recovery, as PD shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecoveryFacts {
+    /// Its stage.
+    pub stage: RecoveryStage,
+    /// How long it has been running.
+    pub lasted_ms: Option<u64>,
+    /// The stores that the command named; none with `--auto-detect`.
+    pub named: Vec<StoreId>,
+    /// The stores whose reports PD waits for.
+    pub awaited: Vec<StoreId>,
+    /// The Regions of which it has destroyed a TiFlash learner, ascending.
+    pub destroyed: Vec<RegionId>,
+}
+
+/// A store that does not get the address of another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lookup {
+    /// The store that asks.
+    pub by: StoreId,
+    /// The store whose address it needs.
+    pub target: StoreId,
+    /// Whether it has given up until its next restart.
+    pub is_blacklisted: bool,
+}
+
+impl Space {
+    /// The room on a disk that PD takes for low, or not. TiFlash keeps replicating on a full one.
+    pub fn of(disk: DiskSpace, engine: Engine, is_low: bool) -> Space {
+        let is_full = disk.usage() != DiskUsage::Normal;
+        match engine {
+            Engine::TiKv if is_full => Space::Full,
+            Engine::TiKv | Engine::TiFlash if is_full || is_low => Space::Low,
+            Engine::TiKv | Engine::TiFlash => Space::Enough,
+        }
+    }
+}
+
+impl StoreFacts<'_> {
+    /// PD's `state_name`, if there is a record and it was given.
+    pub fn status(&self) -> Option<StoreStatus> {
+        match self.record {
+            Record::Status(status) => Some(status),
+            Record::Missing | Record::Unknown => None,
+        }
+    }
+
+    /// Whether PD has given the store up, or has no record of it.
+    pub fn is_removed(&self) -> bool {
+        matches!(self.record, Record::Missing | Record::Status(StoreStatus::Tombstone))
+    }
+
+    /// Whether PD counts on the store and does not hear from it.
+    pub fn is_silent(&self) -> bool {
+        !self.is_removed() && self.is_heard == Some(false)
+    }
+
+    /// Whether its peers run: by its process if that is known, else by PD's record.
+    pub fn runs(&self) -> Option<bool> {
+        match self.process {
+            Some(Process::Running | Process::NotApplying | Process::Paused) => Some(true),
+            Some(Process::WaitingForPd | Process::Stopped) => Some(false),
+            None if self.is_removed() || self.is_destroyed => Some(false),
+            None => self.is_heard,
+        }
+    }
+
+    /// Whether it runs, and PD shows it as Up.
+    pub fn is_up(&self) -> bool {
+        self.status() == Some(StoreStatus::Up) && self.runs() == Some(true)
+    }
+}
+
+impl TableFacts {
+    /// A table outside any keyspace, of which only the ID is known.
+    pub fn of(id: TableId) -> TableFacts {
+        TableFacts {
+            id,
+            start: Key::table_prefix(id),
+            rows: Key::record_prefix(id),
+            end: Key::table_prefix(TableId(id.0.wrapping_add(1))),
+            tiflash_replicas: None,
+            is_tiflash_ready: None,
+        }
+    }
+
+    /// Whether a Region has some of its rows. Indexes have no TiFlash replica.
+    pub fn has_rows_in(&self, region: &Region) -> bool {
+        region.start < self.end && (region.end.is_empty() || self.rows < region.end)
+    }
+}
+
+impl<'a> Snapshot<'a> {
+    /// PD's record of any store.
+    pub fn record(&self, store: StoreId) -> Record {
+        match self.stores.get(&store) {
+            Some(store) => store.record,
+            None if self.stores.is_empty() => Record::Unknown,
+            None => Record::Missing,
+        }
+    }
+
+    /// Whether the peers on any store run.
+    pub fn runs(&self, store: StoreId) -> Option<bool> {
+        match self.stores.get(&store) {
+            Some(store) => store.runs(),
+            None => (!self.stores.is_empty()).then_some(false),
+        }
+    }
+
+    /// The engine of a store that is listed.
+    pub fn engine(&self, store: StoreId) -> Option<Engine> {
+        self.stores.get(&store).map(|store| store.meta.engine)
+    }
+
+    /// The condition of a peer.
+    pub fn peer(&self, peer: PeerId) -> PeerFacts {
+        self.peers.get(&peer).copied().unwrap_or_default()
+    }
+
+    /// Whether a peer may take part in its Region: nothing that is known speaks against it.
+    pub fn may_answer(&self, peer: Peer) -> bool {
+        let facts = self.peer(peer.id);
+        // The simulation knows why a peer is down. In files, the leader's word has to do.
+        let knows_process = || self.stores.get(&peer.store).is_some_and(|it| it.process.is_some());
+        self.runs(peer.store) != Some(false)
+            && !facts.is_absent
+            && !facts.is_destroyed
+            && (facts.down_s.is_none() || knows_process())
+    }
+
+    /// Whether a peer is a TiFlash learner that can serve queries.
+    pub fn serves_tiflash(&self, peer: Peer) -> bool {
+        let facts = self.peer(peer.id);
+        peer.role == PeerRole::Learner
+            && self.engine(peer.store) == Some(Engine::TiFlash)
+            && self.may_answer(peer)
+            && facts.down_s.is_none()
+            && !facts.is_pending
+            && !facts.is_empty
+    }
+
+    /// The tables of which a Region has a part. PD merges small tables into one Region.
+    pub fn tables_of(&self, facts: &RegionFacts<'_>) -> &[TableFacts] {
+        if !facts.has_range {
+            return &[];
+        }
+        let Region { start, end, .. } = facts.region;
+        let from = &self.tables[self.tables.partition_point(|table| table.end <= *start)..];
+        &from[..from.partition_point(|table| end.is_empty() || table.start < *end)]
+    }
+
+    /// The tables with rows in a Region that are not known to want no TiFlash replica.
+    pub fn tiflash_tables_of<'s>(
+        &'s self,
+        facts: &'s RegionFacts<'_>,
+    ) -> impl Iterator<Item = &'s TableFacts> + Clone {
+        self.tables_of(facts).iter().filter(|table| {
+            table.has_rows_in(facts.region)
+                && table.tiflash_replicas.map_or(!self.knows_tiflash, |count| count > 0)
+        })
+    }
+
+    /// The stores of an engine that PD may give new peers, if their disks have room.
+    pub fn in_service(&self, engine: Engine) -> impl Iterator<Item = &StoreFacts<'a>> {
+        let stores = self.stores.values();
+        stores
+            .filter(move |store| store.meta.engine == engine && !store.is_compute && store.is_up())
+    }
+
+    /// Whether unsafe recovery is known to be running.
+    pub fn is_recovering(&self) -> bool {
+        self.recovery.as_ref().is_some_and(|recovery| recovery.stage.is_running())
+    }
+
+    /// Whether the link between two stores is known to be cut.
+    pub fn is_cut(&self, a: StoreId, b: StoreId) -> bool {
+        self.cuts.contains(&(Node::Store(a.min(b)), Node::Store(a.max(b))))
+    }
+}

@@ -1,0 +1,64 @@
+//! The diagnosis of a moment, reduced to what the screen shows. A view is recorded for every
+//! moment, so it cannot keep lists of ten thousand Regions.
+
+use sim::diagnosis::{Code, Diagnosis, Health, Severity};
+use sim::sorted::SortedMap;
+use sim::{RegionId, StoreId, TableId};
+
+/// The verdict and the faults.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Findings {
+    /// The verdict.
+    pub health: Health,
+    /// The findings that are more than notes, the most important first.
+    pub faults: Vec<FindingRow>,
+}
+
+/// One finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FindingRow {
+    /// Its kind.
+    pub code: Code,
+    /// Its stores.
+    pub stores: Vec<StoreId>,
+    /// Its first Region.
+    pub region: Option<RegionId>,
+    /// How many Regions it has.
+    pub regions: usize,
+    /// Its tables.
+    pub tables: Vec<TableId>,
+    /// The working and the wanted voters of its worst Region.
+    pub voters: Option<(u64, u64)>,
+}
+
+impl Findings {
+    pub(crate) fn of(diagnosis: Diagnosis) -> Findings {
+        let faults =
+            diagnosis.findings.into_iter().filter(|it| it.code.severity() > Severity::Note);
+        let rows = faults.map(|finding| FindingRow {
+            code: finding.code,
+            region: finding.regions.first().copied(),
+            regions: finding.regions.len(),
+            stores: finding.stores,
+            tables: finding.tables,
+            voters: finding.voters,
+        });
+        Findings { health: diagnosis.health, faults: rows.collect() }
+    }
+
+    /// The finding with this code.
+    pub fn get(&self, code: Code) -> Option<&FindingRow> {
+        self.faults.iter().find(|finding| finding.code == code)
+    }
+}
+
+/// The Regions that accept no writes, each with the code that says why.
+pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
+    let findings =
+        diagnosis.findings.iter().filter(|it| it.code.severity() == Severity::Unavailable);
+    let mut all =
+        Vec::from_iter(findings.flat_map(|it| it.regions.iter().map(|id| (*id, it.code))));
+    all.sort_unstable();
+    all.dedup_by_key(|(region, _)| *region);
+    all.into_iter().collect()
+}
