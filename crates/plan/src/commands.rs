@@ -1,19 +1,17 @@
-//! The commands that a recovery takes from here, in their order, ready to copy.
+//! The commands that cures and recoveries consist of, ready to copy.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::event::RecoveryStage;
 use sim::store::{Engine, StoreStatus};
-use sim::{StoreId, TableId};
+use sim::tiup::Role;
+use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
+use view::words::findings::list;
 
-use crate::rehearsal::Chance;
-use crate::shell::start;
-use crate::tiflash::Resets;
-use crate::warning::Warning;
-use crate::{Forecast, Plan, Progress, Snapshot, Store};
+use crate::waits::{Until, Wait};
+use crate::{Snapshot, shell};
 
-/// A command to copy.
+/// One step for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlannedCommand {
     /// Starts the stores again that the plan assumes to come back.
@@ -23,23 +21,52 @@ pub enum PlannedCommand {
         /// What starts them.
         command: String,
     },
-    /// The store stays in the cluster until the recovery is over.
-    CancelDelete(StoreId),
+    /// Restarts all TiKV stores at once.
+    RestartTikv,
+    /// Restarts the TiKV stores one by one, each after its leaders have moved.
+    ReloadTikv,
+    /// Upgrades the cluster.
+    Upgrade(Release),
+    /// Keeps an Offline store in the cluster.
+    CancelDelete {
+        /// The store.
+        store: StoreId,
+        /// Whether pd-ctl has `store cancel-delete`, as it does from 6.1.
+        has_command: bool,
+    },
+    /// Takes a dead store offline.
+    Delete(StoreId),
+    /// Erases the records of the Tombstones.
+    RemoveTombstones,
     /// Shows the operators that run. PD does not cancel them when a recovery begins (pd#10908).
     ShowOperators,
     /// Gives up these stores, all at once. Tombstones among them are accepted.
     RemoveFailedStores(Vec<StoreId>),
     /// Gives up the stores that PD has no record of, which no command can name.
     AutoDetect,
-    /// Shows how far the recovery is.
+    /// Waits until the recovery has finished.
     Show,
-    /// Adds TiKV stores, since PD has none on which it could replace the lost replicas.
-    AddTikvStores {
-        /// How many are alive.
-        left: u64,
-        /// How many replicas a Region shall have, each on a store of its own.
-        wanted: u64,
+    /// Ends a recovery, which only the present leader of PD knows of.
+    ResignLeader,
+    /// Writes the topology file of new stores.
+    DescribeStores(Vec<NewStore>),
+    /// Adds the stores of that file.
+    ScaleOut,
+    /// Removes a member of a Region.
+    RemovePeer(RegionId, StoreId),
+    /// Adds a learner to a Region.
+    AddLearner(RegionId, StoreId),
+    /// Deletes a Region from PD.
+    Forget {
+        /// The Region.
+        region: RegionId,
+        /// Whether it is deleted from PD's storage too, as it can be from 7.3.
+        from_storage: bool,
     },
+    /// Changes a setting of PD.
+    Set(&'static str, String),
+    /// Ends the eviction of leaders from a store, or from all.
+    RemoveEvictLeader(Option<StoreId>),
     /// Asks for so many TiFlash replicas of a table.
     SetTiflashReplica {
         /// The table, as SQL takes its name.
@@ -53,168 +80,303 @@ pub enum PlannedCommand {
     RemoveTiflashReplicas(String),
     /// Compares the table's rows with its indexes.
     CheckTable(String),
+    /// Waits for a state.
+    Await(Wait),
+    /// Saves the output of a command, for another diagnosis.
+    Save(String),
+    /// Shows the nodes that TiUP manages.
+    Display,
+    /// Frees disk space. No command of the cluster does that.
+    FreeDisk(Vec<StoreId>),
+    /// Repairs the network to these stores.
+    CheckNetwork(Vec<StoreId>),
+    /// Stops the application's writes for a while.
+    PauseWrites,
+}
+
+/// A store to add.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewStore {
+    /// Its engine.
+    pub engine: Engine,
+    /// The labels that it needs.
+    pub labels: BTreeMap<String, String>,
+}
+
+/// Where a step is typed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tool {
+    /// In a shell.
+    Shell,
+    /// In a SQL client.
+    Sql,
+    /// Nowhere: it is done to a machine or an application.
+    Manual,
+}
+
+impl Tool {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Tool::Shell => "shell",
+            Tool::Sql => "sql",
+            Tool::Manual => "manual",
+        }
+    }
 }
 
 impl PlannedCommand {
-    /// The steps of the recovery that the plan is about, on the release of the forecast; after it,
-    /// what remains of them. None where no Region needs it, or a warning forbids it.
-    pub fn all(
-        snapshot: &Snapshot,
-        plan: &Plan,
-        forecast: Option<&Forecast>,
-    ) -> Vec<PlannedCommand> {
-        let shown = Progress::of(snapshot);
-        let check = |tables: &mut dyn Iterator<Item = TableId>| {
-            let tables = by_sql_name(snapshot, tables).into_iter();
-            tables
-                .map(|(table, _)| PlannedCommand::CheckTable(table))
-                .collect::<Vec<PlannedCommand>>()
+    /// Starts stores, and waits for those that will be Up then.
+    pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<PlannedCommand> {
+        let is_offline = |id: &StoreId| {
+            snapshot.stores.get(id).is_some_and(|it| it.status == Some(StoreStatus::Offline))
         };
-        let is_over = shown.as_ref().is_some_and(|shown| shown.stage == RecoveryStage::Finished);
-        let has_given_up = shown.as_ref().is_some_and(|shown| shown.has_given_up);
-        if plan.regions.lost() == 0 || is_over && has_given_up {
-            let affected = shown.map_or_else(Vec::new, |shown| shown.affected);
-            return check(&mut affected.into_iter());
-        }
-        if snapshot.stores.is_empty()
-            || forecast.is_some_and(|forecast| forecast.fails == Chance::Always)
-            || !Warning::against_recovery(snapshot, plan).is_empty()
-            || shown.is_some_and(|shown| shown.stage.is_running())
-        {
+        let up: Vec<StoreId> = stores.iter().copied().filter(|id| !is_offline(id)).collect();
+        let command = shell::start(snapshot, stores);
+        let start = PlannedCommand::StartStores { stores: stores.to_vec(), command };
+        [start].into_iter().chain((!up.is_empty()).then_some(Wait::Up(up).into())).collect()
+    }
+
+    /// Keeps an Offline store, with the command that the cluster's release has.
+    pub(crate) fn cancel_delete(snapshot: &Snapshot, store: StoreId) -> PlannedCommand {
+        PlannedCommand::CancelDelete { store, has_command: snapshot.is_before((6, 1)) != Some(true) }
+    }
+
+    /// Adds stores, and waits for them. Nothing if there are none.
+    pub(crate) fn scale_out(snapshot: &Snapshot, stores: Vec<NewStore>) -> Vec<PlannedCommand> {
+        if stores.is_empty() {
             return Vec::new();
         }
-        let named = named(snapshot, plan);
-        let is_named = |store: &StoreId| named.binary_search(store).is_ok();
-        let returning = &plan.assumed_to_return;
-        let start = (!returning.is_empty()).then(|| PlannedCommand::StartStores {
-            stores: returning.clone(),
-            command: start(snapshot, returning),
-        });
-        let mut steps: Vec<PlannedCommand> = start.into_iter().collect();
-        steps.extend(offline(snapshot, &named).into_iter().map(PlannedCommand::CancelDelete));
-        steps.push(PlannedCommand::ShowOperators);
-        if !named.is_empty() {
-            steps.extend([PlannedCommand::RemoveFailedStores(named.clone()), PlannedCommand::Show]);
+        let up = snapshot.stores.values().filter(|it| it.status == Some(StoreStatus::Up)).count();
+        let wait = Wait::UpCount(up + stores.len()).into();
+        vec![PlannedCommand::DescribeStores(stores), PlannedCommand::ScaleOut, wait]
+    }
+
+    /// Removes all TiFlash learners of these tables, and asks for new ones: as many as before, or
+    /// as there are `stores` for. All tables wait for their learners to go at the same time.
+    pub(crate) fn reset_tiflash(
+        snapshot: &Snapshot,
+        tables: &[NamedTable],
+        stores: u64,
+    ) -> Vec<PlannedCommand> {
+        let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas(table.name.clone());
+        let mut steps: Vec<PlannedCommand> = tables.iter().map(remove).collect();
+        if stores > 0 && !tables.is_empty() {
+            let ids = tables.iter().flat_map(|table| &table.ids).copied().collect();
+            steps.push(Wait::no_learners(snapshot, ids).into());
+            steps.extend(tables.iter().map(|table| table.set_tiflash(snapshot, stores)));
         }
-        if !plan.gone.iter().all(is_named) && snapshot.has_auto_detect() {
-            steps.extend([PlannedCommand::AutoDetect, PlannedCommand::Show]);
-        }
-        let missing = missing_tikv_stores(snapshot, plan);
-        steps.extend(missing.map(|(left, wanted)| PlannedCommand::AddTikvStores { left, wanted }));
-        let left = left(snapshot, plan, Engine::TiFlash).count() as u64;
-        let with_tiflash = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| 0 < **wanted);
-        let resets = Resets::of(snapshot, plan, forecast);
-        // All tables wait for their learners to go at the same time.
-        let mut set_again = Vec::new();
-        for (table, ids) in by_sql_name(snapshot, with_tiflash.map(|(id, _)| *id)) {
-            let before = ids.iter().map(|id| snapshot.tiflash_replicas[id]).max().unwrap_or(0);
-            let is_reset = ids.iter().any(|id| resets.contains(id));
-            if is_reset || left == 0 {
-                steps.push(PlannedCommand::RemoveTiflashReplicas(table.clone()));
-            }
-            if 0 < left && (is_reset || left < before) {
-                set_again.push(PlannedCommand::SetTiflashReplica {
-                    table,
-                    count: left.min(before),
-                    before,
-                });
-            }
-        }
-        steps.extend(set_again);
-        let hit = plan.tables.iter().filter(|table| 0 < table.hit);
-        steps.extend(check(&mut hit.map(|table| table.id)));
         steps
     }
 
     /// Whether it gives up stores for good.
     pub fn gives_up(&self) -> bool {
-        match self {
-            PlannedCommand::RemoveFailedStores(_) | PlannedCommand::AutoDetect => true,
-            PlannedCommand::StartStores { .. }
-            | PlannedCommand::CancelDelete(_)
-            | PlannedCommand::ShowOperators
-            | PlannedCommand::Show
-            | PlannedCommand::AddTikvStores { .. }
-            | PlannedCommand::SetTiflashReplica { .. }
-            | PlannedCommand::RemoveTiflashReplicas(_)
-            | PlannedCommand::CheckTable(_) => false,
+        use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores};
+        matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_))
+    }
+
+    /// The answer that ends it, if it is a wait.
+    pub fn until(&self) -> Option<Until> {
+        if let PlannedCommand::Await(wait) = self {
+            return Some(wait.until());
+        }
+        (*self == PlannedCommand::Show).then_some(Until::Says("Unsafe recovery finished"))
+    }
+
+    /// Where it is typed.
+    pub fn tool(&self) -> Tool {
+        // Each SQL statement, and nothing else, ends with a semicolon.
+        match self.command().chars().next_back() {
+            None => Tool::Manual,
+            Some(';') => Tool::Sql,
+            Some(_) => Tool::Shell,
         }
     }
 
-    /// Whether the next step has to wait until this one is done, as its note says.
-    pub fn is_waited_for(&self) -> bool {
-        match self {
-            PlannedCommand::StartStores { .. }
-            | PlannedCommand::Show
-            | PlannedCommand::AddTikvStores { .. }
-            | PlannedCommand::RemoveTiflashReplicas(_) => true,
-            PlannedCommand::CancelDelete(_)
-            | PlannedCommand::ShowOperators
-            | PlannedCommand::RemoveFailedStores(_)
-            | PlannedCommand::AutoDetect
-            | PlannedCommand::SetTiflashReplica { .. }
-            | PlannedCommand::CheckTable(_) => false,
-        }
-    }
-
-    /// What to type.
+    /// What to type; empty for a manual step.
     pub fn command(&self) -> String {
+        const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
         match self {
-            PlannedCommand::StartStores { command, .. } => command.clone(),
-            PlannedCommand::CancelDelete(store) => format!("pd-ctl store cancel-delete {store}"),
-            PlannedCommand::ShowOperators => "pd-ctl operator show".to_owned(),
-            PlannedCommand::RemoveFailedStores(stores) => {
+            Self::StartStores { command, .. } | Self::Save(command) => command.clone(),
+            Self::RestartTikv => "tiup cluster restart CLUSTER_NAME -R tikv".to_owned(),
+            Self::ReloadTikv => "tiup cluster reload CLUSTER_NAME -R tikv".to_owned(),
+            Self::Upgrade(release) => format!("tiup cluster upgrade CLUSTER_NAME v{release}"),
+            Self::CancelDelete { store, has_command: true } => {
+                format!("pd-ctl store cancel-delete {store}")
+            }
+            Self::CancelDelete { store, has_command: false } => {
+                format!("curl -X POST '{API}/store/{store}/state?state=Up'")
+            }
+            Self::Delete(store) => format!("pd-ctl store delete {store}"),
+            Self::RemoveTombstones => "pd-ctl store remove-tombstone".to_owned(),
+            Self::ShowOperators => "pd-ctl operator show".to_owned(),
+            Self::RemoveFailedStores(stores) => {
                 let stores: Vec<String> = stores.iter().map(StoreId::to_string).collect();
                 format!("pd-ctl unsafe remove-failed-stores {}", stores.join(","))
             }
-            PlannedCommand::AutoDetect => {
-                "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned()
+            Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
+            Self::Show => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+            Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
+            Self::DescribeStores(stores) => format!("echo '{}' > scale-out.yml", topology(stores)),
+            Self::ScaleOut => "tiup cluster scale-out CLUSTER_NAME scale-out.yml".to_owned(),
+            Self::RemovePeer(region, store) => {
+                format!("pd-ctl operator add remove-peer {region} {store}")
             }
-            PlannedCommand::Show => "pd-ctl unsafe remove-failed-stores show".to_owned(),
-            PlannedCommand::AddTikvStores { .. } => {
-                "tiup cluster scale-out CLUSTER_NAME scale-out.yml".to_owned()
+            Self::AddLearner(region, store) => {
+                format!("pd-ctl operator add add-learner {region} {store}")
             }
-            PlannedCommand::SetTiflashReplica { table, count, .. } => {
+            Self::Forget { region, from_storage } => {
+                let place = if *from_storage { "storage" } else { "cache" };
+                format!("curl -X DELETE {API}/admin/{place}/region/{region}")
+            }
+            Self::Set(name, value) => format!("pd-ctl config set {name} {value}"),
+            Self::RemoveEvictLeader(store) => {
+                let store = store.map(|store| format!("-{store}")).unwrap_or_default();
+                format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
+            }
+            Self::SetTiflashReplica { table, count, .. } => {
                 format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};")
             }
-            PlannedCommand::RemoveTiflashReplicas(table) => {
+            Self::RemoveTiflashReplicas(table) => {
                 format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
             }
-            PlannedCommand::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
+            Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
+            Self::Await(wait) => wait.query(),
+            Self::Display => "tiup cluster display CLUSTER_NAME".to_owned(),
+            Self::FreeDisk(_) | Self::CheckNetwork(_) | Self::PauseWrites => String::new(),
         }
     }
 
     /// What it is for, in words.
     pub fn note(&self, lang: Lang) -> String {
         let key = match self {
-            PlannedCommand::StartStores { .. } => "step-start-stores",
-            PlannedCommand::CancelDelete(_) => "step-cancel-delete",
-            PlannedCommand::ShowOperators => "step-show-operators",
-            PlannedCommand::RemoveFailedStores(_) => "step-remove-failed-stores",
-            PlannedCommand::AutoDetect => "step-auto-detect",
-            PlannedCommand::Show => "step-show",
-            PlannedCommand::AddTikvStores { left, wanted } => {
-                return text!(lang, "step-add-tikv-stores", left, wanted, more = wanted - left);
-            }
-            PlannedCommand::SetTiflashReplica { count, before, .. } if count < before => {
+            Self::StartStores { .. } => "step-start-stores",
+            Self::RestartTikv => "step-restart",
+            Self::ReloadTikv => "step-reload",
+            Self::Upgrade(_) => "step-upgrade",
+            Self::CancelDelete { .. } => "step-cancel-delete",
+            Self::Delete(_) => "step-delete",
+            Self::RemoveTombstones => "step-erase-tombstones",
+            Self::ShowOperators => "step-show-operators",
+            Self::RemoveFailedStores(_) => "step-remove-failed-stores",
+            Self::AutoDetect => "step-auto-detect",
+            Self::Show => "step-show",
+            Self::ResignLeader => "step-resign",
+            Self::DescribeStores(_) => "step-topology",
+            Self::ScaleOut => "step-scale-out",
+            Self::RemovePeer(..) => "step-remove-peer",
+            Self::AddLearner(..) => "step-add-learner",
+            Self::Forget { from_storage: true, .. } => "step-forget",
+            Self::Forget { from_storage: false, .. } => "step-forget-cached",
+            Self::Set(..) => "step-setting",
+            Self::RemoveEvictLeader(_) => "step-remove-evict",
+            Self::SetTiflashReplica { count, before, .. } if count < before => {
                 return text!(lang, "step-fewer-tiflash-replicas", before, count);
             }
-            PlannedCommand::SetTiflashReplica { .. } => "step-set-tiflash-replica",
-            PlannedCommand::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
-            PlannedCommand::CheckTable(_) => "step-check-table",
+            Self::SetTiflashReplica { .. } => "step-set-tiflash-replica",
+            Self::RemoveTiflashReplicas(_) => "step-remove-tiflash-replicas",
+            Self::CheckTable(_) => "step-check-table",
+            Self::Await(wait) => return wait.note(lang).to_owned(),
+            Self::Save(_) => "step-save",
+            Self::Display => "step-display",
+            Self::FreeDisk(stores) => {
+                return text!(lang, "step-free-disk", stores = list(lang, stores));
+            }
+            Self::CheckNetwork(stores) => {
+                return text!(lang, "step-check-network", stores = list(lang, stores));
+            }
+            Self::PauseWrites => "step-pause-writes",
         };
         lang.text(key).to_owned()
     }
 }
 
+impl From<Wait> for PlannedCommand {
+    fn from(wait: Wait) -> PlannedCommand {
+        PlannedCommand::Await(wait)
+    }
+}
+
+/// A topology for TiUP on one line. Labels come from the files, so only plain ones are written.
+fn topology(stores: &[NewStore]) -> String {
+    let plain = |text: &str, other: &str| {
+        let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
+        if !text.is_empty() && text.chars().all(is_allowed) { text } else { other }.to_owned()
+    };
+    let mut sections: BTreeMap<Role, Vec<String>> = BTreeMap::new();
+    for (store, number) in stores.iter().zip(1..) {
+        let label = |(key, value): (&String, &String)| {
+            format!("{}: \"{}\"", plain(key, "LABEL"), plain(value, "VALUE"))
+        };
+        let labels = store.labels.iter().map(label).collect::<Vec<_>>().join(", ");
+        // TiFlash passes its labels to its Raft proxy.
+        let section = if store.engine == Engine::TiKv { "config" } else { "learner_config" };
+        let labels = match labels.is_empty() {
+            true => labels,
+            false => format!(", {section}: {{server.labels: {{{labels}}}}}"),
+        };
+        let node = format!("{{host: NEW_HOST_{number}{labels}}}");
+        sections.entry(Role::of(store.engine)).or_default().push(node);
+    }
+    let section = |(role, nodes): (Role, Vec<String>)| {
+        format!("{}_servers: [{}]", role.name(), nodes.join(", "))
+    };
+    format!("{{{}}}", sections.into_iter().map(section).collect::<Vec<_>>().join(", "))
+}
+
+/// A table that SQL can name, with the IDs of its partitions.
+pub(crate) struct NamedTable {
+    pub(crate) name: String,
+    pub(crate) ids: Vec<TableId>,
+}
+
+impl NamedTable {
+    /// The tables of these IDs, each once. Those that cannot be named are left out.
+    pub(crate) fn all(snapshot: &Snapshot, ids: impl Iterator<Item = TableId>) -> Vec<NamedTable> {
+        let mut by_name: BTreeMap<String, BTreeSet<TableId>> = BTreeMap::new();
+        for (name, id) in ids.filter_map(|id| Some((snapshot.sql_name(id)?, id))) {
+            by_name.entry(name).or_default().insert(id);
+        }
+        // A statement acts on every partition, also on those that were not asked for.
+        for id in snapshot.partitions.keys() {
+            if let Some(ids) = snapshot.sql_name(*id).and_then(|name| by_name.get_mut(&name)) {
+                ids.insert(*id);
+            }
+        }
+        let table = |(name, ids)| NamedTable { name, ids: Vec::from_iter::<BTreeSet<_>>(ids) };
+        let mut tables: Vec<NamedTable> = by_name.into_iter().map(table).collect();
+        tables.sort_by_key(|table| table.ids[0]);
+        tables
+    }
+
+    /// How many TiFlash replicas it asks for.
+    pub(crate) fn tiflash_replicas(&self, snapshot: &Snapshot) -> Option<u64> {
+        self.ids.iter().filter_map(|id| snapshot.tiflash_replicas.get(id)).copied().max()
+    }
+
+    /// Asks for as many TiFlash replicas as before, or as there are `stores` for.
+    pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, stores: u64) -> PlannedCommand {
+        let before = self.tiflash_replicas(snapshot).unwrap_or(0);
+        PlannedCommand::SetTiflashReplica { table: self.name.clone(), count: before.min(stores), before }
+    }
+}
+
 /// The steps as lines to copy, each with its note. Commands that give up stores, and those that
-/// depend on a previous step, are commented out, so that pasting all lines does not run them.
+/// follow a wait, are commented out, so that pasting all lines does not run them.
 pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
     let mut waits = false;
     let line = |step: &PlannedCommand| {
-        let comment = if waits || step.gives_up() { "# " } else { "" };
-        waits |= step.is_waited_for();
-        (format!("{comment}{}", step.command()), step.note(lang))
+        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
+        let comment = if is_held { "# " } else { "" };
+        waits |= step.until().is_some();
+        let mut note = step.note(lang);
+        if step.tool() == Tool::Sql {
+            note = format!("SQL: {note}");
+        }
+        if let Some(until) = step.until() {
+            note = text!(lang, "step-and-until", note, until = until.text(lang));
+        }
+        (format!("{comment}{}", step.command()), note)
     };
     steps.iter().map(line).collect()
 }
@@ -223,116 +385,4 @@ pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
 pub fn on_comments(lines: &[(String, String)], lang: Lang) -> Option<&'static str> {
     let is_comment = |(line, _): &(String, String)| line.starts_with("# ");
     lines.iter().any(is_comment).then(|| lang.text("commands-wait"))
-}
-
-/// The smallest sets of stores to bring back instead of a recovery; none once that has begun.
-pub fn sets<'a>(snapshot: &Snapshot, plan: &'a Plan) -> &'a [Vec<StoreId>] {
-    match Progress::of(snapshot).is_some_and(|shown| shown.has_given_up) {
-        true => &[],
-        false => &plan.bring_back.sets,
-    }
-}
-
-/// For each smallest set of stores whose return saves every Region, what starts it again, together
-/// with the stores that the plan assumes to come back.
-pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<(Vec<StoreId>, String)> {
-    let mut sets = sets(snapshot, plan).to_vec();
-    if sets.is_empty() && !plan.assumed_to_return.is_empty() {
-        sets.push(Vec::new());
-    }
-    for set in &mut sets {
-        set.extend(&plan.assumed_to_return);
-        set.sort_unstable();
-    }
-    // First the stores that help most by themselves.
-    let alone: BTreeMap<StoreId, usize> = plan.bring_back.alone.iter().copied().collect();
-    let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
-    sets.sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
-    sets.into_iter().map(|set| (set.clone(), start(snapshot, &set))).collect()
-}
-
-/// The stores that a recovery has to name, ascending: the failed ones, and Tombstones on which
-/// Regions have members. PD refuses a command that names a store without a record. `pd-ctl store`
-/// leaves out Tombstones, but a recovery that was begun has named them.
-pub(crate) fn named(snapshot: &Snapshot, plan: &Plan) -> Vec<StoreId> {
-    let before = Progress::of(snapshot).map_or_else(BTreeSet::new, |shown| shown.failed);
-    let given_up: BTreeSet<StoreId> = plan.failed.iter().chain(&plan.gone).copied().collect();
-    let has_record = |id: &StoreId| snapshot.stores.contains_key(id) || before.contains(id);
-    given_up.into_iter().filter(has_record).collect()
-}
-
-/// The stores of a kind that are left once the plan's are given up.
-pub(crate) fn left<'a>(
-    snapshot: &'a Snapshot,
-    plan: &'a Plan,
-    engine: Engine,
-) -> impl Iterator<Item = &'a Store> {
-    let stores = snapshot.stores.iter().filter(move |(id, store)| {
-        store.meta.engine == engine
-            && store.status != Some(StoreStatus::Tombstone)
-            && plan.failed.binary_search(id).is_err()
-    });
-    stores.map(|(_, store)| store)
-}
-
-/// How many TiKV stores are left, and how many it takes, where these are more. Without them PD
-/// cannot replace a lost replica: no store gets two of a Region.
-pub(crate) fn missing_tikv_stores(snapshot: &Snapshot, plan: &Plan) -> Option<(u64, u64)> {
-    let left = left(snapshot, plan, Engine::TiKv).count() as u64;
-    let wanted = snapshot.max_replicas();
-    (!snapshot.stores.is_empty() && left < wanted).then_some((left, wanted))
-}
-
-/// Whether PD finds other stores for the replicas of one that is being taken offline.
-pub(crate) fn can_be_emptied(snapshot: &Snapshot, plan: &Plan, store: StoreId) -> bool {
-    let Some(store) = snapshot.stores.get(&store) else { return true };
-    let wanted = match store.meta.engine {
-        Engine::TiKv => snapshot.max_replicas(),
-        Engine::TiFlash => snapshot.tiflash_replicas.values().copied().max().unwrap_or(0),
-    };
-    let others = left(snapshot, plan, store.meta.engine);
-    wanted <= others.filter(|other| other.status != Some(StoreStatus::Offline)).count() as u64
-}
-
-/// The stores that are being taken offline and are not given up.
-fn offline(snapshot: &Snapshot, named: &[StoreId]) -> Vec<StoreId> {
-    let stores = snapshot.stores.iter().filter(|(id, store)| {
-        store.status == Some(StoreStatus::Offline) && named.binary_search(id).is_err()
-    });
-    stores.map(|(id, _)| *id).collect()
-}
-
-/// Tables as SQL takes their names, each once with its ids: the partitions of a table have ids of
-/// their own. Those that cannot be named are left out.
-fn by_sql_name(
-    snapshot: &Snapshot,
-    ids: impl Iterator<Item = TableId>,
-) -> Vec<(String, Vec<TableId>)> {
-    let mut tables: Vec<(String, Vec<TableId>)> = Vec::new();
-    let mut places: BTreeMap<String, usize> = BTreeMap::new();
-    for id in ids {
-        let Some(name) = sql_name(snapshot, id) else { continue };
-        let place = *places.entry(name.clone()).or_insert(tables.len());
-        match tables.get_mut(place) {
-            Some((_, ids)) => ids.push(id),
-            None => tables.push((name, vec![id])),
-        }
-    }
-    tables
-}
-
-/// The table's name with quotes where SQL needs them. `None` if its name is not known, or is none
-/// that can be typed.
-fn sql_name(snapshot: &Snapshot, table: TableId) -> Option<String> {
-    let name = snapshot.whole_table(table)?;
-    let (database, table) = name.split_once('.')?;
-    let quoted = |name: &str| {
-        let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '_';
-        match name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(is_plain) {
-            true => name.to_owned(),
-            false => format!("`{}`", name.replace('`', "``")),
-        }
-    };
-    let can_be_typed = !name.contains(char::REPLACEMENT_CHARACTER);
-    can_be_typed.then(|| format!("{}.{}", quoted(database), quoted(table)))
 }

@@ -1,590 +1,140 @@
-//! The plan as a page of text, in the order in which an operator has to know it.
+//! The one report on a real cluster. It is computed once; text, JSON, ticket and page only show it.
 
 use std::collections::BTreeSet;
 
-use sim::event::RecoveryStage;
-use sim::store::Engine;
-use sim::{StoreId, TableId};
+use sim::diagnosis::{Diagnosis, Health, Severity, Subject};
+use sim::{Release, StoreId};
 use text::{Lang, text};
-use unicode_width::UnicodeWidthStr;
+use view::words::findings::name;
 
-use crate::bring_back::BringBack;
-use crate::commands::{self, PlannedCommand};
-use crate::forecast::{Forecast, Frequency};
-use crate::problem::list;
-use crate::rehearsal::{Chance, Condition, TiflashRepair};
-use crate::tables::TableLoss;
-use crate::tiflash::{self, Resets};
-use crate::tolerance::{self, Level, Loss, Mislabeled};
-use crate::warning::Warning;
-use crate::{Plan, Problem, Progress, Snapshot, Verdict, shell};
+use crate::commands::PlannedCommand;
+use crate::findings::{Context, Finding};
+use crate::{Forecast, Plan, Snapshot};
 
-/// How many rows of a list are shown at once.
-const ROWS: usize = 20;
-
-/// How many possible failures are listed at each level.
-const WORST: usize = 5;
-
-/// The page.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Report {
-    /// What was read, and what is not known.
-    pub facts: Vec<Section>,
-    /// What follows from it.
-    pub sections: Vec<Section>,
-    /// What stands above the commands.
-    pub commands_heading: &'static str,
-    /// What to type, each command with a note. See [`commands::lines`].
-    pub commands: Vec<(String, String)>,
-    /// What to know once these commands are done.
-    pub afterwards: Option<Section>,
+/// What is asked beyond the files.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// Exactly these stores count as failed. By default, those that PD does not hear from do.
+    pub failed: Option<BTreeSet<StoreId>>,
+    /// The releases on which a recovery is simulated. By default, the cluster's own and the latest.
+    pub releases: Vec<Release>,
+    /// Why some files could not be read.
+    pub unread: Vec<String>,
+    /// The language of the texts.
+    pub lang: Lang,
 }
 
-/// Lines below a heading.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Section {
-    /// What they are about.
-    pub heading: String,
-    /// The lines.
-    pub lines: Vec<Line>,
-}
-
-/// A line, and what it stands for.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
-    /// The line.
-    pub text: String,
-    /// The rest of a list, where the line only says how long that is.
-    pub rest: Vec<String>,
-}
-
-impl Line {
-    /// It where nobody can unfold the rest of a list.
-    pub fn folded(&self, lang: Lang) -> String {
-        match self.rest.is_empty() {
-            true => self.text.clone(),
-            false => text!(lang, "report-rest-in-json", line = self.text),
-        }
-    }
-}
-
-impl From<String> for Line {
-    fn from(text: String) -> Line {
-        Line { text, rest: Vec::new() }
-    }
-}
-
-impl Report {
-    /// What there is to say about a plan, about what is forecast for some releases, the operator's
-    /// first, and about further problems, such as files that could not be read.
-    pub fn of(
-        snapshot: &Snapshot,
-        plan: &Plan,
-        forecasts: &[Forecast],
-        more: &[String],
-        lang: Lang,
-    ) -> Report {
-        let page = Page { snapshot, plan, forecasts, lang };
-        let mut facts = vec![page.read()];
-        let has_log = |store: &StoreId| snapshot.logs.keys().any(|(_, of)| of == store);
-        if 0 < plan.regions.lost() && !plan.failed.iter().all(has_log) {
-            facts.insert(
-                0,
-                page.section(
-                    "report-cannot-know",
-                    vec![lang.text("report-log-positions").to_owned()],
-                ),
-            );
-        }
-        let warnings = Warning::all(snapshot, plan);
-        let problems = more.iter().cloned();
-        let problems = problems.chain(snapshot.problems.iter().map(|problem| problem.text(lang)));
-        let lines = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
-        let lines: Vec<Line> = lines.map(Line::from).collect();
-        if !lines.is_empty() {
-            // Where harm may be hidden, that is what has to be known first.
-            let is_first = plan.verdict(snapshot) == Verdict::NotEnoughData || !more.is_empty();
-            let at = if is_first { 0 } else { facts.len() };
-            facts.insert(at, Section { heading: lang.text("report-problems").to_owned(), lines });
-        }
-        let progress = Progress::of(snapshot).filter(|shown| shown.stage != RecoveryStage::Idle);
-        let progress = progress.map(|shown| page.section("report-progress", shown.lines(lang)));
-        let (follows, afterwards) = match plan.regions.lost() {
-            0 => (page.healthy(), None),
-            _ => (page.recovery(), Some(page.afterwards())),
-        };
-        let sections = progress.into_iter().chain(follows).collect();
-        let steps = PlannedCommand::all(snapshot, plan, forecasts.first());
-        let commands = commands::lines(&steps, lang);
-        let gives_up = steps.iter().any(PlannedCommand::gives_up);
-        let commands_heading =
-            lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
-        Report { facts, sections, commands_heading, commands, afterwards }
-    }
-}
-
-/// What was read, the stores first.
-pub fn read(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
-    let logs: BTreeSet<StoreId> = snapshot.logs.keys().map(|(_, store)| *store).collect();
-    let [rules, replicas] = [snapshot.rules.len(), snapshot.tiflash_replicas.len()];
-    let found = [
-        Some(text!(lang, "report-read-stores", count = snapshot.stores.len())),
-        Some(text!(lang, "report-read-regions", count = snapshot.regions.len())),
-        Some(text!(lang, "report-read-tables", count = plan.tables.len())),
-        (0 < rules).then(|| text!(lang, "report-read-rules", count = rules)),
-        (0 < replicas).then(|| text!(lang, "report-read-replicas", count = replicas)),
-        (!logs.is_empty()).then(|| text!(lang, "report-read-logs", count = logs.len())),
-    ];
-    found.into_iter().flatten().collect()
-}
-
-/// What there is to say beside the losses: about TiFlash replicas, and what to do afterwards; or,
-/// where no Region has lost its majority, what else could fail. What the table's words mean,
-/// [`repairs`] says.
-pub fn remarks(
-    snapshot: &Snapshot,
-    plan: &Plan,
-    forecasts: &[Forecast],
-    lang: Lang,
-) -> Vec<Section> {
-    let page = Page { snapshot, plan, forecasts, lang };
-    match plan.regions.lost() {
-        0 => page.healthy(),
-        _ => page.tiflash(Vec::new()).into_iter().chain([page.afterwards()]).collect(),
-    }
-}
-
-/// What the loss of the failed stores would cost, in one sentence; `None` if no Region needs them.
-pub fn cost(plan: &Plan, lang: Lang) -> Option<String> {
-    if plan.loses_metadata {
-        return Some(Warning::MetadataLost.text(lang));
-    }
-    let emptied = plan.emptied.len() + plan.only_witnesses.len();
-    let forced = plan.regions.lost() - emptied;
-    let emptied = (0 < emptied).then(|| text!(lang, "report-cost-all", count = emptied));
-    let forced = (0 < forced).then(|| text!(lang, "report-cost-last", count = forced));
-    let losses: Vec<String> = emptied.into_iter().chain(forced).collect();
-    (!losses.is_empty()).then(|| text!(lang, "report-cost", losses = list(lang, &losses)))
-}
-
-/// How the recovery as a whole goes on each release, and what decides that.
-pub fn course(snapshot: &Snapshot, plan: &Plan, forecasts: &[Forecast], lang: Lang) -> Vec<String> {
-    let page = Page { snapshot, plan, forecasts, lang };
-    forecasts.iter().flat_map(|forecast| page.course(forecast)).collect()
-}
-
-/// What the words mean that tell how TiFlash replicas come back, and which logs decide it.
-pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<String> {
-    let meanings = tiflash_repairs(forecasts).into_iter().filter_map(|repair| match repair {
-        TiflashRepair::Nothing => None,
-        TiflashRepair::Reset => Some("report-tiflash-reset-means"),
-        TiflashRepair::ResetAndWait => Some("report-tiflash-wait-means"),
-        TiflashRepair::Unknown => Some("report-tiflash-stuck-means"),
-        TiflashRepair::NotSimulated => Some("report-tiflash-rules-means"),
-    });
-    let decides: BTreeSet<StoreId> =
-        forecasts.iter().flat_map(|forecast| &forecast.tiflash_decides).copied().collect();
-    let first = decides.first().and_then(|store| snapshot.stores.get(store));
-    let depends = first.map(|first| {
-        let stores: Vec<String> = decides.iter().map(|store| format!("TiFlash {store}")).collect();
-        let command = shell::dump_logs(snapshot, &first.meta);
-        text!(lang, "report-tiflash-depends", stores = list(lang, &stores), command)
-    });
-    meanings.map(|key| lang.text(key).to_owned()).chain(depends).collect()
-}
-
-/// All ways in which TiFlash replicas come back.
-fn tiflash_repairs(forecasts: &[Forecast]) -> BTreeSet<TiflashRepair> {
-    let tables = forecasts.iter().flat_map(|forecast| forecast.tables.values());
-    tables.filter_map(|table| table.tiflash).collect()
-}
-
-/// How TiFlash replicas come back, in a word or two.
-pub fn repair(repair: TiflashRepair, lang: Lang) -> &'static str {
-    lang.text(match repair {
-        TiflashRepair::Nothing => "report-tiflash-back",
-        TiflashRepair::Reset => "report-tiflash-reset",
-        TiflashRepair::ResetAndWait => "report-tiflash-wait",
-        TiflashRepair::Unknown => "report-tiflash-stuck",
-        TiflashRepair::NotSimulated => "report-tiflash-rules",
-    })
-}
-
-/// What the sections are made of.
-struct Page<'a> {
-    snapshot: &'a Snapshot,
-    plan: &'a Plan,
-    forecasts: &'a [Forecast],
-    lang: Lang,
-}
-
-impl Page<'_> {
-    fn section(&self, heading: &'static str, lines: Vec<String>) -> Section {
-        let lines = lines.into_iter().map(Line::from).collect();
-        Section { heading: self.lang.text(heading).to_owned(), lines }
-    }
-
+/// Everything that the files show.
+#[derive(Clone, Debug)]
+pub struct Report<'a> {
     /// What was read.
-    fn read(&self) -> Section {
-        let Page { snapshot, plan, lang, .. } = *self;
-        let mut found = read(snapshot, plan, lang);
-        if !plan.failed.is_empty() {
-            let failed: Vec<String> = plan.failed.iter().map(|id| self.store(*id)).collect();
-            found[0] =
-                text!(lang, "report-failed", stores = found[0], failed = list(lang, &failed));
+    pub input: &'a Snapshot,
+    /// The language of the texts.
+    pub lang: Lang,
+    /// The verdict on the cluster.
+    pub health: Health,
+    /// The findings, the most important first.
+    pub findings: Vec<Finding>,
+    /// What the files do not cover.
+    pub unchecked: Vec<Unchecked>,
+    /// What is wrong with the files, in words.
+    pub problems: Vec<String>,
+    /// How the Regions stand without the failed stores.
+    pub plan: Plan,
+    /// The recovery, simulated on each release. Empty unless a majority is lost.
+    pub forecasts: Vec<Forecast>,
+    /// The steps of that recovery, or what remains of them after it.
+    pub recovery: Vec<PlannedCommand>,
+}
+
+/// A subject that was not checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Unchecked {
+    /// The subject.
+    pub subject: Subject,
+    /// Whether the cluster cannot be called healthy without it.
+    pub is_essential: bool,
+}
+
+impl<'a> Report<'a> {
+    /// Applies the rules, and explains what they find.
+    pub fn of(input: &'a Snapshot, options: &Options) -> Report<'a> {
+        let lang = options.lang;
+        let plan = Plan::of(input, options.failed.as_ref());
+        let given = Some(options.releases.clone()).filter(|releases| !releases.is_empty());
+        let releases = given.unwrap_or_else(|| crate::releases(input)).into_iter();
+        let forecasts: Vec<Forecast> = releases.filter_map(|it| Forecast::of(input, &plan, it)).collect();
+        let recovery = PlannedCommand::all(input, &plan, forecasts.first());
+        let facts = input.facts();
+        let diagnosis = Diagnosis::of(&facts);
+        let context = Context { input, facts: &facts, diagnosis: &diagnosis, plan: &plan, recovery: &recovery, lang };
+        let findings = diagnosis.findings.iter().map(|found| context.explain(found)).collect();
+        let unchecked = |(subject, is_essential): &_| Unchecked { subject: *subject, is_essential: *is_essential };
+        let problems = input.problems.iter().map(|problem| problem.text(lang));
+        Report {
+            input,
+            lang,
+            // A file that could not be read may have shown a fault.
+            health: match options.unread.is_empty() {
+                true => diagnosis.health,
+                false => diagnosis.health.max(Health::Unknown),
+            },
+            findings,
+            unchecked: diagnosis.unchecked.iter().map(unchecked).collect(),
+            problems: options.unread.iter().cloned().chain(problems).collect(),
+            plan,
+            forecasts,
+            recovery,
         }
-        let mut lines = vec![found.join(" · ")];
-        lines
-            .extend(plan.next_command(snapshot).map(|command| text!(lang, "report-next", command)));
-        self.section("report-read", lines)
     }
 
-    /// `TiKV 4`, or `store 4` where nobody said what it is.
-    fn store(&self, id: StoreId) -> String {
-        match self.snapshot.stores.get(&id) {
-            Some(store) => format!("{} {id}", store.meta.engine.name()),
-            None => text!(self.lang, "report-store", id),
-        }
-    }
-
-    fn table(&self, id: TableId) -> String {
-        let name = self.snapshot.table_names.get(&id);
-        name.cloned().unwrap_or_else(|| text!(self.lang, "report-table", id))
-    }
-
-    fn recovery(&self) -> Vec<Section> {
-        let bring_back = (!self.has_begun()).then(|| self.bring_back());
-        let mut sections: Vec<Section> = bring_back.into_iter().chain([self.recovered()]).collect();
-        sections.extend(self.tiflash(repairs(self.snapshot, self.forecasts, self.lang)));
-        for (section, number) in sections.iter_mut().zip(1..) {
-            section.heading = format!("{number}. {}", section.heading);
-        }
-        sections
-    }
-
-    /// What is left to do after a recovery. If PD shows that it has finished, the files tell more.
-    fn afterwards(&self) -> Section {
-        let Page { snapshot, plan, lang, .. } = *self;
-        let mut lines = Vec::new();
-        let finished = self.finished().filter(|_| plan.regions.lost() == 0);
-        if let Some(Progress { affected, .. }) = finished {
-            if 0 < plan.regions.degraded {
-                lines.push(text!(lang, "report-members-left", count = plan.regions.degraded));
-                let missing = commands::missing_tikv_stores(snapshot, plan);
-                lines.extend(missing.map(|(left, wanted)| {
-                    text!(lang, "report-add-tikv-stores", left, wanted, more = wanted - left)
-                }));
-            }
-            let without = tiflash::missing(snapshot, plan);
-            if !without.is_empty() {
-                let tables = self.tables_named(&without);
-                lines.push(text!(lang, "report-tiflash-missing", tables));
-            }
-            if !affected.is_empty() {
-                lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
-            }
-        }
-        // Where the names are known, the commands check the tables.
-        let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
-        let check = is_unnamed.then_some("report-check-all");
-        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
-        let is_old = snapshot.is_before((7, 3));
-        let storage = (is_old != Some(true)).then_some("report-delete-from-storage");
-        let cache = (is_old != Some(false)).then_some("report-delete-from-cache");
-        let keys = [check, Some("report-remove-tombstone"), Some("report-restart"), storage, cache];
-        lines.extend(keys.into_iter().flatten().map(|key| lang.text(key).to_owned()));
-        self.section("report-afterwards", lines)
-    }
-
-    /// Whether PD has carried out the command already that the plan is about.
-    fn has_begun(&self) -> bool {
-        Progress::of(self.snapshot).is_some_and(|shown| shown.has_given_up)
-    }
-
-    /// The recovery that PD shows, if it has finished.
-    fn finished(&self) -> Option<Progress> {
-        Progress::of(self.snapshot).filter(|shown| shown.stage == RecoveryStage::Finished)
-    }
-
-    /// Which stores to bring back instead.
-    fn bring_back(&self) -> Section {
-        let Page { plan, lang, .. } = *self;
-        let all = plan.regions.lost();
-        let BringBack { sets, alone, .. } = &plan.bring_back;
-        let mut alone = alone.clone();
-        alone.sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
-        let heading = match sets.first().map(Vec::len) {
-            _ if !plan.may_return.is_empty() => "report-bring-back-unlisted",
-            None if alone.iter().any(|(_, regained)| 0 < *regained) => "report-bring-back-some",
-            None => "report-bring-back-none",
-            Some(1) => "report-bring-back-one",
-            Some(_) => "report-bring-back-group",
-        };
-        let mut lines: Vec<Line> = Vec::new();
-        for group in sets.iter().filter(|group| 1 < group.len()) {
-            let names: Vec<String> = group.iter().map(|id| self.store(*id)).collect();
-            lines.push(names.join(" + ").into());
-        }
-        if !lines.is_empty() {
-            lines.push(lang.text("report-alone").to_owned().into());
-        }
-        let rows = alone.into_iter().map(|(id, count)| {
-            let address = self.snapshot.stores.get(&id).map(|store| store.meta.address.clone());
-            let regained = text!(lang, "report-regained", count, all);
-            vec![self.store(id), address.unwrap_or_default(), regained]
-        });
-        lines.extend(self.rows(rows.collect()));
-        let start_again = commands::start_again(self.snapshot, plan);
-        if !start_again.is_empty() {
-            lines.extend([Line::default(), lang.text("plan-start-again").to_owned().into()]);
-            lines.extend(start_again.into_iter().map(|(_, command)| Line::from(command)));
-        }
-        Section { heading: lang.text(heading).to_owned(), lines }
-    }
-
-    /// What a recovery does to the Regions and the tables.
-    fn recovered(&self) -> Section {
-        let Page { plan, lang, .. } = *self;
-        let kept = plan.regions.untouched + plan.regions.degraded;
-        let emptied = plan.emptied.len();
-        let without_data = plan.only_witnesses.len();
-        let forced = plan.regions.lost() - emptied - without_data;
-        let counts = [
-            (kept, text!(lang, "report-kept", count = kept)),
-            (forced, text!(lang, "report-forced", count = forced)),
-            (emptied, text!(lang, "report-emptied", count = emptied)),
-            (without_data, text!(lang, "report-only-witnesses", count = without_data)),
-        ];
-        let counts = counts.into_iter().filter(|(count, _)| 0 < *count);
-        let mut lines: Vec<String> = counts.map(|(_, line)| line).collect();
-        lines.extend(course(self.snapshot, plan, self.forecasts, lang));
-        let steps = PlannedCommand::all(self.snapshot, plan, None);
-        if steps.contains(&PlannedCommand::AutoDetect) {
-            lines.push(lang.text("report-auto-detect").to_owned());
-        }
-        let mut lines: Vec<Line> = lines.into_iter().map(Line::from).collect();
-        let rows = self.tables();
-        if 1 < rows.len() {
-            lines.push(Line::default());
-            lines.extend(self.rows(rows));
-        }
-        let mut commands = steps.iter().filter(|step| step.gives_up()).map(PlannedCommand::command);
-        let command = commands.next().unwrap_or_else(|| "unsafe remove-failed-stores".to_owned());
-        let heading = match self.has_begun() {
-            true => lang.text("report-recovery-begun").to_owned(),
-            false if !Warning::against_recovery(self.snapshot, plan).is_empty() => {
-                lang.text("report-recovery-withheld").to_owned()
-            }
-            false => text!(lang, "report-recovery", command),
-        };
-        Section { heading, lines }
-    }
-
-    /// How the recovery as a whole goes on a release.
-    fn course(&self, forecast: &Forecast) -> Vec<String> {
-        let Forecast { fails, takes_s, unusual, tables, .. } = forecast;
-        let (lang, release) = (self.lang, self.snapshot.name_of(forecast.release));
-        let mut lines = vec![match fails {
-            Chance::Never => text!(lang, "report-finishes", release, seconds = takes_s),
-            Chance::Sometimes(Condition::TiflashAhead(stores)) => {
-                text!(lang, "report-may-fail-by-tiflash", release, stores = list(lang, stores))
-            }
-            Chance::Sometimes(_) => text!(lang, "report-may-fail", release),
-            Chance::Always => text!(lang, "report-fails", release, seconds = takes_s),
-        }];
-        let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
-        let unavailable: Vec<TableId> = unavailable.map(|(id, _)| *id).collect();
-        if !unavailable.is_empty() {
-            let tables = self.tables_named(&unavailable);
-            lines.push(text!(lang, "report-unavailable", release, tables));
-        }
-        if !unusual.is_empty() {
-            let (count, regions) = (unusual.len(), list(lang, unusual));
-            lines.push(text!(lang, "report-not-simulated", release, count, regions));
-        }
-        lines
-    }
-
-    /// The tables that lose something, or whose TiFlash replicas need help, the worst first.
-    fn tables(&self) -> Vec<Vec<String>> {
+    /// The verdict in one line.
+    pub fn headline(&self) -> String {
         let lang = self.lang;
-        let forecasts = || self.forecasts.iter().filter(|forecast| forecast.has_tiflash());
-        let titles = ["report-column-table", "report-column-hit", "report-column-emptied"];
-        let mut titles: Vec<String> = titles.map(|key| lang.text(key).to_owned()).into();
-        titles.extend(forecasts().map(|forecast| {
-            text!(lang, "report-column-tiflash", release = self.snapshot.name_of(forecast.release))
-        }));
-        let of_table = |table: &TableLoss, forecast: &Forecast| {
-            forecast.tables.get(&table.id).and_then(|table| table.tiflash)
-        };
-        let needs_help = |table: &TableLoss| {
-            let repairs = forecasts().filter_map(|forecast| of_table(table, forecast));
-            repairs.max().is_some_and(|repair| TiflashRepair::Nothing < repair)
-        };
-        let tables = self.plan.tables.iter();
-        let mut hit: Vec<&TableLoss> =
-            tables.filter(|table| 0 < table.hit || needs_help(table)).collect();
-        hit.sort_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
-        let rows = hit.into_iter().map(|table| {
-            let TableLoss { id, regions, hit, emptied, .. } = table;
-            let hit = text!(lang, "report-of", count = hit, all = regions);
-            let mut row = vec![self.table(*id), hit, emptied.to_string()];
-            row.extend(forecasts().map(|forecast| {
-                of_table(table, forecast).map_or("–", |found| repair(found, lang)).to_owned()
-            }));
-            row
-        });
-        let outside = self.plan.outside_tables;
-        let outside = (0 < outside.hit).then(|| {
-            let hit = text!(lang, "report-of", count = outside.hit, all = outside.regions);
-            let name = lang.text("report-outside-tables").to_owned();
-            let mut row = vec![name, hit, outside.emptied.to_string()];
-            row.extend(forecasts().map(|_| "–".to_owned()));
-            row
-        });
-        [titles].into_iter().chain(rows).chain(outside).collect()
+        let worst = self.findings.iter().map(|finding| finding.code.severity()).max();
+        let leading = self.findings.iter().find(|finding| Some(finding.code.severity()) == worst);
+        let finding = leading.map_or("", |finding| name(finding.code, lang));
+        match self.health {
+            Health::Healthy => text!(lang, "diagnosis-healthy"),
+            Health::Unknown => text!(lang, "diagnosis-unknown"),
+            Health::Degraded => text!(lang, "diagnosis-degraded", finding),
+            Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),
+        }
     }
 
-    /// What the TiFlash replicas need: how they come back, and which tables want more of them than
-    /// there will be stores for.
-    fn tiflash(&self, repairs: Vec<String>) -> Option<Section> {
-        let Page { snapshot, plan, lang, .. } = *self;
-        let left = commands::left(snapshot, plan, Engine::TiFlash).count() as u64;
-        let wanting = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
-        let tables: Vec<TableId> = wanting.map(|(table, _)| *table).collect();
-        let mut lines = Vec::new();
-        if !tables.is_empty() {
-            lines.push(text!(
-                lang,
-                "report-tiflash-left",
-                left,
-                tables = self.tables_named(&tables)
-            ));
-        }
-        lines.extend(repairs);
-        let found = tiflash_repairs(self.forecasts);
-        let resets = match plan.regions.lost() {
-            0 => Resets::default(),
-            _ => Resets::of(snapshot, plan, self.forecasts.first()),
-        };
-        let assumed = Vec::from_iter(resets.assumed);
-        if !assumed.is_empty() {
-            lines.push(text!(lang, "report-tiflash-assumed", tables = self.tables_named(&assumed)));
-        }
-        let is_reset = [TiflashRepair::Reset, TiflashRepair::ResetAndWait];
-        let needs_reset = !assumed.is_empty() || is_reset.iter().any(|one| found.contains(one));
-        if snapshot.tiflash_replicas.is_empty() && needs_reset {
-            lines.push(lang.text("report-tiflash-add-numbers").to_owned());
-        }
-        if snapshot.rules.is_empty() && !found.is_empty() {
-            lines.push(lang.text("report-tiflash-add-rules").to_owned());
-        }
-        (!lines.is_empty()).then(|| self.section("report-tiflash", lines))
-    }
-
-    fn tables_named(&self, tables: &[TableId]) -> String {
-        let names: Vec<String> = tables.iter().map(|id| self.table(*id)).collect();
-        list(self.lang, &names)
-    }
-
-    /// What the loss of something else would cost a cluster in which every Region has its majority.
-    fn healthy(&self) -> Vec<Section> {
-        let Page { snapshot, plan, lang, .. } = *self;
-        if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
-            let no_data = self.section("report-no-data", Vec::new());
-            let afterwards = self.finished().map(|_| self.afterwards());
-            return [no_data].into_iter().chain(afterwards).collect();
-        }
-        let heading = match plan.verdict(snapshot) {
-            _ if !plan.majority_in_doubt.is_empty() => "report-loss-in-doubt",
-            _ if plan.has_majorities_after_return(snapshot) => "report-no-loss-then",
-            Verdict::NoMajorityLost => "report-no-loss",
-            _ if !plan.without_leader.is_empty() => "report-no-leader",
-            _ if snapshot.is_complete() || snapshot.problems.iter().any(Problem::hides_stores) => {
-                "report-loss-in-doubt"
-            }
-            Verdict::MajorityLost | Verdict::NotEnoughData => "report-no-loss-seen",
-        };
-        let is_afterwards = self.finished().is_some();
-        let lines = match plan.regions.degraded {
-            count @ 1.. if !is_afterwards => vec![text!(lang, "report-degraded", count)],
-            _ => Vec::new(),
-        };
-        let mut sections = vec![self.section(heading, lines)];
-        sections.extend(is_afterwards.then(|| self.afterwards()));
-        sections.extend(self.tiflash(Vec::new()));
-        let levels = plan.tolerance(snapshot);
-        if !levels.is_empty() {
-            let (down, pending) = (&plan.with_down_voter, &plan.with_pending_voter);
-            let down = (!down.is_empty())
-                .then(|| text!(lang, "report-down-voters", regions = list(lang, down)));
-            let pending = (!pending.is_empty())
-                .then(|| text!(lang, "report-pending-voters", regions = list(lang, pending)));
-            let late = down.into_iter().chain(pending).map(Line::from);
-            let lines = late.chain(levels.iter().flat_map(|level| self.level(level))).collect();
-            sections.push(Section { heading: lang.text("report-tolerance").to_owned(), lines });
-        }
-        let labels = tolerance::mislabeled(snapshot);
-        if !labels.is_empty() {
-            let lines = labels.iter().map(|label| label.text(lang)).collect();
-            sections.push(self.section("report-labels", lines));
-        }
-        sections
-    }
-
-    fn level(&self, level: &Level) -> Vec<Line> {
-        let lang = self.lang;
-        let label = level.label.as_deref().unwrap_or_else(|| lang.text("report-one-store"));
-        let loss = |Loss { groups, regions, tables }: &Loss| {
-            let tables = match tables.is_empty() {
-                true => String::new(),
-                false => format!(" ({})", self.tables_named(tables)),
-            };
-            text!(lang, "report-would-lose", label, groups = groups.join(" + "), regions, tables)
-        };
-        let mut lines = self.first(WORST, level.one.iter().map(loss).collect());
-        if lines.is_empty() {
-            lines.push(text!(lang, "report-any-one", label, count = level.groups).into());
-        }
-        lines.extend(level.two.first().map(|worst| {
-            let worst = loss(worst);
-            Line::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
-        }));
-        lines
-    }
-
-    /// So many lines, and one that stands for the rest.
-    fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Line> {
-        let rest = lines.split_off(count.min(lines.len()));
-        let more = rest.len();
-        let last = (0 < more).then(|| Line { text: text!(self.lang, "report-more", more), rest });
-        lines.into_iter().map(Line::from).chain(last).collect()
-    }
-
-    /// The rows with their columns below each other.
-    fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Line> {
-        let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
-        let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
-        let line = |row: &Vec<String>| {
-            let cells = row.iter().zip(&widths);
-            let cells =
-                cells.map(|(cell, widest)| format!("{cell}{}", " ".repeat(widest - cell.width())));
-            cells.collect::<Vec<_>>().join("   ").trim_end().to_owned()
-        };
-        self.first(ROWS, rows.iter().map(line).collect())
+    /// Whether something is wrong although every Region is known to have its majority. Unsafe
+    /// recovery would only do harm then.
+    pub fn keeps_majorities(&self) -> bool {
+        self.findings.iter().any(|finding| finding.code.severity() > Severity::Note)
+            && self.plan.verdict(self.input) == crate::Verdict::NoMajorityLost
     }
 }
 
-impl Mislabeled {
-    /// It in words.
-    pub fn text(&self, lang: Lang) -> String {
-        match self {
-            Mislabeled::Missing { label, stores } => {
-                text!(lang, "report-label-missing", label, stores = list(lang, stores))
-            }
-            Mislabeled::OneMachine { label, machine, stores } => {
-                text!(lang, "report-one-machine", label, machine, stores = list(lang, stores))
-            }
+impl Unchecked {
+    /// The subject in words.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(match self.subject {
+            Subject::Stores => "subject-stores",
+            Subject::Regions => "subject-regions",
+            Subject::Tiflash => "subject-tiflash",
+            Subject::Placement => "subject-placement",
+            Subject::Disks => "subject-disks",
+            Subject::Limits => "subject-limits",
+            Subject::Schedulers => "subject-schedulers",
+            Subject::Logs => "subject-logs",
+        })
+    }
+
+    /// The command that prints it.
+    pub fn command(self) -> &'static str {
+        match self.subject {
+            Subject::Stores | Subject::Disks => "pd-ctl store --state Up,Offline,Tombstone",
+            Subject::Regions => "pd-ctl region",
+            Subject::Tiflash => "SELECT * FROM information_schema.tiflash_replica;",
+            Subject::Placement => "pd-ctl config placement-rules show",
+            Subject::Limits => "pd-ctl config show",
+            Subject::Schedulers => "pd-ctl scheduler show",
+            Subject::Logs => "tail -n 10000 tikv.log",
         }
     }
 }

@@ -1,0 +1,129 @@
+//! The command that an operator asks about, and the stores that it means.
+
+use std::collections::BTreeSet;
+
+use ::commands::Request;
+use sim::command::{MachineCommand, Nodes, TiupAction, TiupCommand};
+use sim::store::StoreStatus;
+use sim::tiup::{Role, host_and_port, is_pd, node_id};
+use sim::{Command, PdCommand, StoreId};
+use text::{Lang, text};
+
+use crate::{Snapshot, Store};
+
+/// A command that [`Gate`](super::Gate) can answer for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Intent {
+    pub(super) text: String,
+    pub(super) action: Action,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// Stops or restarts stores at the same time.
+    Stop(Selection),
+    /// Restarts stores one after the other.
+    Roll(Selection),
+    /// Takes stores offline, so that PD moves their replicas.
+    ScaleIn(Selection),
+    /// Deletes stores with their data at once.
+    Destroy(Selection),
+    RemoveTombstones,
+    SetTiflashReplica { table: String, count: u64 },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Selection {
+    Stores(Vec<StoreId>),
+    Nodes(Nodes),
+    Host(String),
+}
+
+impl Intent {
+    /// Reads a command of the console, or `stop host HOST`, `restart host HOST` or `reboot HOST`.
+    ///
+    /// # Errors
+    /// The reason why it is no such command.
+    pub fn parse(line: &str, lang: Lang) -> Result<Intent, String> {
+        let text = line.trim().to_owned();
+        let words: Vec<&str> = text.split_whitespace().collect();
+        if let ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] = words[..] {
+            let action = Action::Stop(Selection::Host(host.to_owned()));
+            return Ok(Intent { text, action });
+        }
+        let unsupported = text!(lang, "before-unsupported");
+        match ::commands::parse(&text) {
+            Ok(Request::Command(command)) => Ok(Intent { action: action(command).ok_or(unsupported)?, text }),
+            Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
+            Err(error) => Err(format!("{unsupported}\n{error}")),
+        }
+    }
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
+fn action(command: Command) -> Option<Action> {
+    Some(match command {
+        Command::StopStores(stores) | Command::Machine(MachineCommand::Restart(stores)) => {
+            Action::Stop(Selection::Stores(stores))
+        }
+        Command::Pd(PdCommand::DeleteStore(store)) => Action::ScaleIn(Selection::Stores(vec![store])),
+        Command::Pd(PdCommand::DestroyStore(store)) => Action::Destroy(Selection::Stores(vec![store])),
+        Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
+        Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
+        Command::Tiup(TiupCommand { action, nodes }) => {
+            let nodes = Selection::Nodes(nodes);
+            match action {
+                TiupAction::Stop | TiupAction::Restart => Action::Stop(nodes),
+                TiupAction::Reload(_) | TiupAction::Upgrade(..) => Action::Roll(nodes),
+                TiupAction::ScaleIn { force: false } => Action::ScaleIn(nodes),
+                TiupAction::ScaleIn { force: true } => Action::Destroy(nodes),
+                TiupAction::Prune { .. } => Action::RemoveTombstones,
+                TiupAction::Start | TiupAction::ScaleOut(_) => return None,
+            }
+        }
+        _ => return None,
+    })
+}
+
+impl Selection {
+    /// The stores that are meant, and the names that match none.
+    pub(super) fn stores(&self, input: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
+        // A Tombstone may have had the address of a store in service.
+        let all = || input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
+        let (mut stores, mut unmatched) = (BTreeSet::new(), Vec::new());
+        let mut add = |name: String, found: Vec<&Store>| {
+            unmatched.extend(found.is_empty().then_some(name));
+            stores.extend(found.iter().map(|store| store.meta.id));
+        };
+        match self {
+            Selection::Stores(ids) => {
+                ids.iter().for_each(|id| add(id.to_string(), Vec::from_iter(input.stores.get(id))));
+            }
+            Selection::Host(host) => {
+                let is_there = |store: &&Store| {
+                    host_and_port(&store.meta.address).0.trim_matches(['[', ']']) == host.trim_matches(['[', ']'])
+                };
+                add(host.clone(), all().filter(is_there).collect());
+            }
+            Selection::Nodes(nodes) => {
+                let (ids, roles) = nodes.filters();
+                let has_role = |it: &&Store| roles.is_empty() || roles.contains(&Role::of(it.meta.engine));
+                for id in ids.iter().filter(|id| !is_pd(id)) {
+                    add(id.clone(), all().filter(has_role).filter(|store| is_node(store, id)).collect());
+                }
+                stores.extend(all().filter(has_role).filter(|_| ids.is_empty()).map(|it| it.meta.id));
+            }
+        }
+        (stores.into_iter().collect(), unmatched)
+    }
+
+    /// Whether it names members of PD.
+    pub(super) fn includes_pd(&self) -> bool {
+        matches!(self, Selection::Nodes(nodes) if nodes.includes_pd())
+    }
+}
+
+fn is_node(store: &Store, id: &str) -> bool {
+    let usual = || node_id(store.meta.engine, &store.meta.address);
+    store.meta.address == id || store.node.clone().unwrap_or_else(usual) == id
+}
