@@ -8,6 +8,7 @@ mod contrast;
 mod figure;
 mod folder;
 mod help;
+mod input;
 mod jq_process;
 mod list;
 #[cfg(test)]

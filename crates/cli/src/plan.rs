@@ -1,25 +1,22 @@
 //! `regionscope plan`: what `unsafe remove-failed-stores` would do to a real cluster.
 
 use std::collections::BTreeSet;
-use std::fs::{self, DirEntry, File};
-use std::io::{self, BufReader, Read, Write};
-use std::path::{Path, PathBuf};
+use std::io::{self, Write};
+use std::path::PathBuf;
 
 use anyhow::Result;
 use clap::Args;
 use plan::commands;
 use plan::report::Section;
-use plan::{Forecast, Plan, Reader, Report, Snapshot, Verdict};
+use plan::{Forecast, Plan, Report, Snapshot, Verdict};
 use sim::{Release, StoreId};
 use textwrap::core::display_width;
 use view::Lang;
 
-use crate::Ending;
-use crate::output;
 use crate::plan_json::PlanJson;
-use crate::progress::Progress;
 use crate::source::{self, Language};
 use crate::terminal::{self, BOLD, DIM};
+use crate::{Ending, input, output};
 
 /// Lines do not get shorter than that, however narrow the terminal is.
 const NARROWEST: usize = 20;
@@ -52,7 +49,7 @@ pub(crate) struct Options {
 /// Carries it out.
 pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
-    let (snapshot, unread) = read(&options.files);
+    let (snapshot, unread) = input::read(&options.files);
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
@@ -145,77 +142,6 @@ fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<
 fn write_masked(snapshot: &Snapshot, mut file: &mut dyn Write, lang: Lang) -> io::Result<()> {
     writeln!(file, "# {}", lang.text("plan-masked"))?;
     snapshot.clone().masked().write(&mut file)
-}
-
-/// What the files say, and why some cannot be read.
-fn read(files: &[PathBuf]) -> (Snapshot, Vec<String>) {
-    let mut unread = Vec::new();
-    let mut found = Vec::new();
-    for file in files {
-        if let Err(error) = add_files(file, &mut found) {
-            unread.push(format!("{}: {error}", file.display()));
-        }
-    }
-    let size = |file: &PathBuf| fs::metadata(file).map_or(0, |file| file.len());
-    let all = found.iter().map(size).sum();
-    let mut reading = Reading { progress: Progress::begin(), done: 0, all };
-    let mut reader = Reader::default();
-    for file in &found {
-        if let Err(error) = read_file(&mut reader, file, &mut reading) {
-            unread.push(format!("{}: {error}", file.display()));
-        }
-    }
-    (reader.finish(), unread)
-}
-
-/// A folder stands for all files in it, and in its folders.
-fn add_files(path: &Path, found: &mut Vec<PathBuf>) -> io::Result<()> {
-    if !path.is_dir() {
-        found.push(path.to_owned());
-        return Ok(());
-    }
-    let mut entries = fs::read_dir(path)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_key(DirEntry::path);
-    for entry in entries {
-        // A link may lead back to where it is.
-        if entry.file_type()?.is_dir() {
-            add_files(&entry.path(), found)?;
-        } else if entry.path().is_file() {
-            found.push(entry.path());
-        }
-    }
-    Ok(())
-}
-
-fn read_file(reader: &mut Reader, path: &Path, reading: &mut Reading) -> io::Result<()> {
-    if path == Path::new("-") {
-        return reader.read("standard input", io::stdin().lock());
-    }
-    let file = Watched { file: File::open(path)?, reading };
-    reader.read(&path.display().to_string(), BufReader::new(file))
-}
-
-/// How many bytes of all files have been read.
-struct Reading {
-    progress: Progress,
-    done: u64,
-    all: u64,
-}
-
-/// A file whose reading is shown.
-struct Watched<'a> {
-    file: File,
-    reading: &'a mut Reading,
-}
-
-impl Read for Watched<'_> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.file.read(buffer)?;
-        let Reading { progress, done, all } = &mut *self.reading;
-        *done += read as u64;
-        progress.of_reading(*done, *all);
-        Ok(read)
-    }
 }
 
 /// Reads a store's ID for clap.

@@ -193,20 +193,11 @@ pub(crate) fn standard_input() -> Result<String> {
     read_text(io::stdin()).context("cannot read standard input")
 }
 
-/// Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes for `>`.
+/// Reads UTF-8, GBK, or UTF-16, which Windows PowerShell writes for `>`.
 fn read_text(mut input: impl io::Read) -> Result<String> {
     let mut bytes = Vec::new();
     input.read_to_end(&mut bytes)?;
-    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let (pairs, []) = bytes.as_chunks() else { return None };
-        char::decode_utf16(pairs.iter().copied().map(unit)).collect::<Result<String, _>>().ok()
-    };
-    let text = match bytes.as_slice() {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
-    };
-    text.context("the encoding is unknown; save the text as UTF-8")
+    plan::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 
 fn find(name: &str) -> Result<Opened> {

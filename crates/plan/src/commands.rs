@@ -311,7 +311,7 @@ fn by_sql_name(
     let mut tables: Vec<(String, Vec<TableId>)> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for id in ids {
-        let Some(name) = sql_name(snapshot, id) else { continue };
+        let Some(name) = snapshot.sql_name(id) else { continue };
         let place = *places.entry(name.clone()).or_insert(tables.len());
         match tables.get_mut(place) {
             Some((_, ids)) => ids.push(id),
@@ -319,20 +319,4 @@ fn by_sql_name(
         }
     }
     tables
-}
-
-/// The table's name with quotes where SQL needs them. `None` if its name is not known, or is none
-/// that can be typed.
-fn sql_name(snapshot: &Snapshot, table: TableId) -> Option<String> {
-    let name = snapshot.whole_table(table)?;
-    let (database, table) = name.split_once('.')?;
-    let quoted = |name: &str| {
-        let is_plain = |c: char| c.is_ascii_alphanumeric() || c == '_';
-        match name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(is_plain) {
-            true => name.to_owned(),
-            false => format!("`{}`", name.replace('`', "``")),
-        }
-    };
-    let can_be_typed = !name.contains(char::REPLACEMENT_CHARACTER);
-    can_be_typed.then(|| format!("{}.{}", quoted(database), quoted(table)))
 }

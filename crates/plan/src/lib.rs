@@ -5,8 +5,12 @@
 //! [`Report`] says so in words.
 
 pub mod snapshot;
+mod keys;
+mod names;
+pub mod log;
 pub mod problem;
 pub mod read;
+mod marks;
 mod write;
 mod mask;
 pub mod plan;
@@ -25,10 +29,11 @@ pub mod progress;
 pub mod report;
 
 pub use forecast::Forecast;
+pub use log::{Message, Sighting};
 pub use plan::{Plan, Verdict};
 pub use problem::Problem;
 pub use progress::Progress;
-pub use read::Reader;
+pub use read::{Reader, decode};
 pub use report::Report;
-pub use snapshot::{LogPosition, RecoveryStage, Snapshot, Store};
+pub use snapshot::{Config, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress};
 pub use stores::{not_simulated, releases};

@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
-use sim::StoreId;
 use sim::placement::Rule;
 use sim::region::Key;
+use sim::{StoreId, TableId};
 
+use crate::keys::{in_keyspace, keyspace_and_table};
 use crate::{Problem, Snapshot, Store};
 
 /// Words in the ids of rules and their groups that PD and TiDB choose. Others are people's own.
@@ -60,10 +61,8 @@ impl Snapshot {
         self.mask_recovery();
         self.mask_stores();
         self.mask_keys();
-        for (id, name) in &mut self.table_names {
-            *name = format!("db.table_{id}");
-        }
-        self.partitions.clear();
+        self.mask_tables();
+        self.mask_schedulers();
         let groups = self.rules.iter().map(|rule| rule.group.id.clone());
         let names: BTreeSet<String> =
             groups.chain(self.rules.iter().map(|rule| rule.id.clone())).collect();
@@ -76,7 +75,8 @@ impl Snapshot {
             }
         }
         let mut files: Vec<String> = Vec::new();
-        for file in self.problems.iter_mut().flat_map(files_of) {
+        let of_logs = self.sightings.iter_mut().map(|sighting| &mut sighting.file);
+        for file in self.problems.iter_mut().flat_map(files_of).chain(of_logs) {
             let known = files.iter().position(|known| known == file);
             let at = known.unwrap_or(files.len());
             if known.is_none() {
@@ -84,7 +84,44 @@ impl Snapshot {
             }
             *file = format!("file {}", at + 1);
         }
+        self.sightings.sort();
         self
+    }
+
+    /// A table and its partitions keep a name in common, which has the table's ID if that is known.
+    fn mask_tables(&mut self) {
+        let mut first: BTreeMap<(&str, &str), (bool, TableId)> = BTreeMap::new();
+        let named =
+            || self.table_names.keys().filter_map(|id| Some((*id, self.database_and_name(*id)?)));
+        for (id, name) in named() {
+            let rank = (self.partitions.contains_key(&id), id);
+            first.entry(name).and_modify(|known| *known = rank.min(*known)).or_insert(rank);
+        }
+        let tables: Vec<(TableId, TableId)> =
+            named().map(|(id, name)| (id, first[&name].1)).collect();
+        for (id, table) in tables {
+            let mut name = format!("db.table_{table}");
+            if let Some(partition) = self.partitions.get_mut(&id) {
+                *partition = format!("partition_{id}");
+                name = format!("{name} {partition}");
+            }
+            self.table_names.insert(id, name);
+        }
+        self.dotted_databases.clear();
+    }
+
+    /// A scatter-range scheduler and its operators have the name of a range, often a table's.
+    fn mask_schedulers(&mut self) {
+        let mask = |name: &str| match name.starts_with("scatter-range") {
+            true => "scatter-range".to_owned(),
+            false => name.to_owned(),
+        };
+        if let Some(names) = &mut self.schedulers {
+            *names = names.iter().map(|name| mask(name)).collect();
+        }
+        for name in self.operators.iter_mut().flat_map(BTreeMap::values_mut) {
+            *name = mask(name);
+        }
     }
 
     /// What PD says of a recovery may have addresses, and the keys of Regions that it created.
@@ -135,6 +172,11 @@ impl Snapshot {
         };
         let addresses = addresses(&self.stores);
         for (store, address) in self.stores.values_mut().zip(addresses) {
+            let host = address.rsplit_once(':').map_or(address.as_str(), |(host, _)| host);
+            for other in [&mut store.peer_address, &mut store.node].into_iter().flatten() {
+                let port = other.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
+                *other = port.map_or(host.to_owned(), |port| format!("{host}:{port}"));
+            }
             store.meta.address = address;
             for (label, value) in &mut store.meta.labels {
                 mask(label, value);
@@ -156,12 +198,11 @@ impl Snapshot {
         let mut masks: Vec<Key> = Vec::with_capacity(keys.len());
         let mut place = 0;
         for (at, key) in keys.iter().enumerate() {
-            let is_same = |other: &Key| {
-                (other.table(), other.bytes().first()) == (key.table(), key.bytes().first())
-            };
+            let group = |key: &Key| (self.table_of(key), kept(key, self.has_keyspaces).to_vec());
+            let is_same = |other: &Key| group(other) == group(key);
             let is_next = at.checked_sub(1).is_some_and(|before| is_same(&keys[before]));
             place = if is_next { place + 1 } else { 1 };
-            masks.push(mask(key, place));
+            masks.push(mask(key, place, self.has_keyspaces));
         }
         let replace = |key: &mut Key| {
             let at = keys.binary_search(key).expect("all keys were collected");
@@ -178,14 +219,29 @@ impl Snapshot {
     }
 }
 
-fn mask(key: &Key, place: u64) -> Key {
-    match (key.table(), key.bytes().first()) {
-        (Some(table), _) if *key == Key::table_prefix(table) => key.clone(),
-        (Some(table), _) if *key == Key::record_prefix(table) => key.clone(),
-        (Some(table), _) if *key < Key::record_prefix(table) => Key::index(table, place),
-        (Some(table), _) => Key::record(table, place),
-        (None, Some(first)) => Key::new(&[&[*first][..], &place.to_be_bytes()].concat()),
-        (None, None) => key.clone(),
+/// The bytes of a key outside tables that stay: the first, or a keyspace and the first in it.
+fn kept(key: &Key, has_keyspaces: bool) -> &[u8] {
+    let bytes = key.bytes();
+    let length = if has_keyspaces && bytes.starts_with(b"x") { 5 } else { 1 };
+    &bytes[..bytes.len().min(length)]
+}
+
+fn mask(key: &Key, place: u64, has_keyspaces: bool) -> Key {
+    let (keyspace, table) = match keyspace_and_table(key).filter(|_| has_keyspaces) {
+        Some((keyspace, table)) => (Some(keyspace), Some(table)),
+        None => (None, key.table()),
+    };
+    let whole = |key: Key| keyspace.map_or_else(|| key.clone(), |it| in_keyspace(it, &key));
+    let Some(table) = table else {
+        let kept = kept(key, has_keyspaces);
+        let is_all = key.is_empty() || has_keyspaces && kept.starts_with(b"x") && kept.len() < 5;
+        return if is_all { key.clone() } else { Key::new(&[kept, &place.to_be_bytes()].concat()) };
+    };
+    let rows = whole(Key::record_prefix(table));
+    match key {
+        _ if *key == rows || *key == whole(Key::table_prefix(table)) => key.clone(),
+        _ if *key < rows => whole(Key::index(table, place)),
+        _ => whole(Key::record(table, place)),
     }
 }
 
@@ -206,8 +262,9 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
     match problem {
         Problem::CountTooHigh { place, .. }
         | Problem::Cut { place, .. }
+        | Problem::Damaged { place, .. }
         | Problem::Unreadable { place, .. } => slice::from_mut(&mut place.file),
-        Problem::WhichStore { file, .. } => slice::from_mut(file),
+        Problem::WhichStore { file, .. } | Problem::Archive { file, .. } => slice::from_mut(file),
         Problem::NotUsed { files, .. } => files,
         Problem::TwoMoments { files, .. } => files,
         Problem::NoStores
@@ -215,6 +272,9 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::Gaps { .. }
         | Problem::NoRanges { .. }
         | Problem::NoRoles { .. }
+        | Problem::NoMarks { .. }
+        | Problem::MissingRows { .. }
+        | Problem::UncheckedRows
         | Problem::UnknownStores { .. }
         | Problem::UnknownStates { .. }
         | Problem::ReportedDown { .. }

@@ -2,15 +2,33 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 use text::{Lang, text};
 
+use crate::marks::{region_ids, store_ids};
 pub use crate::read::Kind;
+use crate::read::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
 
 /// Something that is missing, or that could not be read or believed. The variants stand in the
-/// order of their importance.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// order of their importance. Masked files store the names of variants and fields.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Problem {
+    /// An archive could not be read to its end.
+    Archive {
+        /// The file that was given.
+        file: String,
+        /// Why.
+        fault: ArchiveFault,
+    },
+    /// A file was changed on its way, in a manner that cannot be undone with certainty.
+    Damaged {
+        /// The first line where that shows.
+        place: Place,
+        /// How.
+        cause: Cause,
+    },
     /// Nothing lists the stores.
     NoStores,
     /// Nothing lists the Regions.
@@ -58,45 +76,65 @@ pub enum Problem {
         /// How many Regions.
         count: usize,
     },
+    /// Some Regions have a shape that cannot show their leaders, or their down and pending peers.
+    NoMarks {
+        /// How many Regions.
+        count: usize,
+    },
+    /// The stores have more peers than `tikv_region_peers` has rows.
+    MissingRows {
+        /// How many more.
+        count: u64,
+    },
+    /// Without the stores' `REGION_COUNT`, nothing shows that `tikv_region_peers` has all rows.
+    UncheckedRows,
     /// Regions have members on stores that no list names: Tombstones, or stores that were erased.
     UnknownStores {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// The same where the Tombstones were listed, too: PD has no record of these stores.
     ErasedStores {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// Nobody gave the states of these stores, so they may be dead.
     UnknownStates {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// These stores were given without labels and have only learners. They are taken for TiFlash,
     /// which is the worse case: its replicas do not save a Region's data.
     UnknownEngines {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// PD calls these stores Up, and leaders report many peers there as down.
+    /// PD calls these stores Up, and leaders report nearly all voters there as down.
     ReportedDown {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// These stores said that they had another number of Regions than the list of Regions shows.
+    /// These stores have far more Regions than the list of Regions shows.
     OtherCounts {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// A store was described in different ways. The one with the latest heartbeat is used.
     StoresDiffer {
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
-    /// Regions were described in different ways, in the same epoch. What was read last is used.
+    /// Regions were described in different ways, in the same epoch. One of them is used.
     RegionsDiffer {
         /// The Regions.
+        #[serde(with = "region_ids")]
         regions: Vec<RegionId>,
     },
     /// Two files are of different moments: Regions have changed in between. The newer ones are
@@ -110,9 +148,10 @@ pub enum Problem {
     /// Regions that overlap newer ones were left out.
     Outdated {
         /// The Regions.
+        #[serde(with = "region_ids")]
         regions: Vec<RegionId>,
     },
-    /// Some Regions belong to keyspaces, in which the ids of tables repeat.
+    /// Tables are in several keyspaces, across which their IDs repeat, so SQL cannot name them.
     Keyspaces {
         /// How many Regions.
         count: usize,
@@ -122,9 +161,11 @@ pub enum Problem {
         /// The file.
         file: String,
         /// The stores.
+        #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// The output of `tikv-ctl` covers only some of a store's Regions.
+    #[serde(skip)]
     ShortDump {
         /// The store.
         store: StoreId,
@@ -143,16 +184,53 @@ pub enum Problem {
 }
 
 /// What is listed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum ListOf {
     /// Stores.
     Stores,
     /// Regions.
     Regions,
+    /// Tables: their names or TiFlash replicas.
+    Tables,
+    /// Placement rules.
+    Rules,
+}
+
+/// How a file was changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cause {
+    /// A terminal or a mail program has broken long lines of JSON.
+    Wrapped,
+    /// A word processor has replaced the quotes of JSON.
+    CurlyQuotes,
+    /// A spreadsheet has rounded an ID or a key.
+    Exponent,
+    /// A table's name is in an unknown encoding, or has control characters.
+    Garbled,
+}
+
+/// Why an archive could not be read to its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ArchiveFault {
+    /// It is cut, or its checksum is wrong.
+    Damaged,
+    /// It is encrypted, or compressed with another method than Deflate.
+    Unsupported,
+    /// It unpacks to more than the limit.
+    TooLarge,
+    /// It is a zip file that is too large to hold in memory.
+    ZipTooLarge,
+    /// It has too many files.
+    TooManyFiles,
+    /// It has too many archives within each other.
+    TooDeep,
 }
 
 /// A line of a file.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Place {
     /// The file's name, as it was given.
     pub file: String,
@@ -170,6 +248,16 @@ impl Problem {
     /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
+            Problem::Archive { file, fault } => fault.text(file, lang),
+            Problem::Damaged { place, cause } => match cause {
+                Cause::Wrapped => text!(lang, "input-wrapped", place),
+                Cause::CurlyQuotes => text!(lang, "input-curly-quotes", place),
+                Cause::Exponent => text!(lang, "input-exponent", place),
+                Cause::Garbled => text!(lang, "input-garbled", place),
+            },
+            Problem::NoMarks { count } => text!(lang, "input-no-marks", count),
+            Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
+            Problem::UncheckedRows => lang.text("input-unchecked-rows").to_owned(),
             Problem::NoStores => lang.text("plan-no-stores").to_owned(),
             Problem::NoRegions => lang.text("plan-no-regions").to_owned(),
             Problem::CountTooHigh { of, place, count, read } => {
@@ -201,7 +289,7 @@ impl Problem {
                 text!(lang, "plan-stores-differ", stores = list(lang, stores))
             }
             Problem::RegionsDiffer { regions } => {
-                text!(lang, "plan-regions-differ", regions = list(lang, regions))
+                text!(lang, "input-regions-differ", regions = list(lang, regions))
             }
             Problem::TwoMoments { files: [older, newer], regions } => {
                 text!(lang, "plan-two-moments", older, newer, regions)
@@ -216,7 +304,7 @@ impl Problem {
                 let count = regions.len();
                 text!(lang, "plan-outdated", count, regions = list(lang, regions))
             }
-            Problem::Keyspaces { count } => text!(lang, "plan-keyspaces", count),
+            Problem::Keyspaces { count } => text!(lang, "input-keyspaces", count),
             Problem::WhichStore { file, stores } => {
                 text!(lang, "plan-which-store", file, stores = list(lang, stores))
             }
@@ -234,21 +322,27 @@ impl Problem {
             | Problem::UnknownStates { .. }
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
+            | Problem::UncheckedRows
             | Problem::UnknownEngines { .. }
             | Problem::StoresDiffer { .. } => Some("pd-ctl store"),
             Problem::CountTooHigh { of, .. }
             | Problem::Cut { of, .. }
-            | Problem::Unreadable { of, .. } => Some(match of {
-                ListOf::Stores => "pd-ctl store",
-                ListOf::Regions => "pd-ctl region",
-            }),
+            | Problem::Unreadable { of, .. } => match of {
+                ListOf::Stores => Some("pd-ctl store"),
+                ListOf::Regions => Some("pd-ctl region"),
+                ListOf::Tables | ListOf::Rules => None,
+            },
             Problem::NoRegions
             | Problem::Gaps { .. }
             | Problem::NoRanges { .. }
             | Problem::NoRoles { .. }
+            | Problem::NoMarks { .. }
+            | Problem::MissingRows { .. }
             | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
             Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
-            Problem::TwoMoments { .. }
+            Problem::Archive { .. }
+            | Problem::Damaged { .. }
+            | Problem::TwoMoments { .. }
             | Problem::Outdated { .. }
             | Problem::Keyspaces { .. }
             | Problem::WhichStore { .. }
@@ -273,7 +367,10 @@ impl Problem {
         self.cuts(ListOf::Stores)
             || matches!(
                 self,
-                Problem::NoStores | Problem::UnknownStates { .. } | Problem::NoRoles { .. }
+                Problem::NoStores
+                    | Problem::UnknownStates { .. }
+                    | Problem::NoRoles { .. }
+                    | Problem::Damaged { cause: Cause::Wrapped, .. }
             )
     }
 
@@ -281,11 +378,15 @@ impl Problem {
     /// say that no harm is done.
     pub fn hides_harm(&self) -> bool {
         match self {
-            Problem::NoStores
+            Problem::CountTooHigh { .. } | Problem::Cut { .. } | Problem::Unreadable { .. } => {
+                self.cuts(ListOf::Stores) || self.cuts(ListOf::Regions)
+            }
+            Problem::Archive { .. }
+            | Problem::NoStores
             | Problem::NoRegions
-            | Problem::CountTooHigh { .. }
-            | Problem::Cut { .. }
-            | Problem::Unreadable { .. }
+            | Problem::NoMarks { .. }
+            | Problem::MissingRows { .. }
+            | Problem::UncheckedRows
             | Problem::Gaps { .. }
             | Problem::NoRanges { .. }
             | Problem::NoRoles { .. }
@@ -293,7 +394,9 @@ impl Problem {
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
             | Problem::RegionsDiffer { .. } => true,
-            Problem::UnknownStores { .. }
+            // The entries that the damage has cost are a problem of their own.
+            Problem::Damaged { .. }
+            | Problem::UnknownStores { .. }
             | Problem::StoresDiffer { .. }
             | Problem::TwoMoments { .. }
             | Problem::Outdated { .. }
@@ -307,11 +410,30 @@ impl Problem {
     }
 }
 
+impl ArchiveFault {
+    fn text(self, file: &str, lang: Lang) -> String {
+        match self {
+            ArchiveFault::Damaged => text!(lang, "input-archive-damaged", file),
+            ArchiveFault::Unsupported => text!(lang, "input-archive-unsupported", file),
+            ArchiveFault::TooLarge => {
+                text!(lang, "input-archive-too-large", file, gib = UNPACKED_BYTES >> 30)
+            }
+            ArchiveFault::ZipTooLarge => {
+                text!(lang, "input-zip-too-large", file, mib = ZIP_BYTES >> 20)
+            }
+            ArchiveFault::TooManyFiles => text!(lang, "input-archive-too-many", file, most = FILES),
+            ArchiveFault::TooDeep => text!(lang, "input-archive-too-deep", file, most = LAYERS),
+        }
+    }
+}
+
 impl ListOf {
     fn name(self, lang: Lang) -> &'static str {
         match self {
             ListOf::Stores => lang.text("plan-stores"),
             ListOf::Regions => lang.text("plan-regions"),
+            ListOf::Tables => lang.text("input-tables"),
+            ListOf::Rules => lang.text("input-rules"),
         }
     }
 }
@@ -340,11 +462,13 @@ impl Kind {
             Kind::Yaml => "plan-kind-yaml",
             Kind::Toml => "plan-kind-toml",
             Kind::TikvCtl => "plan-kind-tikv-ctl",
-            Kind::TikvLog => "plan-kind-tikv-log",
-            Kind::PdLog => "plan-kind-pd-log",
-            Kind::Log => "plan-kind-log",
-            Kind::Compressed => "plan-kind-compressed",
-            Kind::Utf16 => "plan-kind-utf16",
+            Kind::TikvLog => "input-kind-tikv-log",
+            Kind::PdLog => "input-kind-pd-log",
+            Kind::Log => "input-kind-log",
+            Kind::Compressed => "input-kind-compressed",
+            Kind::EmptyAnswer => "input-kind-empty-answer",
+            Kind::Stamped => "input-kind-stamped",
+            Kind::NewerFormat => "input-kind-newer-format",
             Kind::Binary => "plan-kind-binary",
         })
     }

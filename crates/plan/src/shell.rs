@@ -17,11 +17,13 @@ fn address(store: StoreId, address: &str) -> String {
 }
 
 /// TiUP's command to start these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`),
-/// and a TiFlash node by a port that PD does not show.
+/// and a TiFlash node by a port that only `tiup cluster display` shows.
 pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
     let node = |id: &StoreId| {
-        let tikv = snapshot.stores.get(id).filter(|store| store.meta.engine == Engine::TiKv);
-        address(*id, tikv.map_or("", |store| &store.meta.address))
+        let store = snapshot.stores.get(id);
+        let tikv = store.filter(|store| store.meta.engine == Engine::TiKv);
+        let node = store.and_then(|store| store.node.as_ref());
+        address(*id, node.or(tikv.map(|store| &store.meta.address)).map_or("", String::as_str))
     };
     let nodes: Vec<String> = stores.iter().map(node).collect();
     format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))
@@ -30,7 +32,9 @@ pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after
 /// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
 pub(crate) fn dump_logs(snapshot: &Snapshot, store: &StoreMeta) -> String {
-    let (id, host) = (store.id, address(store.id, &store.peer_address()));
+    let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
+    let given = given.filter(|_| store.engine == Engine::TiFlash);
+    let (id, host) = (store.id, address(store.id, given.unwrap_or(&store.peer_address())));
     let limit = if snapshot.is_before((6, 5)) == Some(true) { "" } else { " --limit 0" };
     format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
 }

@@ -46,7 +46,7 @@ pub(crate) fn losses(
     let ids = TableIds::of(snapshot);
     let none =
         |id: &_| TableLoss { id: *id, regions: 0, hit: 0, emptied: 0, shared: 0, shared_hit: 0 };
-    let mut tables: Vec<TableLoss> = ids.0.iter().map(none).collect();
+    let mut tables: Vec<TableLoss> = ids.ids.iter().map(none).collect();
     let mut outside = OutsideLoss::default();
     for (region, action) in snapshot.with_ranges().iter().zip(actions) {
         let hit = usize::from(*action != RecoveryAction::None);
@@ -58,7 +58,7 @@ pub(crate) fn losses(
             outside.emptied += emptied;
         }
         for table in &mut tables[range] {
-            let shared = usize::from(region.start.table() != Some(table.id));
+            let shared = usize::from(snapshot.table_of(&region.start) != Some(table.id));
             table.regions += 1;
             table.hit += hit;
             table.emptied += emptied;
@@ -70,41 +70,43 @@ pub(crate) fn losses(
     (tables, outside)
 }
 
-/// The ids of all tables that are known, ascending.
-pub struct TableIds(Vec<TableId>);
+/// The IDs of all tables that are known, in the order of their keys.
+pub struct TableIds {
+    ids: Vec<TableId>,
+    /// The first key of each table, and the first key after it.
+    ranges: Vec<(Key, Key)>,
+}
 
 impl TableIds {
     /// Those that have a name, or a key at which a Region begins or ends.
     pub fn of(snapshot: &Snapshot) -> TableIds {
-        let regions = snapshot.with_ranges();
         let mut ids: Vec<TableId> = snapshot.table_names.keys().copied().collect();
-        ids.extend(regions.iter().filter_map(|region| region.start.table()));
-        // A Region that ends where a table begins has nothing of it.
-        let inside = |end: &Key| end.table().filter(|table| *end != Key::table_prefix(*table));
-        ids.extend(regions.iter().filter_map(|region| inside(&region.end)));
+        for region in snapshot.with_ranges() {
+            let first = snapshot.table_of(&region.start);
+            ids.extend(first.filter(|table| ids.last() != Some(table)));
+            // A Region that ends where a table begins has nothing of it.
+            let last = snapshot.table_of(&region.end).filter(|table| Some(*table) != first);
+            ids.extend(last.filter(|table| region.end != snapshot.table_prefix(*table)));
+        }
         ids.sort_unstable();
         ids.dedup();
-        TableIds(ids)
+        ids.sort_by_cached_key(|id| snapshot.table_prefix(*id));
+        let range = |id: &TableId| {
+            (snapshot.table_prefix(*id), snapshot.table_prefix(TableId(id.0.wrapping_add(1))))
+        };
+        TableIds { ranges: ids.iter().map(range).collect(), ids }
     }
 
     /// The tables of which a Region with a range has a part.
     pub fn of_region(&self, region: &Region) -> &[TableId] {
-        &self.0[self.range(region)]
+        &self.ids[self.range(region)]
     }
 
     fn range(&self, region: &Region) -> Range<usize> {
-        let begins_before = |id: &TableId| match region.start.table() {
-            Some(first) => *id < first,
-            None => Key::table_prefix(*id) < region.start,
-        };
-        // A key is made for one table at most: there may be a million Regions.
-        let last = region.end.table();
-        let has_last = last.is_some_and(|last| Key::table_prefix(last) < region.end);
-        let reaches_into = |id: &TableId| match last {
-            Some(last) => *id < last || *id == last && has_last,
-            None => region.end.is_empty() || Key::table_prefix(*id) < region.end,
-        };
-        let from = self.0.partition_point(begins_before);
-        from..from + self.0[from..].partition_point(reaches_into)
+        let from = self.ranges.partition_point(|(_, end)| *end <= region.start);
+        let reaches = |(start, _): &(Key, Key)| region.end.is_empty() || *start < region.end;
+        // Most Regions lie in one table, where a second search would cost more than a step.
+        let near = self.ranges[from..].iter().take(2).take_while(|it| reaches(it)).count();
+        from..from + if near < 2 { near } else { self.ranges[from..].partition_point(reaches) }
     }
 }

@@ -7,35 +7,30 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 use sim::PeerId;
+use sim::disk::DiskSpace;
 use sim::placement::{LabelConstraint, Rule};
 use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 
-use crate::problem::ListOf;
+use crate::marks::{End, FORMAT, Mark, StoredSighting};
+use crate::read::Stated;
 use crate::{LogPosition, Problem, RecoveryStage, Snapshot, Store};
 
 impl Snapshot {
     /// Writes stores, Regions, placement rules and the stages of a recovery as PD gives them, then
-    /// tables. A list that was damaged is followed by `...`, so that it is read as incomplete.
+    /// tables. Lines of its own keep the notices and the other facts.
     ///
     /// # Errors
     /// If `out` cannot be written.
     pub fn write(&self, out: &mut impl Write) -> io::Result<()> {
-        let has = |is_meant: fn(&Problem) -> bool| self.problems.iter().any(is_meant);
+        write_mark(out, Mark::Format(FORMAT))?;
+        for problem in self.problems.iter().filter(|problem| is_of_the_files(problem)) {
+            write_mark(out, Mark::Notice(shortened(problem.clone())))?;
+        }
         write_list(out, "stores", self.stores.values().map(|store| self.store_json(store)))?;
-        if has(|it| it.cuts(ListOf::Stores)) {
-            writeln!(out, "...")?;
-        }
-        if has(|it| matches!(it, Problem::ErasedStores { .. })) {
-            // The list of Tombstones was given.
-            write_list(out, "stores", std::iter::empty::<Value>())?;
-        }
         let (regions, with_ranges) = (self.regions.iter().enumerate(), self.with_ranges().len());
         write_list(out, "regions", regions.map(|(at, it)| self.region_json(it, at < with_ranges)))?;
-        if has(|it| it.cuts(ListOf::Regions) || matches!(it, Problem::RegionsDiffer { .. })) {
-            writeln!(out, "...")?;
-        }
         for rule in &self.rules {
             writeln!(out, "{}", rule_json(rule))?;
         }
@@ -48,19 +43,34 @@ impl Snapshot {
             let LogPosition { term, last_index, commit, applied } = log;
             writeln!(out, "{region}\t{store}\t{term}\t{last_index}\t{commit}\t{applied}")?;
         }
-        Ok(())
+        for sighting in &self.sightings {
+            write_mark(out, Mark::Sighting(StoredSighting::of(sighting)))?;
+        }
+        let end = End {
+            has_tombstones: self.has_tombstones,
+            has_tiflash_replicas: self.has_tiflash_replicas,
+            has_all_rules: self.has_all_rules,
+            logs_read: self.logs_read.try_into().unwrap_or(u32::MAX),
+            settings: Stated::of(self),
+        };
+        write_mark(out, Mark::End(Box::new(end)))
     }
 
     fn write_tables(&self, out: &mut impl Write) -> io::Result<()> {
-        writeln!(out, "TABLE_ID\tREPLICA_COUNT\tTABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME")?;
         let ids = self.table_names.keys().chain(self.tiflash_replicas.keys());
-        for id in ids.collect::<BTreeSet<_>>() {
-            let name = self.whole_table(*id).and_then(|name| name.split_once('.'));
-            let (schema, name) = name.unwrap_or(("NULL", "NULL"));
-            let replicas = self.tiflash_replicas.get(id);
-            let replicas = replicas.map_or("NULL".to_owned(), ToString::to_string);
-            let partition = self.partitions.get(id).map_or("NULL", String::as_str);
-            writeln!(out, "{id}\t{replicas}\t{schema}\t{name}\t{partition}")?;
+        for id in ids.chain(self.tiflash_progress.keys()).collect::<BTreeSet<_>>() {
+            let (name, progress) = (self.database_and_name(*id), self.tiflash_progress.get(id));
+            let fraction = |bp: u64| format!("{}.{:04}", bp / 10_000, bp % 10_000);
+            let row = json!({
+                "TABLE_ID": id.0,
+                "TABLE_SCHEMA": name.map(|(database, _)| database),
+                "TABLE_NAME": name.map(|(_, table)| table),
+                "PARTITION_NAME": self.partitions.get(id),
+                "REPLICA_COUNT": self.tiflash_replicas.get(id),
+                "AVAILABLE": progress.map(|it| it.is_available),
+                "PROGRESS": progress.map(|it| fraction(it.progress_bp)),
+            });
+            writeln!(out, "{row}")?;
         }
         Ok(())
     }
@@ -91,7 +101,10 @@ impl Snapshot {
             leader: leader.map(|peer| self.peer_json(&peer)),
             down_peers: marked(&self.down_peers)
                 .into_iter()
-                .map(|peer| DownJson { peer })
+                .map(|peer| DownJson {
+                    down_seconds: self.down_seconds.get(&PeerId(peer.id)).copied(),
+                    peer,
+                })
                 .collect(),
             pending_peers: marked(&self.pending_peers),
         }
@@ -115,26 +128,82 @@ impl Snapshot {
 
     fn store_json(&self, store: &Store) -> Value {
         let meta = &store.meta;
-        let tiflash = (meta.engine == Engine::TiFlash).then_some(("engine", "tiflash"));
+        let engine = if store.is_compute { "tiflash_compute" } else { "tiflash" };
+        let tiflash = (meta.engine == Engine::TiFlash).then_some(("engine", engine));
         let labels = meta.labels.iter().map(|(key, value)| (key.as_str(), value.as_str()));
         let label = |(key, value)| json!({ "key": key, "value": value });
-        let is_assumed = self.problems.iter().any(|problem| {
-            matches!(problem, Problem::UnknownEngines { stores } if stores.contains(&meta.id))
-        });
+        let heartbeat =
+            |has_zone| store.last_heartbeat.filter(|_| self.now_ms.is_some() == has_zone);
         let fields = json!({
             "id": meta.id.0,
             "address": meta.address,
             "labels": tiflash.into_iter().chain(labels).map(label).collect::<Value>(),
-            "engine_assumed": is_assumed.then_some(true),
+            "engine_assumed": (!store.has_labels).then_some(true),
             "version": store.version,
-            "last_heartbeat": store.last_heartbeat.map(|millis| millis.saturating_mul(1_000_000)),
+            "last_heartbeat": heartbeat(true).map(|millis| millis.saturating_mul(1_000_000)),
+            "local_heartbeat_ms": heartbeat(false),
+            "start_timestamp": store.started_ms.map(|millis| millis / 1_000),
+            "peer_address": store.peer_address,
+            "tiup_node": store.node,
             "physically_destroyed": store.is_destroyed.then_some(true),
             "state_name": store.status.map(StoreStatus::name),
         });
-        let status =
-            json!({ "leader_count": store.leader_count, "region_count": store.region_count });
+        let size = |mib: fn(DiskSpace) -> u64| store.space.map(|it| format!("{}MiB", mib(it)));
+        let status = json!({
+            "capacity": size(|space| space.capacity_mib),
+            "available": size(|space| space.available_mib),
+            "used_size": size(|space| space.used_mib),
+            "leader_count": store.leader_count,
+            "region_count": store.region_count,
+        });
         json!({ "store": without_nulls(fields), "status": without_nulls(status) })
     }
+}
+
+fn write_mark(out: &mut impl Write, mark: Mark) -> io::Result<()> {
+    writeln!(out, r#"{{"regionscope":{}}}"#, serde_json::to_string(&mark)?)
+}
+
+/// Whether only the original files show a problem. The others are found again when the written file
+/// is read, and go away when more files are added to it.
+fn is_of_the_files(problem: &Problem) -> bool {
+    match problem {
+        Problem::Archive { .. }
+        | Problem::Damaged { .. }
+        | Problem::CountTooHigh { .. }
+        | Problem::Cut { .. }
+        | Problem::Unreadable { .. }
+        | Problem::NoRoles { .. }
+        | Problem::NoMarks { .. }
+        | Problem::MissingRows { .. }
+        | Problem::UncheckedRows
+        | Problem::StoresDiffer { .. }
+        | Problem::RegionsDiffer { .. }
+        | Problem::TwoMoments { .. }
+        | Problem::Outdated { .. }
+        | Problem::WhichStore { .. }
+        | Problem::NotUsed { .. } => true,
+        Problem::NoStores
+        | Problem::NoRegions
+        | Problem::Gaps { .. }
+        | Problem::NoRanges { .. }
+        | Problem::UnknownStores { .. }
+        | Problem::ErasedStores { .. }
+        | Problem::UnknownStates { .. }
+        | Problem::UnknownEngines { .. }
+        | Problem::ReportedDown { .. }
+        | Problem::OtherCounts { .. }
+        | Problem::Keyspaces { .. }
+        | Problem::ShortDump { .. } => false,
+    }
+}
+
+/// The reader takes no single value with as many IDs as a large cluster has Regions.
+fn shortened(mut problem: Problem) -> Problem {
+    if let Problem::RegionsDiffer { regions } | Problem::Outdated { regions } = &mut problem {
+        regions.truncate(100_000);
+    }
+    problem
 }
 
 /// Writes one of PD's lists with an entry in each line. Only one entry is in memory at a time.
@@ -198,6 +267,8 @@ struct PeerJson {
 #[derive(Serialize)]
 struct DownJson {
     peer: PeerJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    down_seconds: Option<u64>,
 }
 
 fn without_nulls(mut object: Value) -> Value {

@@ -34,10 +34,10 @@ impl Planner {
 
     /// Reads a file. Returns whether it says something of the cluster.
     pub fn read(&mut self, name: &str, content: &[u8]) -> bool {
-        let before = self.reader.count_not_used();
+        let before = self.reader.count_used();
         // Memory can always be read.
         let _ = self.reader.read(name, content);
-        self.reader.count_not_used() == before
+        before < self.reader.count_used()
     }
 
     /// Puts together what was read.
@@ -119,7 +119,7 @@ mod tests {
     fn ticket_begins_with_the_decision_and_ends_with_what_is_masked() {
         let mut planner = Planner::default();
         let store = br#"{"store":{"id":1,"address":"10.0.0.9:20160","state_name":"Down"}}"#;
-        assert!(!planner.read("paste", b"[2026/01/02 03:04:05.678 +00:00] [INFO] [lib.rs:1]"));
+        assert!(!planner.read("paste", b"Is this of any use?"));
         assert!(planner.read("paste", store), "what was pasted before says nothing of this");
         planner.finish();
         let ticket = planner.ticket();

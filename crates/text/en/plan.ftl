@@ -229,7 +229,6 @@ plan-erased-stores = Regions have peers on stores that PD has no record of: { $s
 plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut or filtered. Use the whole output of `pd-ctl store`
 plan-unknown-engines = These stores were given without their labels, and have only learners: { $stores }. They are taken for TiFlash, whose replicas do not save a Region’s data
 plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest is used
-plan-regions-differ = These Regions were described more than once, with different peers: { $regions }. The last is used
 plan-two-moments = { $older } and { $newer } are of different moments: { $regions ->
     [one] one Region has changed
    *[other] { $regions } Regions have changed
@@ -243,10 +242,6 @@ plan-outdated = { $count ->
 }
 plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` by the host of store 4, and `db.table_45` by the name of table 45. IDs, releases and the names of labels are real
 plan-start-again = Where TiUP has deployed the cluster, this starts stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. Or run `systemctl start tikv-20160` on the machine of the store, with the port of its address. If only the machine is broken, another one can take its disks and its address
-plan-keyspaces = { $count ->
-    [one] One Region belongs to a keyspace. Table IDs repeat across keyspaces, so its table is not shown
-   *[other] { $count } Regions belong to keyspaces. Table IDs repeat across keyspaces, so their tables are not shown
-}
 plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
 plan-short-dump = The log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
 plan-not-used = { $count ->
@@ -260,11 +255,6 @@ plan-kind-table = a table of an unknown kind
 plan-kind-yaml = YAML
 plan-kind-toml = a configuration file (TOML)
 plan-kind-tikv-ctl = output of tikv-ctl, but not of `tikv-ctl raft region`
-plan-kind-tikv-log = a TiKV log
-plan-kind-pd-log = a PD log or TiDB log
-plan-kind-log = a log
-plan-kind-compressed = compressed. Decompress it first
-plan-kind-utf16 = text in UTF-16. Save it as UTF-8 first
 plan-kind-binary = not text
 progress-idle = No recovery is running
 progress-collect = The recovery has begun. PD is collecting a report from each living store

@@ -77,6 +77,7 @@ impl Lang {
                     include_str!(concat!("../", $folder, "/embed.ftl")),
                     include_str!(concat!("../", $folder, "/guide.ftl")),
                     include_str!(concat!("../", $folder, "/health.ftl")),
+                    include_str!(concat!("../", $folder, "/input.ftl")),
                     include_str!(concat!("../", $folder, "/lab.ftl")),
                     include_str!(concat!("../", $folder, "/links.ftl")),
                     include_str!(concat!("../", $folder, "/picture.ftl")),

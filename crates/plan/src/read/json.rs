@@ -7,6 +7,7 @@
 
 use super::line::{self, Line};
 use super::source::Source;
+use crate::problem::Cause;
 
 /// Values within values. What PD prints has at most eight levels.
 const DEPTH: usize = 32;
@@ -20,6 +21,8 @@ pub(super) struct Tape {
     nodes: Vec<Node>,
     /// The names and texts of all of them, in the same order.
     text: Vec<u8>,
+    /// The first damage whose cause is known, and its line.
+    pub(super) damage: Option<(Cause, u64)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +39,10 @@ struct Node {
     shape: Shape,
     /// Whether its own end was read, and nothing is known to be missing in it.
     is_whole: bool,
+    /// Whether its own beginning was read.
+    has_beginning: bool,
+    /// Whether it is an element of a list with the name `regions`.
+    is_listed_region: bool,
     line: u32,
     /// Where its name begins in the text, and where its value begins and ends.
     name: u32,
@@ -72,6 +79,47 @@ impl<'a> Value<'a> {
     /// Whether its own end was read, and nothing is known to be missing in it.
     pub(super) fn is_whole(self) -> bool {
         self.node().is_whole
+    }
+
+    /// Whether its own beginning was read.
+    pub(super) fn has_beginning(self) -> bool {
+        self.node().has_beginning
+    }
+
+    /// Whether it is an element of a list with the name `regions`.
+    pub(super) fn is_listed_region(self) -> bool {
+        self.node().is_listed_region
+    }
+
+    /// Whether it is a list.
+    pub(super) fn is_array(self) -> bool {
+        self.node().shape == Shape::Array
+    }
+
+    /// How many of its elements were taken.
+    pub(super) fn taken(self) -> u32 {
+        self.node().taken
+    }
+
+    /// The numbers and other words at any depth in it.
+    pub(super) fn words(self) -> impl Iterator<Item = &'a str> {
+        let all = (self.at..self.node().next as usize).map(move |at| Value { at, ..self });
+        let words = all.filter(|value| value.node().shape == Shape::Word);
+        words.filter_map(|word| str::from_utf8(word.text()?).ok())
+    }
+
+    /// A copy for serde, whose texts can be printed.
+    pub(super) fn to_json(self) -> serde_json::Value {
+        let name = |child: Value<'_>| super::printable(&String::from_utf8_lossy(child.name()));
+        match self.node().shape {
+            Shape::Object => self.children().map(|child| (name(child), child.to_json())).collect(),
+            Shape::Array => self.children().map(Value::to_json).collect(),
+            Shape::Text => self.string().into(),
+            Shape::Word => match self.text() {
+                Some(word @ (b"true" | b"false")) => (word == b"true").into(),
+                Some(_) | None => self.number().into(),
+            },
+        }
     }
 
     /// How many objects a list has: those that were taken, and those still there.
@@ -208,6 +256,8 @@ impl Parser<'_, '_> {
         self.tape.nodes.push(Node {
             shape,
             is_whole,
+            has_beginning: true,
+            is_listed_region: false,
             line,
             name,
             value,
@@ -235,6 +285,8 @@ impl Parser<'_, '_> {
             self.leave_out();
         }
         let at = self.push(shape, self.tape.text.len() as u32, true);
+        let list = self.open.last().map(|at| Value { tape: self.tape, at: *at });
+        self.tape.nodes[at].is_listed_region = list.is_some_and(|list| list.name() == b"regions");
         self.open.push(at);
         self.source.skip();
     }
@@ -300,6 +352,9 @@ impl Parser<'_, '_> {
                 Some(_) | None => break,
             }
         }
+        if !has_end && !self.open.is_empty() && self.is_wrapped() {
+            self.note(Cause::Wrapped);
+        }
         let is_name = match self.shape() {
             Some(Shape::Object) => self.name.is_none(),
             Some(Shape::Array) => false,
@@ -314,9 +369,23 @@ impl Parser<'_, '_> {
         }
         if self.open.is_empty() {
             let at = self.push(Shape::Object, begin, true);
+            self.tape.nodes[at].has_beginning = false;
             self.open.push(at);
         }
         self.name = Some(begin);
+    }
+
+    /// Whether the text that has no end in this line ends in the next one.
+    fn is_wrapped(&mut self) -> bool {
+        let next = self.source.next_line();
+        let end = next.iter().position(|byte| *byte == b'"');
+        end.is_some_and(|end| {
+            matches!(next.get(end + 1), None | Some(b':' | b',' | b'}' | b']' | b'\r'))
+        })
+    }
+
+    fn note(&mut self, cause: Cause) {
+        self.tape.damage.get_or_insert((cause, self.source.line()));
     }
 
     fn escape(&mut self) {
@@ -364,6 +433,10 @@ impl Parser<'_, '_> {
         let is_json = is_number || matches!(word, b"true" | b"false" | b"null");
         if !is_json || self.name.is_none() && self.shape() == Some(Shape::Object) {
             self.tape.text.truncate(begin);
+            // The rest of a number from the line before.
+            if is_line && is_number && matches!(self.source.peek(), Some(b',' | b'}')) {
+                self.note(Cause::Wrapped);
+            }
             match is_line && !is_json {
                 true => self.source.skip_line(),
                 false => self.leave_out(),
@@ -387,7 +460,11 @@ impl Parser<'_, '_> {
             self.leave_out();
             return self.source.skip_line();
         }
-        if !self.source.is_at_line_start() {
+        let is_curly = self.source.is_next("“".as_bytes());
+        if is_curly {
+            self.note(Cause::CurlyQuotes);
+        }
+        if is_curly || !self.source.is_at_line_start() {
             self.leave_out();
             return self.source.skip();
         }

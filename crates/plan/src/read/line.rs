@@ -1,5 +1,7 @@
 //! What a line of a paste is, by how it begins.
 
+use serde::{Deserialize, Serialize};
+
 /// What a line is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
@@ -18,7 +20,8 @@ pub(super) enum Line {
 }
 
 /// What is recognised, but says nothing of stores and Regions that could be used.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Kind {
     /// Nothing at all.
     Empty,
@@ -34,18 +37,29 @@ pub enum Kind {
     Toml,
     /// What `tikv-ctl` prints, but for the Regions of a store.
     TikvCtl,
-    /// A log of TiKV, or what `tikv-ctl` logs.
+    /// A log of TiKV in the format of 2.x.
     TikvLog,
-    /// A log of PD or TiDB.
+    /// A log of PD or TiDB in the format of 2.x.
     PdLog,
     /// Another log, such as one of TiFlash.
     Log,
-    /// A compressed file or an archive.
+    /// A file that is compressed with anything but gzip or zip.
     Compressed,
-    /// UTF-16, as PowerShell writes it.
-    Utf16,
     /// Other bytes that are no text.
     Binary,
+    /// `Empty set` or `[]`, without the command that printed it.
+    EmptyAnswer,
+    /// JSON with a time before each line, as some terminals record it.
+    Stamped,
+    /// A masked file of a later release.
+    NewerFormat,
+}
+
+impl Kind {
+    /// Whether it explains why a file is of no use, however few of its lines are of this kind.
+    pub(super) fn names_a_cause(self) -> bool {
+        matches!(self, Kind::Stamped | Kind::NewerFormat)
+    }
 }
 
 /// How Rust prints TiKV's `RegionInfo`; kvproto's text follows.
@@ -72,7 +86,10 @@ pub(super) fn kind(line: &[u8]) -> Line {
     let json = Line::Json(begin);
     match text.as_bytes() {
         [] => Line::Blank,
+        _ if text.starts_with("[404] ") => Line::Other(Kind::Text),
+        _ if is_stamped(text) => Line::Other(Kind::Stamped),
         [b'|', ..] => Line::Row,
+        [b'-', b'-', ..] if text.contains(['+', '|']) => Line::Row,
         [b'+', b'-', ..] => Line::Row,
         [b'*', b'*', b'*', ..] if text.contains(". row *") => Line::Row,
         [b'{' | b'}' | b']' | b',', ..] => json,
@@ -89,6 +106,14 @@ pub(super) fn kind(line: &[u8]) -> Line {
     }
 }
 
+/// Whether a member of indented JSON follows a time.
+fn is_stamped(text: &str) -> bool {
+    let is_of_time = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
+    let rest = text.trim_start_matches(is_of_time);
+    let time = &text[..text.len() - rest.len()];
+    2 <= time.matches(':').count() && rest.starts_with('"') && rest.contains("\": ")
+}
+
 /// What begins after other words: a Region in a message, or an object after a prompt.
 fn within(line: &[u8]) -> Option<Line> {
     let find = |text: &[u8]| line.windows(text.len()).position(|part| part == text);
@@ -98,17 +123,19 @@ fn within(line: &[u8]) -> Option<Line> {
 
 /// Logs have a level in brackets, or begin with a date. Whose they are is told by the source files.
 fn log(text: &str) -> Option<Kind> {
-    // Kubernetes wraps each line in JSON.
-    if text.starts_with(['{', '"']) && !text.starts_with("{\"log\"") {
+    // Kubernetes wraps each line in JSON, and `log.format = "json"` makes each an object.
+    let is_object = ["{\"log\"", "{\"level\"", "{\"time\""].iter().any(|it| text.starts_with(it));
+    if text.starts_with(['{', '"']) && !is_object {
         return None;
     }
+    let has_caller = is_object && text.contains("\"caller");
     let has_level = ["[DEBUG]", "[INFO]", "[WARN]", "[ERROR]", "[FATAL]"];
     let is_date = |text: &str| {
         let shape =
             text.bytes().take(8).map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
         shape.eq(*b"0000/00/")
     };
-    if !has_level.iter().any(|level| text.contains(level)) && !is_date(text) {
+    if !has_caller && !has_level.iter().any(|level| text.contains(level)) && !is_date(text) {
         return None;
     }
     // TiKV's lines without a source file; those of TiFlash's client begin with its name.
@@ -118,7 +145,8 @@ fn log(text: &str) -> Option<Kind> {
         (".go:", Kind::PdLog),
         ("<unknown>", Kind::TikvLog),
     ];
-    let found = source.into_iter().find(|(mark, _)| text.contains(mark));
+    // An error further on may name the source files of another program.
+    let found = source.into_iter().filter_map(|(mark, kind)| Some((text.find(mark)?, kind))).min();
     Some(found.map_or(Kind::Log, |(_, kind)| kind))
 }
 
@@ -144,15 +172,13 @@ fn words(text: &str) -> Kind {
 
 /// What a whole file is, where its first bytes tell that it is no text.
 pub(super) fn no_text(head: &[u8]) -> Option<Kind> {
-    // gzip, zip, zstd, xz, bzip2.
+    // zstd, xz, bzip2, 7z, rar.
     const COMPRESSED: [&[u8]; 5] =
-        [b"\x1F\x8B", b"PK\x03\x04", b"\x28\xB5\x2F\xFD", b"\xFD7zXZ", b"BZh"];
+        [b"\x28\xB5\x2F\xFD", b"\xFD7zXZ", b"BZh", b"7z\xBC\xAF", b"Rar!"];
     if COMPRESSED.iter().any(|magic| head.starts_with(magic)) {
         return Some(Kind::Compressed);
     }
-    if head.starts_with(b"\xFF\xFE") || head.starts_with(b"\xFE\xFF") {
-        return Some(Kind::Utf16);
-    }
+    let head = head.split(|byte| *byte == b'\n').next().unwrap_or_default();
     head.contains(&0).then_some(Kind::Binary)
 }
 

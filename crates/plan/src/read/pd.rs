@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use sim::disk::DiskSpace;
 use sim::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -10,6 +11,7 @@ use sim::{PeerId, RegionId, StoreId};
 
 use super::json::Value;
 use super::regions::{Detail, Found};
+use super::units;
 use crate::Store;
 use crate::snapshot::RecoveryStage;
 
@@ -36,44 +38,75 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
     let status = value.get("status").unwrap_or(value);
     let id = StoreId(number(store, &["id", "store_id"])?);
     let address = any(store, &["address", "addr"])?.string()?;
+    let labels = any(store, &["labels", "label"]);
+    let size = |name: &str| units::mib(&status.get(name)?.string()?);
+    let used = size("used_size").or_else(|| number(status, &["region_size"]));
+    let given = |name: &str| store.get(name)?.string().filter(|text| !text.is_empty());
+    let seconds = number(store, &["start_timestamp"]).filter(|seconds| *seconds != 0);
+    let labeled = labeled_store(id, address, labels);
     Some(Store {
-        meta: store_meta(id, address, any(store, &["labels", "label"])),
         status: store_status(&string(store, &["state_name", "state"])),
-        version: string(store, &["version"]).trim_start_matches('v').to_owned(),
+        version: version(&string(store, &["version"])),
         last_heartbeat: number(store, &["last_heartbeat"]).map(|nanos| nanos / 1_000_000),
         is_destroyed: is_true(store, "physically_destroyed"),
         region_count: number(status, &["region_count"]),
         leader_count: number(status, &["leader_count"]),
+        peer_address: given("peer_address"),
+        node: given("tiup_node"),
+        // PD omits the field where there are no labels, so its absence counts only in PD's own
+        // shape, not in one that `--jq` made. Masked files mark labels that were not given.
+        has_labels: !is_true(store, "engine_assumed")
+            && labels.map_or(value.get("store").is_some() && store.is_whole(), are_labels),
+        space: space(size("capacity"), size("available"), used),
+        started_ms: seconds.and_then(|seconds| seconds.checked_mul(1_000)),
+        ..labeled
     })
 }
 
-/// Whether a store's labels are known. PD omits the field where there are none, so its absence
-/// counts only in PD's own shape, not in one that `--jq` made.
-pub(super) fn has_labels(value: Value<'_>) -> bool {
-    let store = value.get("store").unwrap_or(value);
-    match any(store, &["labels", "label"]) {
-        // Masked files mark an engine that the plan has assumed.
-        _ if is_true(store, "engine_assumed") => false,
-        Some(labels) => are_labels(labels),
-        None => value.get("store").is_some() && store.is_whole(),
-    }
+/// A heartbeat without a time zone, which a masked file has where SQL gave it.
+pub(super) fn local_heartbeat(value: Value<'_>) -> Option<u64> {
+    number(value.get("store")?, &["local_heartbeat_ms"])
+}
+
+/// TiFlash puts a `v` before its release.
+pub(super) fn version(text: &str) -> String {
+    text.trim_start_matches('v').to_owned()
+}
+
+/// A store that has sent no heartbeat since PD's start has the capacity 0.
+pub(super) fn space(
+    capacity: Option<u64>,
+    free: Option<u64>,
+    used: Option<u64>,
+) -> Option<DiskSpace> {
+    // No disk has an exbibyte, and below that no percentage overflows.
+    let capacity_mib = capacity.filter(|mib| (1..1 << 40).contains(mib))?;
+    let available_mib = free?.min(capacity_mib);
+    let used_mib = used.unwrap_or(capacity_mib - available_mib).min(1 << 40);
+    Some(DiskSpace { capacity_mib, used_mib, available_mib })
 }
 
 /// Whether this is a list of labels of which each can be read.
-pub(super) fn are_labels(list: Value<'_>) -> bool {
+fn are_labels(list: Value<'_>) -> bool {
     let is_label = |label: Value<'_>| label.get("key").is_some() && label.get("value").is_some();
     list.is_whole() && list.text().is_none() && list.children().all(is_label)
 }
 
-/// TiFlash has the label `engine=tiflash`.
-pub(super) fn store_meta(id: StoreId, address: String, labels: Option<Value<'_>>) -> StoreMeta {
+/// A store with these labels. TiFlash has `engine=tiflash`, and its compute nodes another engine
+/// that is not TiKV either.
+pub(super) fn labeled_store(id: StoreId, address: String, list: Option<Value<'_>>) -> Store {
     let label =
         |label: Value<'_>| Some((label.get("key")?.string()?, label.get("value")?.string()?));
-    let labels = labels.into_iter().flat_map(Value::children).filter_map(label);
+    let labels = list.into_iter().flat_map(Value::children).filter_map(label);
     let (engine, labels): (Vec<_>, Vec<_>) = labels.partition(|(key, _)| key == "engine");
-    let is_tiflash = engine.iter().any(|(_, value)| value == "tiflash");
-    let engine = if is_tiflash { Engine::TiFlash } else { Engine::TiKv };
-    StoreMeta { id, engine, address, labels: labels.into_iter().collect() }
+    let other =
+        engine.iter().map(|(_, value)| value.as_str()).find(|it| !matches!(*it, "" | "tikv"));
+    let engine = if other.is_some() { Engine::TiFlash } else { Engine::TiKv };
+    Store {
+        is_compute: other.is_some_and(|engine| engine != "tiflash"),
+        has_labels: list.is_some_and(are_labels),
+        ..Store::new(StoreMeta { id, engine, address, labels: labels.into_iter().collect() })
+    }
 }
 
 /// By the `state_name`, or the number of the `state`. The number of a store that is Up says
@@ -95,7 +128,9 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
             Some(Peer { id: PeerId(0), store: StoreId(store.number()?), role: PeerRole::Voter })
         };
         let peers = stores.children().take(MEMBERS + 1).map(peer).collect::<Option<Vec<Peer>>>()?;
-        return are_members(&peers).then(|| Found::new(members(id, peers), Detail::Stores));
+        let found =
+            |peers| Found { has_roles: false, ..Found::new(members(id, peers), Detail::Stores) };
+        return are_members(&peers).then(|| found(peers));
     }
     let mut found = Found::new(members(id, peers(value.get("peers")?)?), Detail::Members);
     let range = (value.get("start_key").and_then(key), value.get("end_key").and_then(key));
@@ -114,19 +149,32 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
     // Without a leader there is none, or one without an id.
     found.leader = value.get("leader").and_then(|peer| number(peer, &["id"])).map(PeerId);
     // A mark that cannot be read must not make its peer healthy. A cut is reported by itself.
-    let ids = |name: &str| -> Option<Vec<PeerId>> {
+    let marks = |name: &str| {
         let peers = value.get(name).into_iter().flat_map(Value::children);
         let id = |mark: Value<'_>| number(mark.get("peer").unwrap_or(mark), &["id"]).map(PeerId);
-        peers.filter(|mark| mark.is_whole() || id(*mark).is_some()).map(id).collect()
+        let peers = peers.filter(move |mark| mark.is_whole() || id(*mark).is_some());
+        peers.map(move |mark| Some((id(mark)?, number(mark, &["down_seconds"]))))
     };
-    found.down = ids("down_peers")?;
-    found.pending = ids("pending_peers")?;
+    found.down = marks("down_peers").collect::<Option<_>>()?;
+    // A million Regions have no room to spare.
+    found.down.shrink_to_fit();
+    found.pending = marks("pending_peers").map(|mark| Some(mark?.0)).collect::<Option<_>>()?;
+    found.has_marks = has_marks(value, found.detail);
     let peers = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peers.filter(|peer| is_true(*peer, "is_witness"));
     found.witnesses = witnesses.filter_map(|peer| number(peer, &["id"]).map(PeerId)).collect();
     // All come from one heartbeat. Where they do not agree, members are missing.
-    let mut reported = found.leader.iter().chain(&found.down).chain(&found.pending);
+    let mut reported =
+        found.leader.iter().chain(found.down.iter().map(|(id, _)| id)).chain(&found.pending);
     reported.all(|peer| found.region.peer(*peer).is_some()).then_some(found)
+}
+
+/// Whether a Region would show its leader and its down and pending peers. PD omits what is empty,
+/// so that counts only in PD's own shape: in its list, or with the statistics that come last.
+fn has_marks(value: Value<'_>, detail: Detail) -> bool {
+    let has = |name: &str| value.children().any(|member| member.name() == name.as_bytes());
+    detail == Detail::Range && has("epoch") && (value.is_listed_region() || has("read_keys"))
+        || ["leader", "down_peers", "pending_peers"].into_iter().all(has)
 }
 
 /// A Region of which only the members are known.
@@ -182,7 +230,10 @@ fn role(peer: Value<'_>) -> Option<PeerRole> {
 
 /// A key in hexadecimal.
 fn key(value: Value<'_>) -> Option<Key> {
-    let digits = value.text()?;
+    hex_key(value.text()?)
+}
+
+pub(super) fn hex_key(digits: &[u8]) -> Option<Key> {
     let digit = |at: usize| char::from(*digits.get(at)?).to_digit(16);
     let mut bytes = Vec::with_capacity(digits.len() / 2);
     for at in (0..digits.len()).step_by(2) {
@@ -193,7 +244,8 @@ fn key(value: Value<'_>) -> Option<Key> {
 
 /// A placement rule, alone or in the `rule-fits` of a Region.
 pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
-    let rule = value.get("rule").unwrap_or(value);
+    // One that was cut may lack its constraints.
+    let rule = Some(value.get("rule").unwrap_or(value)).filter(|it| it.is_whole())?;
     let strings = |value: Value<'_>| value.children().filter_map(Value::string).collect::<Vec<_>>();
     let constraint = |value: Value<'_>| {
         let op = string(value, &["op"]);
@@ -226,10 +278,11 @@ pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
 
 /// A group of placement rules, whose rules were taken before.
 pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
+    any(value, &["group_override", "group_index", "override", "index"])?;
     Some(RuleGroup {
         id: any(value, &["group_id", "id"])?.string()?,
         index: number(value, &["group_index", "index"]).unwrap_or(0),
-        overrides: any(value, &["group_override", "override"])?.text() == Some(b"true"),
+        overrides: is_true(value, "group_override") || is_true(value, "override"),
     })
 }
 

@@ -1,9 +1,9 @@
 //! Which Regions are left of all that were read, as PD decides when it loads them.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use sim::region::{Key, Peer, Region};
+use sim::region::{Key, Peer, Region, RegionEpoch};
 use sim::{PeerId, RegionId};
 
 /// How much of a Region was given.
@@ -24,41 +24,72 @@ pub(super) struct Found {
     pub(super) region: Region,
     pub(super) detail: Detail,
     pub(super) leader: Option<PeerId>,
-    pub(super) down: Vec<PeerId>,
+    /// With the seconds, where they were given.
+    pub(super) down: Vec<(PeerId, Option<u64>)>,
     pub(super) pending: Vec<PeerId>,
     pub(super) witnesses: Vec<PeerId>,
     /// The place of its file among all, if PD gave it. Stores know some Regions in older epochs.
     pub(super) file_of_pd: Option<u32>,
+    /// Whether its shape shows which members vote.
+    pub(super) has_roles: bool,
+    /// Whether its shape shows the leader, and the down and pending peers.
+    pub(super) has_marks: bool,
+    /// Whether its members are rows of a table, of which some may be missing.
+    pub(super) is_from_rows: bool,
+}
+
+/// A Region in `tikv_region_status`. The newer one is the greater.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Range {
+    pub(super) epoch: RegionEpoch,
+    pub(super) start: Key,
+    pub(super) end: Key,
 }
 
 impl Found {
     pub(super) fn new(region: Region, detail: Detail) -> Found {
-        let [down, pending, witnesses] = [const { Vec::new() }; 3];
-        Found { region, detail, leader: None, down, pending, witnesses, file_of_pd: None }
+        Found {
+            region,
+            detail,
+            leader: None,
+            down: Vec::new(),
+            pending: Vec::new(),
+            witnesses: Vec::new(),
+            file_of_pd: None,
+            has_roles: true,
+            has_marks: false,
+            is_from_rows: false,
+        }
     }
 
     /// Keeps the marks of the description that it replaces, for peers that are still members.
     fn inherit(&mut self, older: &Found) {
         let is_member = |peer: &PeerId| self.region.peer(*peer).is_some();
-        if self.file_of_pd.is_none() {
+        if !self.has_marks {
             self.leader = self.leader.or(older.leader.filter(is_member));
         }
-        for (marks, older) in [
-            (&mut self.down, &older.down),
-            (&mut self.pending, &older.pending),
-            (&mut self.witnesses, &older.witnesses),
-        ] {
+        self.has_marks |= older.has_marks;
+        for (marks, older) in
+            [(&mut self.pending, &older.pending), (&mut self.witnesses, &older.witnesses)]
+        {
             marks.extend(older.iter().copied().filter(is_member));
             marks.sort_unstable();
             marks.dedup();
         }
+        self.down.extend(older.down.iter().copied().filter(|(peer, _)| is_member(peer)));
+        self.down.sort_unstable_by_key(|(peer, seconds)| (*peer, Reverse(*seconds)));
+        self.down.dedup_by_key(|(peer, _)| *peer);
     }
 
-    /// Its members by their stores, to be compared.
-    fn members(&self) -> Vec<Peer> {
-        let mut peers = self.region.peers.clone();
-        peers.sort_unstable_by_key(|peer| peer.store);
-        peers
+    /// Whether the two have other members. SQL does not show joint states, so its roles are not
+    /// compared.
+    fn differs_from(&self, other: &Found) -> bool {
+        let has_roles = !self.is_from_rows && !other.is_from_rows;
+        let members = |found: &Found| {
+            let member = |peer: &Peer| (peer.store, peer.id, has_roles.then_some(peer.role));
+            found.region.peers.iter().map(member).collect::<BTreeSet<_>>()
+        };
+        members(self) != members(other)
     }
 }
 
@@ -71,12 +102,28 @@ pub(super) struct Contradictions {
     pub(super) changed: BTreeMap<[u32; 2], usize>,
 }
 
-/// Keeps what is known best of each Region: the newest epoch, then PD's description, then what was
-/// read last.
+/// Gives the Regions from `tikv_region_peers` their keys from `tikv_region_status`.
+pub(super) fn join(found: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
+    for found in found.iter_mut().filter(|found| found.is_from_rows) {
+        if let Some(Range { epoch, start, end }) = ranges.get(&found.region.id) {
+            let region = &mut found.region;
+            (region.epoch, region.start, region.end) = (*epoch, start.clone(), end.clone());
+            found.detail = Detail::Range;
+        }
+    }
+}
+
+/// Keeps what is known best of each Region: the newest epoch, then PD's description.
 pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
-    // Stable, so that what was read last comes last.
-    found.sort_by_key(|found| {
-        (found.region.id, found.detail, found.region.epoch, found.file_of_pd.is_some())
+    let rank = |it: &Found| (it.detail, it.region.epoch, it.file_of_pd.is_some(), it.has_roles);
+    // The content breaks ties, so that the order of the files does not. No leader is the worse case.
+    let content = |it: &Found| {
+        let Region { start, end, peers, .. } = it.region.clone();
+        (it.has_marks, Reverse(it.leader), peers.len(), peers, start, end, !it.is_from_rows)
+    };
+    found.sort_unstable_by(|a, b| {
+        let by_id = a.region.id.cmp(&b.region.id);
+        by_id.then_with(|| rank(a).cmp(&rank(b))).then_with(|| content(a).cmp(&content(b)))
     });
     let mut contradictions = Contradictions::default();
     found.dedup_by(|newer, older| {
@@ -84,7 +131,7 @@ pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
         if is_same {
             let is_as_new =
                 newer.detail == older.detail && newer.region.epoch == older.region.epoch;
-            if is_as_new && newer.members() != older.members() {
+            if is_as_new && newer.differs_from(older) {
                 contradictions.regions.push(newer.region.id);
             }
             if let (Some(before), Some(after)) = (older.file_of_pd, newer.file_of_pd)

@@ -1,15 +1,15 @@
 //! The bytes of one file or paste, a buffer at a time.
 
-use std::io::{self, BufRead};
+use std::io::{self, Read};
 
-/// How much of a line [`Source::line`] shows: enough to tell what the line is.
+/// How much of a line [`Source::rest_of_line`] shows: enough to tell what the line is.
 const HEAD: usize = 1 << 10;
 /// The longest row of a table.
 const LINE: usize = 1 << 16;
 
 /// The bytes of one input, read once from the front; never more than a buffer of them is held.
 pub(super) struct Source<'a> {
-    input: &'a mut dyn BufRead,
+    input: &'a mut dyn Read,
     buffer: Vec<u8>,
     /// The next byte, and the end of what was read into the buffer.
     at: usize,
@@ -22,7 +22,7 @@ pub(super) struct Source<'a> {
 }
 
 impl Source<'_> {
-    pub(super) fn new(input: &mut dyn BufRead) -> Source<'_> {
+    pub(super) fn new(input: &mut dyn Read) -> Source<'_> {
         let buffer = vec![0; 1 << 16];
         Source { input, buffer, at: 0, end: 0, line: 1, fresh: true, error: None }
     }
@@ -96,6 +96,19 @@ impl Source<'_> {
         seen.split(|byte| *byte == b'\n').next().unwrap_or_default()
     }
 
+    /// Whether the input ends in this line, without a line break. A long line is not examined.
+    pub(super) fn is_in_last_line(&mut self) -> bool {
+        let length = self.rest_of_line().len();
+        length < HEAD && self.at + length == self.end
+    }
+
+    /// The beginning of the next line, if the present one ends here; nothing is passed over.
+    pub(super) fn next_line(&mut self) -> &[u8] {
+        while self.end - self.at < HEAD && self.refill() {}
+        let seen = &self.buffer[self.at..self.end.min(self.at + HEAD)];
+        seen.split(|byte| *byte == b'\n').nth(1).unwrap_or_default()
+    }
+
     /// Whether this comes next.
     pub(super) fn is_next(&mut self, text: &[u8]) -> bool {
         while self.end - self.at < text.len() && self.refill() {}
@@ -116,7 +129,7 @@ impl Source<'_> {
         if is_next {
             let was_fresh = self.fresh;
             self.take_while(|byte| !byte.is_ascii_alphabetic(), |_| {});
-            if self.peek().is_some() {
+            if self.peek().is_some_and(|byte| byte != b'\n') {
                 self.skip();
             }
             self.fresh = was_fresh;
@@ -124,19 +137,21 @@ impl Source<'_> {
         is_next
     }
 
-    /// Takes the rest of the line as text; of one that is longer than any row, the beginning.
+    /// Takes the rest of the line as text without colours; of one that is longer than any row, the
+    /// beginning.
     pub(super) fn take_line(&mut self) -> String {
         let mut line = Vec::new();
-        self.take_while(
-            |_| true,
-            |part| {
-                if line.len() < LINE {
-                    line.extend_from_slice(part);
-                }
-            },
-        );
+        loop {
+            self.take_while(
+                |byte| byte != b'\x1B',
+                |part| line.extend_from_slice(&part[..part.len().min(LINE - line.len())]),
+            );
+            if !self.skip_colour() {
+                break;
+            }
+        }
         self.skip_line();
-        String::from_utf8_lossy(&line).into_owned()
+        String::from_utf8(line).unwrap_or_else(|it| String::from_utf8_lossy(it.as_bytes()).into())
     }
 
     /// Reads more behind what is left in the buffer; whether there was more.

@@ -7,106 +7,121 @@ use sim::region::{PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 
 use super::pd;
+use super::tiup::Node;
 use crate::{Problem, Snapshot, Store};
 
 /// The stores of all files so far.
 #[derive(Default)]
 pub(super) struct FoundStores {
-    pub(super) by_id: BTreeMap<StoreId, Store>,
+    /// Each with its heartbeat from SQL, which has no time zone and so is never compared with
+    /// pd-ctl's.
+    described: Vec<(Store, Option<u64>)>,
     /// Whether an uncut list of PD with a store that is Up was read. Other lists may be those of
     /// `store check`, and the output of SQL or `--jq` does not show whether rows are missing.
     pub(super) has_whole_list: bool,
-    /// Whether an empty list was read, which is taken for that of `store check Tombstone`.
-    pub(super) has_empty_list: bool,
-    /// Heartbeats from SQL. They have no time zone, so they are never compared with pd-ctl's.
-    pub(super) local_heartbeats: BTreeMap<StoreId, u64>,
-    /// Stores whose labels, and so whose engines, are known.
-    labeled: BTreeSet<StoreId>,
-    /// Stores of which two states or addresses were read.
-    differing: BTreeSet<StoreId>,
+    /// The rows of `tiup cluster display`.
+    pub(super) nodes: BTreeSet<Node>,
 }
 
 impl FoundStores {
-    /// A store that was read before is replaced by one with a later heartbeat, or with a state that
-    /// comes later. Its labels are kept from whichever description has them.
-    pub(super) fn add(&mut self, mut store: Store, has_labels: bool) {
-        let id = store.meta.id;
-        let are_labels_new = has_labels && self.labeled.insert(id);
-        let Some(known) = self.by_id.get_mut(&id) else {
-            self.by_id.insert(id, store);
-            return;
-        };
-        let is_given = known.status.is_some() && store.status.is_some();
-        if is_given && known.status != store.status || known.meta.address != store.meta.address {
-            self.differing.insert(id);
-        }
-        if are_labels_new {
-            (known.meta.engine, known.meta.labels) = (store.meta.engine, store.meta.labels.clone());
-        } else if !has_labels {
-            (store.meta.engine, store.meta.labels) = (known.meta.engine, known.meta.labels.clone());
-        }
-        if (known.last_heartbeat, known.status) <= (store.last_heartbeat, store.status) {
-            *known = store;
-        }
+    pub(super) fn add(&mut self, store: Store, local_heartbeat: Option<u64>) {
+        self.described.push((store, local_heartbeat));
     }
 
-    /// Whether the Tombstones were listed, which `pd-ctl store` leaves out.
-    pub(super) fn has_tombstones(&self) -> bool {
-        self.has_empty_list || self.has(StoreStatus::Tombstone)
-    }
-
-    fn has(&self, status: StoreStatus) -> bool {
-        self.by_id.values().any(|store| store.status == Some(status))
-    }
-
-    /// Moves the stores into a snapshot that has its Regions already.
-    pub(super) fn finish(mut self, snapshot: &mut Snapshot) {
-        if self.by_id.values().all(|store| store.last_heartbeat.is_none()) {
-            for (id, store) in &mut self.by_id {
-                store.last_heartbeat = self.local_heartbeats.get(id).copied();
+    /// Moves the stores into the snapshot. Of several descriptions, the one with the latest
+    /// heartbeat counts, or with the state that comes later. The others fill its gaps.
+    pub(super) fn merge(&mut self, snapshot: &mut Snapshot) {
+        // The text only breaks ties, so that the order of the files does not.
+        self.described.sort_by_cached_key(|(store, local)| {
+            (store.last_heartbeat, *local, store.status, format!("{store:?}"))
+        });
+        snapshot.now_ms = self.described.iter().filter_map(|(it, _)| it.last_heartbeat).max();
+        let mut differing = BTreeSet::new();
+        for (mut store, local_heartbeat) in self.described.drain(..) {
+            if snapshot.now_ms.is_none() {
+                store.last_heartbeat = local_heartbeat;
             }
-        }
-        snapshot.problems.extend(self.assume_engines(&snapshot.regions));
-        let is_whole = self.has_whole_list && self.has(StoreStatus::Up);
-        if !is_whole && !self.by_id.is_empty() {
-            // Absence from a partial list does not make a store dead.
-            for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
-                self.by_id.entry(peer.store).or_insert_with(|| unknown(peer.store));
+            if let Some(older) = snapshot.stores.remove(&store.meta.id) {
+                let states = older.status.zip(store.status);
+                if states.is_some_and(|(a, b)| a != b) || older.meta.address != store.meta.address {
+                    differing.insert(store.meta.id);
+                }
+                inherit(&mut store, older);
             }
+            snapshot.stores.insert(store.meta.id, store);
         }
-        if !self.differing.is_empty() {
-            let stores = self.differing.into_iter().collect();
+        self.add_nodes(&mut snapshot.stores, &mut differing);
+        if !differing.is_empty() {
+            let stores = differing.into_iter().collect();
             snapshot.problems.push(Problem::StoresDiffer { stores });
         }
-        snapshot.stores = self.by_id;
     }
 
-    /// Takes the stores without labels that have only learners for TiFlash.
-    fn assume_engines(&mut self, regions: &[Region]) -> Option<Problem> {
-        let mut only_learners: BTreeMap<StoreId, bool> = BTreeMap::new();
-        let peers = regions.iter().flat_map(|region| &region.peers);
-        for peer in peers.filter(|peer| !self.labeled.contains(&peer.store)) {
-            *only_learners.entry(peer.store).or_insert(true) &= peer.role == PeerRole::Learner;
+    fn add_nodes(&self, stores: &mut BTreeMap<StoreId, Store>, differing: &mut BTreeSet<StoreId>) {
+        let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
+        for node in &self.nodes {
+            // A new store may have the address of a Tombstone.
+            let candidates = stores.values_mut().filter(|it| node.has_address(&it.meta.address));
+            let store = candidates.max_by_key(|it| (!is_tombstone(it.status), it.meta.id));
+            let Some(store) = store else { continue };
+            store.node = Some(node.id.clone());
+            if !store.has_labels {
+                store.meta.engine = node.engine;
+            }
+            if store.status.zip(node.status).is_some_and(|(of_pd, shown)| of_pd != shown) {
+                differing.insert(store.meta.id);
+            }
+            store.status = store.status.or(node.status);
         }
-        let mut stores = Vec::new();
-        for (id, store) in &mut self.by_id {
-            if only_learners.get(id) == Some(&true) {
-                store.meta.engine = Engine::TiFlash;
-                stores.push(*id);
+    }
+
+    /// Marks what is left open in a snapshot that has its stores and Regions.
+    pub(super) fn finish(&self, snapshot: &mut Snapshot) {
+        snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
+        let stores = &mut snapshot.stores;
+        let has_up = stores.values().any(|store| store.status == Some(StoreStatus::Up));
+        if !(self.has_whole_list && has_up) && !stores.is_empty() {
+            // Absence from a partial list does not make a store dead.
+            for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
+                let unknown = || pd::labeled_store(peer.store, String::new(), None);
+                stores.entry(peer.store).or_insert_with(unknown);
             }
         }
-        (!stores.is_empty()).then_some(Problem::UnknownEngines { stores })
     }
 }
 
-fn unknown(id: StoreId) -> Store {
-    Store {
-        meta: pd::store_meta(id, String::new(), None),
-        status: None,
-        version: String::new(),
-        last_heartbeat: None,
-        is_destroyed: false,
-        region_count: None,
-        leader_count: None,
+fn inherit(store: &mut Store, older: Store) {
+    if older.has_labels && !store.has_labels {
+        (store.meta.engine, store.meta.labels) = (older.meta.engine, older.meta.labels);
+        (store.is_compute, store.has_labels) = (older.is_compute, true);
     }
+    if store.version.is_empty() {
+        store.version = older.version;
+    }
+    store.is_destroyed |= older.is_destroyed;
+    store.status = store.status.or(older.status);
+    store.region_count = store.region_count.or(older.region_count);
+    store.leader_count = store.leader_count.or(older.leader_count);
+    store.peer_address = store.peer_address.take().or(older.peer_address);
+    store.node = store.node.take().or(older.node);
+    store.space = store.space.or(older.space);
+    store.started_ms = store.started_ms.or(older.started_ms);
+}
+
+/// Takes the stores of an unknown engine that have only learners for TiFlash.
+fn assume_engines(stores: &mut BTreeMap<StoreId, Store>, regions: &[Region]) -> Option<Problem> {
+    let open = stores.values().filter(|store| !store.has_labels && store.node.is_none());
+    let mut only_learners: BTreeMap<StoreId, Option<bool>> =
+        open.map(|store| (store.meta.id, None)).collect();
+    for peer in regions.iter().flat_map(|region| &region.peers) {
+        if let Some(only) = only_learners.get_mut(&peer.store) {
+            *only.get_or_insert(true) &= peer.role == PeerRole::Learner;
+        }
+    }
+    only_learners.retain(|_, only| *only == Some(true));
+    for store in stores.values_mut().filter(|store| only_learners.contains_key(&store.meta.id)) {
+        store.meta.engine = Engine::TiFlash;
+    }
+    let stores: Vec<StoreId> = only_learners.into_keys().collect();
+    (!stores.is_empty()).then_some(Problem::UnknownEngines { stores })
 }

@@ -1,0 +1,118 @@
+//! The lines of a masked file that no tool of TiKV prints: `{"regionscope":{"format":2}}` and so on.
+//! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
+
+use serde::{Deserialize, Serialize};
+use sim::{RegionId, StoreId, TableId};
+
+use crate::read::Stated;
+use crate::{Message, Problem, Sighting};
+
+/// The version of masked files. The first one had no mark.
+pub(crate) const FORMAT: u64 = 2;
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Mark {
+    /// The first line.
+    Format(u64),
+    /// A problem of the original files that the masked file itself does not have.
+    Notice(Problem),
+    Sighting(StoredSighting),
+    /// The last line, so that a file that was cut never claims to be complete.
+    End(Box<End>),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct End {
+    pub(crate) has_tombstones: bool,
+    pub(crate) has_tiflash_replicas: bool,
+    pub(crate) has_all_rules: bool,
+    pub(crate) logs_read: u32,
+    pub(crate) settings: Stated,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StoredSighting {
+    message: String,
+    id: u64,
+    file: String,
+    count: u64,
+    last_ms: Option<u64>,
+    log_end_ms: Option<u64>,
+}
+
+/// Each message about the store, Region or table with this ID, by its stored name.
+fn messages(id: u64) -> [(&'static str, Message); 15] {
+    [
+        ("store-not-found", Message::StoreNotFound(StoreId(id))),
+        ("store-tombstone", Message::StoreTombstone(StoreId(id))),
+        ("resolve-failed", Message::ResolveFailed(StoreId(id))),
+        ("connect-failed", Message::ConnectFailed(StoreId(id))),
+        ("destroyed-peer", Message::DestroyedPeer(RegionId(id))),
+        ("snapshot-canceled", Message::SnapshotCanceled(RegionId(id))),
+        ("disk-full", Message::DiskFull),
+        ("refused-as-tombstone", Message::RefusedAsTombstone),
+        ("duplicate-address", Message::DuplicateAddress),
+        ("cluster-id-mismatch", Message::ClusterIdMismatch),
+        ("pd-unreachable", Message::PdUnreachable),
+        ("panic", Message::Panic),
+        ("operator-timeout", Message::OperatorTimeout(RegionId(id))),
+        ("tombstone-kept", Message::TombstoneKept(StoreId(id))),
+        ("tiflash-not-ready", Message::TiflashNotReady(TableId(id))),
+    ]
+}
+
+impl StoredSighting {
+    pub(crate) fn of(sighting: &Sighting) -> StoredSighting {
+        let Sighting { message, file, count, last_ms, log_end_ms } = sighting.clone();
+        let id = match message {
+            Message::StoreNotFound(StoreId(id))
+            | Message::StoreTombstone(StoreId(id))
+            | Message::ResolveFailed(StoreId(id))
+            | Message::ConnectFailed(StoreId(id))
+            | Message::TombstoneKept(StoreId(id))
+            | Message::DestroyedPeer(RegionId(id))
+            | Message::SnapshotCanceled(RegionId(id))
+            | Message::OperatorTimeout(RegionId(id))
+            | Message::TiflashNotReady(TableId(id)) => id,
+            Message::DiskFull
+            | Message::RefusedAsTombstone
+            | Message::DuplicateAddress
+            | Message::ClusterIdMismatch
+            | Message::PdUnreachable
+            | Message::Panic => 0,
+        };
+        let named = messages(id).into_iter().find(|(_, known)| *known == message);
+        let message = named.expect("each message has a name").0.to_owned();
+        StoredSighting { message, id, file, count, last_ms, log_end_ms }
+    }
+
+    pub(crate) fn read(self) -> Option<Sighting> {
+        let StoredSighting { message, id, file, count, last_ms, log_end_ms } = self;
+        let (_, message) = messages(id).into_iter().find(|(name, _)| *name == message)?;
+        Some(Sighting { message, file, count, last_ms, log_end_ms })
+    }
+}
+
+/// Defines a module for `#[serde(with)]` that stores a list of IDs as numbers.
+macro_rules! stored_ids {
+    ($module:ident, $id:ident) => {
+        pub(crate) mod $module {
+            use serde::{Deserialize, Deserializer, Serializer};
+            use sim::$id;
+
+            pub(crate) fn serialize<S: Serializer>(ids: &[$id], to: S) -> Result<S::Ok, S::Error> {
+                to.collect_seq(ids.iter().map(|id| id.0))
+            }
+
+            pub(crate) fn deserialize<'a, D: Deserializer<'a>>(
+                from: D,
+            ) -> Result<Vec<$id>, D::Error> {
+                Ok(Vec::deserialize(from)?.into_iter().map($id).collect())
+            }
+        }
+    };
+}
+
+stored_ids!(store_ids, StoreId);
+stored_ids!(region_ids, RegionId);

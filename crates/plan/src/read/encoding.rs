@@ -1,0 +1,102 @@
+//! Text in the encodings that operators' tools write: UTF-8, UTF-16 and GBK.
+
+use std::io::{self, Read};
+
+use encoding_rs::{Decoder, Encoding, GB18030, UTF_8, UTF_16BE, UTF_16LE};
+
+/// How many bytes are decoded at a time, and examined to tell GBK from UTF-8.
+const CHUNK: u64 = 1 << 16;
+
+/// The no-break spaces that mail, chat and wiki pages put in place of spaces.
+const NO_BREAK: [char; 3] = ['\u{A0}', '\u{2007}', '\u{202F}'];
+/// A byte order mark, also in the middle of joined files, and a zero-width space.
+const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
+
+/// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` if it is valid in none of them.
+pub fn decode(bytes: &[u8]) -> Option<String> {
+    let encoding = utf16(bytes).unwrap_or_else(|| utf8_or_gbk(bytes));
+    let (text, has_errors) = encoding.decode_with_bom_removal(bytes);
+    (!has_errors).then(|| text.into_owned())
+}
+
+/// UTF-16, by its byte order mark or by the zero in every other byte of ASCII characters.
+pub(super) fn utf16(head: &[u8]) -> Option<&'static Encoding> {
+    match head {
+        [0xFF, 0xFE, 0, 0, ..] => None,
+        [0xFF, 0xFE, ..] | [1..0x80, 0, 1..0x80, 0, ..] => Some(UTF_16LE),
+        [0xFE, 0xFF, ..] | [0, 1..0x80, 0, 1..0x80, ..] => Some(UTF_16BE),
+        _ => None,
+    }
+}
+
+/// Damaged UTF-8 and Latin-1 are often valid GBK by accident, so validity alone does not decide.
+fn utf8_or_gbk(bytes: &[u8]) -> &'static Encoding {
+    if str::from_utf8(bytes).err().is_none_or(|error| error.error_len().is_none()) {
+        return UTF_8;
+    }
+    let (mut wide, mut errors) = (0, 0);
+    for chunk in bytes.utf8_chunks() {
+        wide += chunk.valid().chars().filter(|c| 2 < c.len_utf8()).count();
+        errors += usize::from(!chunk.invalid().is_empty());
+    }
+    // Both bytes of the common Chinese characters are above 0xA0.
+    let (mut common, mut rare, mut rest) = (0, 0, bytes.iter());
+    while let Some(lead) = rest.find(|byte| !byte.is_ascii()) {
+        match (lead, rest.next()) {
+            (0xA1.., Some(0xA1..)) => common += 1,
+            (_, Some(_)) => rare += 1,
+            (_, None) => {}
+        }
+    }
+    if wide < errors && rare < common { GB18030 } else { UTF_8 }
+}
+
+/// An input as UTF-8 with plain spaces. It passes through untouched for as long as it is ASCII.
+pub(super) struct Decoded<'a> {
+    input: &'a mut dyn Read,
+    decoder: Option<Decoder>,
+    text: io::Cursor<String>,
+    has_ended: bool,
+}
+
+impl Decoded<'_> {
+    /// `head` is the beginning of `input`.
+    pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> Decoded<'a> {
+        let decoder = utf16(head).map(Encoding::new_decoder_with_bom_removal);
+        Decoded { input, decoder, text: io::Cursor::default(), has_ended: false }
+    }
+
+    /// Decodes these bytes and the next chunk.
+    fn fill(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
+        self.has_ended = self.input.take(CHUNK).read_to_end(&mut bytes)? < CHUNK as usize;
+        let decoder =
+            self.decoder.get_or_insert_with(|| utf8_or_gbk(&bytes).new_decoder_with_bom_removal());
+        let room = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
+        let mut text = String::with_capacity(room);
+        let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);
+        if !text.is_ascii() {
+            text = text.replace(NO_BREAK, " ").replace(INVISIBLE, "");
+        }
+        self.text = io::Cursor::new(text);
+        Ok(())
+    }
+}
+
+impl Read for Decoded<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if self.decoder.is_none() {
+            let length = self.input.read(buffer)?;
+            if buffer[..length].is_ascii() {
+                return Ok(length);
+            }
+            self.fill(buffer[..length].to_vec())?;
+        }
+        loop {
+            let length = self.text.read(buffer)?;
+            if length != 0 || self.has_ended || buffer.is_empty() {
+                return Ok(length);
+            }
+            self.fill(Vec::new())?;
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! Logs of TiKV, PD and TiDB in the unified log format or as JSON, one line at a time.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::civil::{DateTime, date};
+use sim::{RegionId, StoreId, TableId};
+
+use super::line::Kind;
+use crate::{Message, Sighting};
+
+/// How many stores, Regions or tables are kept for each kind of message in one file.
+const SUBJECTS: usize = 1_000;
+
+/// The messages that still hold at the current line of one file.
+#[derive(Default)]
+pub(super) struct Log {
+    /// Whether a line in one of the two formats was read.
+    pub(super) is_read: bool,
+    /// By the message with the subject 0, so that a flood of one kind cannot push out another.
+    seen: BTreeMap<Message, BTreeMap<Message, Lines>>,
+    /// "resolve store not found", which accompanies a line with the error where that is logged.
+    hints: BTreeMap<StoreId, Lines>,
+    end_ms: Option<u64>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Lines {
+    count: u64,
+    last_ms: Option<u64>,
+}
+
+impl Lines {
+    fn add(&mut self, at: Option<u64>) {
+        *self = Lines { count: self.count + 1, last_ms: at.or(self.last_ms) };
+    }
+}
+
+const LOOKUPS: [fn(StoreId) -> Message; 3] =
+    [Message::StoreNotFound, Message::StoreTombstone, Message::ResolveFailed];
+
+const FAILED_STARTS: [Message; 5] = [
+    Message::RefusedAsTombstone,
+    Message::DuplicateAddress,
+    Message::ClusterIdMismatch,
+    Message::PdUnreachable,
+    Message::Panic,
+];
+
+impl Log {
+    /// Takes in a line of TiKV, PD or TiDB. Returns whether it has one of the two formats.
+    pub(super) fn line(&mut self, kind: Kind, line: &str) -> bool {
+        let Some(message) = message(line) else { return false };
+        let at = time(line);
+        (self.is_read, self.end_ms) = (true, at.or(self.end_ms));
+        if kind == Kind::TikvLog {
+            self.of_tikv(message, line, at);
+        } else {
+            self.of_pd_or_tidb(message, line, at);
+        }
+        true
+    }
+
+    fn of_tikv(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
+        let is = |begin: &str| message.starts_with(begin);
+        let store = || field(line, "store_id").map(StoreId);
+        let region = || field(line, "region_id").map(RegionId);
+        if is("resolve store address failed") {
+            let kind = match () {
+                () if line.contains("StoreTombstone(") || line.contains("has been removed") => {
+                    Message::StoreTombstone
+                }
+                () if line.contains("invalid store ID") => Message::StoreNotFound,
+                () => Message::ResolveFailed,
+            };
+            // A line that was cut before its last field still names the store in the error.
+            let named = || number(line.split_once("invalid store ID ")?.1).map(StoreId);
+            self.add(kind, store().or_else(named)?, StoreId(0), at);
+        } else if is("store is not found in PD, retrying resolve") {
+            self.add(Message::StoreNotFound, store()?, StoreId(0), at);
+        } else if is("resolve store not found") {
+            let store = store()?;
+            if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
+                self.hints.entry(store).or_default().add(at);
+            }
+        } else if is("resolve store address ok") {
+            let store = store()?;
+            self.hints.remove(&store);
+            LOOKUPS.into_iter().for_each(|kind| self.end(kind(StoreId(0)), kind(store)));
+        } else if is("wait connect timeout") || is("connection abort") {
+            self.add(Message::ConnectFailed, store()?, StoreId(0), at);
+        } else if is("connection established") {
+            self.end(Message::ConnectFailed(StoreId(0)), Message::ConnectFailed(store()?));
+        } else if is("tombstone peer receives a stale message") {
+            self.add(Message::DestroyedPeer, region()?, RegionId(0), at);
+        } else if is("canceled generating snap") {
+            self.add(Message::SnapshotCanceled, region()?, RegionId(0), at);
+        } else if is("disk usage ") {
+            match message.split_once("->")?.1 {
+                to if to.starts_with("Normal") => drop(self.seen.remove(&Message::DiskFull)),
+                to if to.starts_with("Al") => self.add_plain(Message::DiskFull, at),
+                _ => {}
+            }
+        } else if is("validate PD endpoints failed") {
+            self.add_plain(Message::PdUnreachable, at);
+        } else if is("Welcome to TiKV") {
+            self.end_process();
+        } else if is("TiKV is ready to serve") {
+            self.end_process();
+            self.seen.retain(|kind, _| !FAILED_STARTS.contains(kind));
+        } else if is_fatal(line) {
+            self.add_plain(fatal(line), at);
+        }
+        Some(())
+    }
+
+    fn of_pd_or_tidb(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
+        let is = |begin: &str| message.starts_with(begin);
+        let table = || field(line, "tableID").map(TableId);
+        if is("operator timeout") {
+            self.add(
+                Message::OperatorTimeout,
+                RegionId(field(line, "region-id")?),
+                RegionId(0),
+                at,
+            );
+        } else if is("skip removing tombstone") {
+            let store = StoreId(number(message.split_once("id:")?.1)?);
+            self.add(Message::TombstoneKept, store, StoreId(0), at);
+        } else if is("Tiflash replica is not available") {
+            self.add(Message::TiflashNotReady, table()?, TableId(0), at);
+        } else if is("Tiflash replica is available") {
+            self.end(Message::TiflashNotReady(TableId(0)), Message::TiflashNotReady(table()?));
+        }
+        Some(())
+    }
+
+    fn add<T>(&mut self, kind: impl Fn(T) -> Message, subject: T, zero: T, at: Option<u64>) {
+        let (seen, message) = (self.seen.entry(kind(zero)).or_default(), kind(subject));
+        if seen.len() < SUBJECTS || seen.contains_key(&message) {
+            seen.entry(message).or_default().add(at);
+        }
+    }
+
+    fn add_plain(&mut self, message: Message, at: Option<u64>) {
+        self.add(|()| message, (), (), at);
+    }
+
+    fn end(&mut self, kind: Message, message: Message) {
+        if let Some(seen) = self.seen.get_mut(&kind) {
+            seen.remove(&message);
+        }
+    }
+
+    /// A new process has no connections and no cached addresses.
+    fn end_process(&mut self) {
+        self.hints.clear();
+        for kind in LOOKUPS.into_iter().chain([Message::ConnectFailed as fn(_) -> _]) {
+            self.seen.remove(&kind(StoreId(0)));
+        }
+    }
+
+    /// The messages that hold at the end of the file.
+    pub(super) fn finish(self, file: &str) -> impl Iterator<Item = Sighting> {
+        let mut seen: BTreeMap<Message, Lines> = self.seen.into_values().flatten().collect();
+        let explained: BTreeSet<Message> = seen.keys().copied().collect();
+        for (store, lines) in self.hints {
+            if !LOOKUPS.iter().any(|kind| explained.contains(&kind(store))) {
+                seen.insert(Message::StoreNotFound(store), lines);
+            }
+        }
+        seen.into_iter().map(move |(message, Lines { count, last_ms })| Sighting {
+            message,
+            file: file.to_owned(),
+            count,
+            last_ms,
+            log_end_ms: self.end_ms,
+        })
+    }
+}
+
+/// A line from its message on. Kubernetes puts a backslash before each quote.
+fn message(line: &str) -> Option<&str> {
+    let is_json = line.trim_start().starts_with('{');
+    let json = || line.split_once("\"message\":").or_else(|| line.split_once("\\\"message\\\":"));
+    // `[TIME] [LEVEL] [SOURCE] [MESSAGE]`.
+    let text = || line.splitn(4, "] [").nth(3);
+    let rest = is_json.then(json).flatten().map(|(_, rest)| rest).or_else(text)?;
+    Some(rest.trim_start_matches([' ', '\\', '"']))
+}
+
+/// The number in `[name=7]`, `"name":7` or `"name":"7"`.
+fn field(line: &str, name: &str) -> Option<u64> {
+    line.rmatch_indices(name).find_map(|(at, _)| {
+        let rest = line[at + name.len()..].trim_start_matches(['\\', '"']);
+        let value = rest.strip_prefix(['=', ':']).filter(|_| line[..at].ends_with(['[', '"']))?;
+        number(value.trim_start_matches([' ', '\\', '"']))
+    })
+}
+
+/// The number that a text begins with. One that ends with the line may have been cut.
+fn number(text: &str) -> Option<u64> {
+    text[..text.find(|c: char| !c.is_ascii_digit())?].parse().ok()
+}
+
+fn is_fatal(line: &str) -> bool {
+    ["] [FATAL] [", "\"level\":\"FATAL\"", "\\\"level\\\":\\\"FATAL"]
+        .iter()
+        .any(|level| line.contains(level))
+}
+
+fn fatal(line: &str) -> Message {
+    let causes = [
+        ("StoreTombstone", Message::RefusedAsTombstone),
+        ("duplicated store address", Message::DuplicateAddress),
+        ("cluster ID mismatch", Message::ClusterIdMismatch),
+    ];
+    let cause = causes.into_iter().find(|(words, _)| line.contains(words));
+    cause.map_or(Message::Panic, |(_, message)| message)
+}
+
+/// The first time such as `2025/05/06 10:04:41.004 +08:00`, in Unix milliseconds.
+fn time(line: &str) -> Option<u64> {
+    const SHAPE: &[u8] = b"0000/00/00 00:00:00.000 +00:00";
+    let fits = |(byte, shape): (&u8, &u8)| match shape {
+        b'0' => byte.is_ascii_digit(),
+        b'+' => matches!(byte, b'+' | b'-'),
+        _ => byte == shape,
+    };
+    let text = line.as_bytes().windows(SHAPE.len()).find(|it| it.iter().zip(SHAPE).all(fits))?;
+    let digits = |from: usize, to: usize| {
+        text[from..to].iter().fold(0_i16, |sum, digit| sum * 10 + i16::from(digit - b'0'))
+    };
+    let [month, day, hour, minute, second] = [5, 8, 11, 14, 17].map(|at| digits(at, at + 2) as i8);
+    let local = DateTime::new(digits(0, 4), month, day, hour, minute, second, 0).ok()?;
+    let offset = i64::from(digits(25, 27) * 60 + digits(28, 30)) * 60;
+    let offset = if text[24] == b'-' { -offset } else { offset };
+    let seconds = local.duration_since(date(1970, 1, 1).into()).as_secs() - offset;
+    (seconds * 1_000 + i64::from(digits(20, 23))).try_into().ok()
+}

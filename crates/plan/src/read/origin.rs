@@ -1,0 +1,62 @@
+//! The command that printed an answer. `[]`, `Empty set` and filtered lists do not say what they
+//! are lists of, so the prompt before them decides, or else the name of the file.
+
+/// How much of a command is kept.
+const LONGEST: usize = 1 << 11;
+
+/// Where the next answer in a file comes from, in lower case.
+pub(super) struct Origin {
+    file: String,
+    command: String,
+}
+
+impl Origin {
+    pub(super) fn new(path: &str) -> Origin {
+        let file = path.rsplit(['/', '\\']).next().unwrap_or_default().to_lowercase();
+        Origin { file, command: String::new() }
+    }
+
+    /// Takes in a line that is no part of an answer.
+    pub(super) fn line(&mut self, line: &str) {
+        let line = line.to_lowercase();
+        let is_open_query = self.command.contains("select")
+            && !self.command.contains(';')
+            && !self.command.contains("\\g");
+        if is_command(&line) {
+            self.command = line;
+        } else if is_open_query && self.command.len() < LONGEST {
+            self.command = format!("{} {line}", self.command);
+        }
+    }
+
+    /// Forgets the command, whose answer has ended.
+    pub(super) fn answered(&mut self) {
+        self.command.clear();
+    }
+
+    /// Whether the command, or without one the file's name, has this text.
+    pub(super) fn says(&self, text: &str) -> bool {
+        if self.command.is_empty() { &self.file } else { &self.command }.contains(text)
+    }
+
+    /// Whether the command itself has one of these texts.
+    pub(super) fn command_has(&self, texts: &[&str]) -> bool {
+        texts.iter().any(|text| self.command.contains(text))
+    }
+
+    /// Whether the answer is that of an SQL query that leaves out rows.
+    pub(super) fn is_filtered_query(&self) -> bool {
+        let mut words = self.command.split(|c: char| !c.is_alphanumeric() && c != '_');
+        words.any(|word| matches!(word, "where" | "limit" | "having" | "join"))
+    }
+}
+
+/// Whether a line is a prompt, or a command of pd-ctl, curl or SQL.
+pub(super) fn is_command(line: &str) -> bool {
+    let line = line.trim_start().to_ascii_lowercase();
+    let begins = ["»", "$ ", "select ", "mysql ", "curl "];
+    let within = ["pd-ctl", "tiup ctl", "/pd/api/", "mysql>", "]> ", "> select", "]# ", "]$ "];
+    begins.iter().any(|text| line.starts_with(text))
+        || within.iter().any(|text| line.contains(text))
+        || matches!(line.trim_end(), "select" | "$")
+}

@@ -1,0 +1,68 @@
+//! Merges placement rules and their groups.
+
+use std::collections::BTreeMap;
+
+use sim::placement::{Rule, RuleGroup, RuleRole};
+use sim::region::Key;
+
+use crate::Snapshot;
+
+/// The rules of all files so far.
+#[derive(Default)]
+pub(super) struct FoundRules {
+    /// By their groups' IDs and their own.
+    rules: BTreeMap<(String, String), Rule>,
+    /// The index of each group, and whether it overrides the groups before it.
+    groups: BTreeMap<String, (u64, bool)>,
+}
+
+impl FoundRules {
+    /// Of two rules with one name, the one with more replicas is kept, in any order of the files.
+    pub(super) fn add(&mut self, rule: Rule) {
+        let rank = |rule: &Rule| (rule.count, format!("{rule:?}"));
+        let name = (rule.group.id.clone(), rule.id.clone());
+        if self.rules.get(&name).is_none_or(|known| *known != rule && rank(known) < rank(&rule)) {
+            self.rules.insert(name, rule);
+        }
+    }
+
+    pub(super) fn add_group(&mut self, group: RuleGroup) {
+        super::keep_max(&mut self.groups, group.id, (group.index, group.overrides));
+    }
+
+    pub(super) fn finish(self, snapshot: &mut Snapshot) {
+        snapshot.rules = self.rules.into_values().collect();
+        for rule in &mut snapshot.rules {
+            let group = &mut rule.group;
+            let given = self.groups.get(&group.id).copied();
+            (group.index, group.overrides) = given.unwrap_or_else(|| as_tidb_sets(&group.id));
+        }
+    }
+}
+
+/// `placement-rules show` omits the groups' settings. TiDB gives its own groups fixed ones: a
+/// table's placement policy replaces PD's default rule, and does not add to it.
+fn as_tidb_sets(group: &str) -> (u64, bool) {
+    match group.strip_prefix("TiDB_DDL_") {
+        Some(table) if table.parse::<u64>().is_ok() => (40, true),
+        _ if group == "tiflash" => (120, false),
+        Some(_) | None => (0, false),
+    }
+}
+
+/// Whether each key has a rule with voters. PD refuses any set of rules where one has none.
+pub(super) fn cover_all_keys(rules: &[Rule]) -> bool {
+    let mut voting: Vec<&Rule> = rules.iter().filter(|it| it.role != RuleRole::Learner).collect();
+    voting.sort_by_key(|rule| &rule.start);
+    let mut covered = &Key::default();
+    for rule in voting {
+        if *covered < rule.start {
+            return false;
+        }
+        if rule.end.is_empty() {
+            return true;
+        }
+        covered = covered.max(&rule.end);
+    }
+    false
+}

@@ -1,0 +1,44 @@
+//! `tiup cluster display`. It has no store IDs, so it only adds to the stores of other files.
+
+use sim::store::{Engine, StoreStatus};
+use sim::tiup::host_and_port;
+
+/// A row of a TiKV or TiFlash node.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Node {
+    /// TiUP's ID: the host, and the first of the ports.
+    pub(super) id: String,
+    pub(super) engine: Engine,
+    ports: Vec<String>,
+    /// `None` for `N/A`.
+    pub(super) status: Option<StoreStatus>,
+}
+
+impl Node {
+    /// Reads a row. The columns after `Ports` differ between releases of TiUP.
+    pub(super) fn read(line: &str) -> Option<Node> {
+        let mut words = line.split_whitespace();
+        let id = words.next()?;
+        let engine = match words.next()? {
+            "tikv" => Engine::TiKv,
+            "tiflash" => Engine::TiFlash,
+            _ => return None,
+        };
+        let is_port = |port: &str| port.parse::<u16>().is_ok();
+        id.rsplit_once(':').filter(|(_, port)| is_port(port))?;
+        let ports = words.find(|word| word.contains('/') && word.split('/').all(is_port))?;
+        let status = |word: &str| StoreStatus::ALL.into_iter().find(|it| it.name() == word);
+        Some(Node {
+            id: super::printable(id),
+            engine,
+            ports: ports.split('/').map(str::to_owned).collect(),
+            status: words.find_map(status),
+        })
+    }
+
+    /// Whether a store with this address is this node.
+    pub(super) fn has_address(&self, address: &str) -> bool {
+        let (host, port) = host_and_port(address);
+        host == host_and_port(&self.id).0 && self.ports.iter().any(|own| own == port)
+    }
+}

@@ -1,0 +1,61 @@
+//! Fractions, sizes and durations as Go prints them, without floats.
+
+/// A decimal number times `scale`, rounded. Spreadsheets may write a decimal comma.
+pub(super) fn scaled(text: &str, scale: u64) -> Option<u64> {
+    let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, ""));
+    if !whole.bytes().chain(decimals.bytes()).all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let decimals = &decimals[..decimals.len().min(9)];
+    let one = 10_u128.pow(decimals.len() as u32);
+    let units = u128::from(whole.parse::<u64>().ok()?) * one + decimals.parse().unwrap_or(0);
+    (units.checked_mul(scale.into())?.checked_add(one / 2)? / one).try_into().ok()
+}
+
+/// A size such as `499.4GiB` in MiB. PD 3.0 has a space before the unit.
+pub(super) fn mib(text: &str) -> Option<u64> {
+    let (number, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
+    let units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
+    let power = units.iter().position(|known| *known == unit)?;
+    Some(scaled(number.trim_end(), 1 << (10 * power))?.checked_add(1 << 19)? >> 20)
+}
+
+/// A duration such as `1h30m0s` in milliseconds.
+pub(super) fn millis(mut text: &str) -> Option<u64> {
+    let mut sum = None;
+    while !text.is_empty() {
+        let (number, rest) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
+        let units = [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
+        let (unit, scale) = units.into_iter().find(|(unit, _)| rest.starts_with(unit))?;
+        sum = Some(scaled(number, scale)?.checked_add(sum.unwrap_or(0))?);
+        text = &rest[unit.len()..];
+    }
+    sum
+}
+
+/// Whether a spreadsheet has rounded this ID or key to a form such as `7.48E+35`.
+pub(super) fn has_exponent(text: &str) -> bool {
+    text.split_once(['E', 'e']).is_some_and(|(number, exponent)| {
+        scaled(number, 1).is_some()
+            && exponent.parse::<u8>().is_ok()
+            && (exponent.starts_with('+') || text.len() < 8 || number.contains(['.', ',']))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{has_exponent, mib, millis, scaled};
+
+    #[test]
+    fn units_are_converted_exactly() {
+        let ratios = ["0.8", "1", "0,5", "0.3333333333333", "", "1e3"].map(|it| scaled(it, 1_000));
+        assert_eq!(ratios, [Some(800), Some(1_000), Some(500), Some(333), None, None]);
+        let sizes = ["0B", "1.5GiB", "1TiB", "20 GiB", "600KiB", "1.5G", "7"].map(mib);
+        assert_eq!(sizes[..5], [0, 1_536, 1 << 20, 20_480, 1].map(Some));
+        assert_eq!(sizes[5..], [None, None]);
+        let times = ["30m0s", "1h0m1.5s", "10ms", "30", ""].map(millis);
+        assert_eq!(times, [Some(1_800_000), Some(3_601_500), Some(10), None, None]);
+        let cells = ["7.48E+35", "1e3", "7480000000E8", "end"].map(has_exponent);
+        assert_eq!(cells, [true, true, false, false]);
+    }
+}

@@ -1,0 +1,35 @@
+## Files of a real cluster that cannot be read, or only in part
+
+input-tables = tables
+input-rules = placement rules
+input-archive-damaged = { $file } is cut or damaged, and could not be unpacked to its end. Copy it again
+input-archive-unsupported = { $file } is encrypted, or compressed with another method than Deflate. Unpack it first
+input-archive-too-large = { $file } unpacks to more than { $gib } GiB, and the rest is not read. Unpack it first
+input-zip-too-large = { $file } is or contains a zip file of more than { $mib } MiB. Unpack it first, or use .tar.gz
+input-archive-too-many = { $file } contains more than { $most } files, and the rest is not read. Unpack it first
+input-archive-too-deep = { $file } has more than { $most } layers of archives, and the rest is not read. Unpack it first
+input-wrapped = { $place }: long lines were wrapped, as by a terminal or a mail program. Save the output with `>` instead of copying it
+input-curly-quotes = { $place }: the quotes are curly, as a word processor makes them. Use the original output
+input-exponent = { $place }: an ID or key has an exponent, as a spreadsheet writes it, and may have lost digits. Use the original export
+input-garbled = { $place }: the name of a table has an unknown encoding or a control character, so no command names that table. Save the result as UTF-8
+input-no-marks = { $count ->
+    [one] One Region was given in a form that does not show its leader, or its down and pending peers. Use the whole output of `pd-ctl region`
+   *[other] { $count } Regions were given in a form that does not show their leaders, or their down and pending peers. Use the whole output of `pd-ctl region`
+}
+input-missing-rows = { $count ->
+    [one] The stores have one peer more than `tikv_region_peers` has rows. The result is cut or filtered, or the cluster changed between the queries. Run them again
+   *[other] The stores have { $count } peers more than `tikv_region_peers` has rows. The result is cut or filtered, or the cluster changed between the queries. Run them again
+}
+input-unchecked-rows = The stores were given without `REGION_COUNT`, so nothing shows whether `tikv_region_peers` has all its rows. Select all columns of `tikv_store_status`
+input-regions-differ = These Regions were described more than once, with different peers: { $regions }. Only one description is used
+input-keyspaces = { $count ->
+    [one] One Region belongs to a keyspace, and other tables do not. Table IDs repeat across keyspaces, so its table is shown by keyspace and ID
+   *[other] { $count } Regions belong to keyspaces. Table IDs repeat across keyspaces, so their tables are shown by keyspace and ID
+}
+input-kind-tikv-log = a TiKV log whose lines are cut, or older than the unified log format
+input-kind-pd-log = a PD log or TiDB log whose lines are cut, or older than the unified log format
+input-kind-log = a log, but not of TiKV, PD or TiDB
+input-kind-compressed = compressed with another method than gzip or zip. Decompress it first
+input-kind-empty-answer = an empty answer that does not say to which question. Keep the command above it, or name the file after it, such as tiflash_replica.txt or operators.json
+input-kind-stamped = JSON with a time before each line, as some terminals record it. Save the output with `>`
+input-kind-newer-format = a masked file of a later release of RegionScope. Upgrade to read it
