@@ -18,7 +18,7 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
     ("view", &["commands", "sim", "text"]),
     ("site", &["figure", "scenario", "sim", "text", "view"]),
     ("figure", &["scenario", "sim", "text", "view"]),
-    ("plan", &["sim", "text"]),
+    ("plan", &["commands", "sim", "text", "view"]),
     ("check", &["scenario", "sim"]),
     (
         "regionscope",

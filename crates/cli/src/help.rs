@@ -37,6 +37,11 @@ pub(crate) const PRECHECK: Examples = &[
     ("regionscope precheck 18440 tpcc.stock", "at the end of the incident"),
     ("regionscope precheck 18440 tpcc.stock --at 3m --tikv 8.5.8", "in the midst of it"),
 ];
+pub(crate) const DIAGNOSE: Examples = &[
+    ("regionscope diagnose store.json region.json tikv.log", "the output of pd-ctl, and a log"),
+    ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "asks PD, for another program"),
+    ("regionscope diagnose cluster --before 'restart host 10.0.1.4'", "as a gate in a script"),
+];
 pub(crate) const PLAN: Examples = &[
     ("regionscope plan store.json region.json", "what `pd-ctl store` and `pd-ctl region` printed"),
     ("regionscope plan cluster --failed 4,7", "a folder, if exactly stores 4 and 7 had failed"),
@@ -97,6 +102,13 @@ pub(crate) fn examples(examples: Examples) -> StyledStr {
 pub(crate) fn exit_status(examples: Examples) -> StyledStr {
     let codes = "0   as expected\n  1   not as expected\n  64  wrong usage, or a file with errors";
     with_codes(examples, codes)
+}
+
+/// The same for `diagnose`.
+pub(crate) fn diagnose_status() -> StyledStr {
+    let codes = "0   healthy; with --before, safe\n  1   degraded or unavailable; with --before, \
+                 unsafe\n  2   unknown\n  64  wrong usage";
+    with_codes(DIAGNOSE, codes)
 }
 
 /// The same for `plan`.

@@ -10,18 +10,37 @@ use plan::{Reader, Snapshot};
 use crate::progress::Progress;
 use crate::snapshot::{self, Connection};
 
-/// Asks PD for all that `regionscope snapshot` saves, and reads the answers.
-#[expect(dead_code, reason = "for `regionscope diagnose`")]
-pub(crate) fn fetch(pd: &Connection) -> Result<Snapshot> {
+/// What the files and PD say, and why some of it cannot be read.
+///
+/// # Errors
+/// The address or the certificates for PD cannot be used.
+pub(crate) fn read_with(files: &[PathBuf], pd: &Connection) -> Result<(Snapshot, Vec<String>)> {
     let mut reader = Reader::default();
-    for (name, answer) in snapshot::download(&pd.open()?, &std::env::temp_dir())?.files {
-        reader.read(name, BufReader::new(answer)).context("cannot read PD's answer again")?;
+    let mut unread = Vec::new();
+    if pd.pd.is_some() {
+        let pd = pd.open()?;
+        let mut fetch = || {
+            for (name, answer) in snapshot::download(&pd, &std::env::temp_dir())?.files {
+                reader
+                    .read(name, BufReader::new(answer))
+                    .context("cannot read PD's answer again")?;
+            }
+            anyhow::Ok(())
+        };
+        unread.extend(fetch().err().map(|error| format!("{error:#}")));
     }
-    Ok(reader.finish())
+    unread.extend(read_files(&mut reader, files));
+    Ok((reader.finish(), unread))
 }
 
 /// What the files say, and why some cannot be read.
 pub(crate) fn read(files: &[PathBuf]) -> (Snapshot, Vec<String>) {
+    let mut reader = Reader::default();
+    let unread = read_files(&mut reader, files);
+    (reader.finish(), unread)
+}
+
+fn read_files(reader: &mut Reader, files: &[PathBuf]) -> Vec<String> {
     let mut unread = Vec::new();
     let mut found = Vec::new();
     for file in files {
@@ -32,13 +51,12 @@ pub(crate) fn read(files: &[PathBuf]) -> (Snapshot, Vec<String>) {
     let size = |file: &PathBuf| fs::metadata(file).map_or(0, |file| file.len());
     let all = found.iter().map(size).sum();
     let mut reading = Reading { progress: Progress::begin(), done: 0, all };
-    let mut reader = Reader::default();
     for file in &found {
-        if let Err(error) = read_file(&mut reader, file, &mut reading) {
+        if let Err(error) = read_file(reader, file, &mut reading) {
             unread.push(format!("{}: {error}", file.display()));
         }
     }
-    (reader.finish(), unread)
+    unread
 }
 
 /// A folder stands for all files in it, and in its folders.

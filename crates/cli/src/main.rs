@@ -5,6 +5,7 @@ mod checks;
 mod conformance;
 mod console;
 mod contrast;
+mod diagnose;
 mod figure;
 mod folder;
 mod help;
@@ -15,7 +16,6 @@ mod list;
 mod manual_tests;
 mod output;
 mod plan;
-mod plan_json;
 mod precheck;
 mod progress;
 mod render;
@@ -63,6 +63,9 @@ enum What {
     /// Check whether the TiFlash replicas of a table can be changed safely
     #[command(after_help = help::exit_status(help::PRECHECK))]
     Precheck(precheck::Options),
+    /// Say what is wrong with a real cluster, why, and what to type. Changes nothing
+    #[command(after_help = help::diagnose_status())]
+    Diagnose(diagnose::Options),
     /// Say what `unsafe remove-failed-stores` would do to a real cluster, and what to do instead
     #[command(after_help = help::plan_status())]
     Plan(plan::Options),
@@ -161,6 +164,7 @@ impl What {
             What::Run(options) => run::run(options),
             What::Contrast(options) => contrast::contrast(options),
             What::Precheck(options) => precheck::precheck(options),
+            What::Diagnose(options) => diagnose::diagnose(options),
             What::Plan(options) => plan::plan(options),
             What::Snapshot(options) => snapshot::snapshot(options),
             What::Console(options) => console::console(options),

@@ -1,25 +1,22 @@
 //! `regionscope plan`: what `unsafe remove-failed-stores` would do to a real cluster.
 
-use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
 use anyhow::Result;
 use clap::Args;
 use plan::commands;
-use plan::report::Section;
-use plan::{Forecast, Plan, Report, Snapshot, Verdict};
+use plan::plan_json::PlanJson;
+use plan::sheet::Section;
+use plan::{Report, Sheet, Snapshot, Verdict};
 use sim::{Release, StoreId};
 use textwrap::core::display_width;
 use view::Lang;
 
-use crate::plan_json::PlanJson;
+use crate::diagnose::{self, print_wrapped};
 use crate::source::{self, Language};
 use crate::terminal::{self, BOLD, DIM};
 use crate::{Ending, input, output};
-
-/// Lines do not get shorter than that, however narrow the terminal is.
-const NARROWEST: usize = 20;
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]
@@ -53,35 +50,22 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
-    let failed: Option<BTreeSet<StoreId>> =
-        options.failed.as_ref().map(|failed| failed.iter().copied().collect());
-    let plan = Plan::of(&snapshot, failed.as_ref());
-    let releases =
-        if options.tikv.is_empty() { plan::releases(&snapshot) } else { options.tikv.clone() };
-    let forecasts = releases.iter().filter_map(|release| Forecast::of(&snapshot, &plan, *release));
-    let forecasts: Vec<Forecast> = forecasts.collect();
-    // What the cluster runs itself, the plan judges.
-    let too_old = options.tikv.iter().filter(|_| 0 < plan.regions.lost());
-    let too_old = too_old.filter_map(|release| plan::not_simulated(*release, lang));
-    let problems: Vec<String> = unread.iter().cloned().chain(too_old).collect();
-    let verdict = match plan.verdict(&snapshot) {
-        Verdict::NoMajorityLost if !unread.is_empty() => Verdict::NotEnoughData,
-        verdict @ (Verdict::NoMajorityLost | Verdict::MajorityLost | Verdict::NotEnoughData) => {
-            verdict
-        }
-    };
+    let failed = options.failed.as_ref().map(|failed| failed.iter().copied().collect());
+    let asked = plan::Options { failed, releases: options.tikv.clone(), unread, lang };
+    let report = Report::of(&snapshot, &asked);
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer(
-            &mut out,
-            &PlanJson::of(&snapshot, &plan, verdict, &forecasts, &problems, lang),
-        )?;
+        serde_json::to_writer(&mut out, &PlanJson::of(&report))?;
         writeln!(out)?;
     } else {
-        print(&mut out, &Report::of(&snapshot, &plan, &forecasts, &problems, lang), lang)?;
+        print(&mut out, &Sheet::of(&report), lang)?;
+        // Where a majority is lost, the plan itself is the cure.
+        if report.plan.regions.lost() == 0 {
+            diagnose::print(&mut out, &plan::lines::findings(&report))?;
+        }
     }
     out.flush()?;
-    Ok(match verdict {
+    Ok(match report.plan_verdict() {
         Verdict::NoMajorityLost => Ending::AsExpected,
         Verdict::NotEnoughData => Ending::NotEnoughData,
         Verdict::MajorityLost => Ending::NotAsExpected,
@@ -89,7 +73,7 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
 }
 
 /// Prints the plan as a page. Commands are not broken into lines: they are there to be copied.
-fn print(out: &mut impl Write, report: &Report, lang: Lang) -> io::Result<()> {
+fn print(out: &mut impl Write, report: &Sheet, lang: Lang) -> io::Result<()> {
     let widest = report.facts.iter().map(|fact| display_width(&fact.heading)).max();
     let column = widest.unwrap_or(0) + 2;
     for Section { heading, lines } in &report.facts {
@@ -104,7 +88,6 @@ fn print(out: &mut impl Write, report: &Report, lang: Lang) -> io::Result<()> {
     for section in report.sections.iter().chain(&report.afterwards) {
         print_section(out, section, lang)?;
     }
-    let longest = report.commands.iter().map(|(command, _)| command.len()).max().unwrap_or(0);
     if !report.commands.is_empty() {
         writeln!(out, "\n{BOLD}{}{BOLD:#}", report.commands_heading)?;
     }
@@ -112,7 +95,7 @@ fn print(out: &mut impl Write, report: &Report, lang: Lang) -> io::Result<()> {
         writeln!(out, "  {DIM}# {note}{DIM:#}")?;
     }
     for (command, note) in &report.commands {
-        writeln!(out, "  {command:<longest$}  {DIM}# {note}{DIM:#}")?;
+        writeln!(out, "  {command}  {DIM}# {note}{DIM:#}")?;
     }
     Ok(())
 }
@@ -127,15 +110,6 @@ fn print_section(out: &mut impl Write, section: &Section, lang: Lang) -> io::Res
         print_wrapped(out, &line.folded(lang), 2)?;
     }
     Ok(())
-}
-
-/// Prints a line that begins at a column. What does not fit on the terminal goes below, a little
-/// to the right.
-fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
-    let width = terminal::width().saturating_sub(column).max(NARROWEST);
-    let lines = textwrap::wrap(line, textwrap::Options::new(width).subsequent_indent("  "));
-    let lines: Vec<&str> = lines.iter().map(|line| &**line).collect();
-    writeln!(out, "{}", lines.join(&format!("\n{}", " ".repeat(column))))
 }
 
 /// What a ticket gets. Its first line says so, which the reader skips.

@@ -139,7 +139,10 @@ impl PlannedCommand {
 
     /// Keeps an Offline store, with the command that the cluster's release has.
     pub(crate) fn cancel_delete(snapshot: &Snapshot, store: StoreId) -> PlannedCommand {
-        PlannedCommand::CancelDelete { store, has_command: snapshot.is_before((6, 1)) != Some(true) }
+        PlannedCommand::CancelDelete {
+            store,
+            has_command: snapshot.is_before((6, 1)) != Some(true),
+        }
     }
 
     /// Adds stores, and waits for them. Nothing if there are none.
@@ -244,6 +247,15 @@ impl PlannedCommand {
             Self::Await(wait) => wait.query(),
             Self::Display => "tiup cluster display CLUSTER_NAME".to_owned(),
             Self::FreeDisk(_) | Self::CheckNetwork(_) | Self::PauseWrites => String::new(),
+        }
+    }
+
+    /// What it is for, and for a wait the answer that ends it.
+    pub fn instruction(&self, lang: Lang) -> String {
+        let note = self.note(lang);
+        match self.until() {
+            Some(until) => text!(lang, "step-and-until", note, until = until.text(lang)),
+            None => note,
         }
     }
 
@@ -357,7 +369,11 @@ impl NamedTable {
     /// Asks for as many TiFlash replicas as before, or as there are `stores` for.
     pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, stores: u64) -> PlannedCommand {
         let before = self.tiflash_replicas(snapshot).unwrap_or(0);
-        PlannedCommand::SetTiflashReplica { table: self.name.clone(), count: before.min(stores), before }
+        PlannedCommand::SetTiflashReplica {
+            table: self.name.clone(),
+            count: before.min(stores),
+            before,
+        }
     }
 }
 
@@ -369,14 +385,8 @@ pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
         let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
         let comment = if is_held { "# " } else { "" };
         waits |= step.until().is_some();
-        let mut note = step.note(lang);
-        if step.tool() == Tool::Sql {
-            note = format!("SQL: {note}");
-        }
-        if let Some(until) = step.until() {
-            note = text!(lang, "step-and-until", note, until = until.text(lang));
-        }
-        (format!("{comment}{}", step.command()), note)
+        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
+        (format!("{comment}{}", step.command()), format!("{tool}{}", step.instruction(lang)))
     };
     steps.iter().map(line).collect()
 }

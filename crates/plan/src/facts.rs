@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use sim::diagnosis::{
     self, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
 };
-use sim::event::OperatorName;
 use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
@@ -29,7 +28,11 @@ impl Snapshot {
             knobs: self.version().map(|_| self.release().unwrap_or(Release::V5_0_0Rc).knobs()),
             now_ms: self.now_ms,
             is_pd_serving: has_answers.then_some(true),
-            stores: self.stores.iter().map(|(id, it)| (*id, self.store_facts(it, latest))).collect(),
+            stores: self
+                .stores
+                .iter()
+                .map(|(id, it)| (*id, self.store_facts(it, latest)))
+                .collect(),
             knows_stores: !self.problems.iter().any(Problem::hides_stores),
             knows_tombstones: self.has_tombstones,
             regions: self.region_facts(),
@@ -94,9 +97,9 @@ impl Snapshot {
                 None if has_range && has_marks => Leader::Unreported,
                 None => Leader::Unknown,
             };
-            let operator = self.operators.as_ref().and_then(|all| all.get(&region.id));
-            let operator = operator.map(|name| OperatorName::named(name));
-            RegionFacts { region, has_range, leader, in_pd: None, operator }
+            let has_operator =
+                self.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
+            RegionFacts { region, has_range, leader, in_pd: None, has_operator, operator: None }
         });
         regions.collect()
     }
@@ -107,7 +110,9 @@ impl Snapshot {
             let seconds = self.down_seconds.get(peer).copied().unwrap_or(0);
             peers.entry(*peer).or_default().down_s = Some(seconds);
         }
-        self.pending_peers.iter().for_each(|peer| peers.entry(*peer).or_default().is_pending = true);
+        self.pending_peers
+            .iter()
+            .for_each(|peer| peers.entry(*peer).or_default().is_pending = true);
         self.witnesses.iter().for_each(|peer| peers.entry(*peer).or_default().is_witness = true);
         peers.into_iter().collect()
     }
@@ -119,7 +124,8 @@ impl Snapshot {
         ids.dedup();
         // TiDB shows the progress of a partitioned table under an ID that has no keys.
         let progress = self.tiflash_progress.iter();
-        let by_name = BTreeMap::from_iter(progress.filter_map(|(id, it)| Some((self.whole_table(*id)?, it))));
+        let by_name =
+            BTreeMap::from_iter(progress.filter_map(|(id, it)| Some((self.whole_table(*id)?, it))));
         let table = |id: TableId| {
             let progress = self.tiflash_progress.get(&id);
             let progress = progress.or_else(|| by_name.get(self.whole_table(id)?).copied());
@@ -129,7 +135,8 @@ impl Snapshot {
                 rows: self.record_prefix(id),
                 end: self.table_prefix(TableId(id.0.wrapping_add(1))),
                 tiflash_replicas: self.tiflash_replicas.get(&id).copied(),
-                is_tiflash_ready: progress.map(|it| it.is_available && it.progress_bp >= PROGRESS_FULL),
+                is_tiflash_ready: progress
+                    .map(|it| it.is_available && it.progress_bp >= PROGRESS_FULL),
             }
         };
         let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
@@ -163,7 +170,8 @@ impl Snapshot {
     }
 
     fn scheduling(&self) -> Scheduling {
-        let listed = self.schedulers.as_ref().map(|all| all.iter().any(|it| it.starts_with("evict-leader")));
+        let listed =
+            self.schedulers.as_ref().map(|all| all.iter().any(|it| it.starts_with("evict-leader")));
         let configured = self.evicted.as_ref().map(|stores| !stores.is_empty());
         Scheduling {
             leader_limit: self.config.leader_schedule_limit,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim::diagnosis::recovery::Obstacle;
 use sim::placement::Rule;
 use sim::region::Key;
 use sim::store::Engine;
@@ -9,8 +10,7 @@ use sim::{RegionId, Release, StoreId, TableId};
 
 use crate::rehearsal::{self, Chance, Condition, Outlook, Rehearsal, TiflashRepair};
 use crate::tables::TableIds;
-use crate::warning::Warning;
-use crate::{Plan, Snapshot, commands};
+use crate::{Plan, Snapshot};
 
 /// What comes of the recovery that a plan is about, on one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,12 +77,12 @@ impl Forecast {
     /// none.
     pub fn of(snapshot: &Snapshot, plan: &Plan, release: Release) -> Option<Forecast> {
         let has_witness = !plan.only_witnesses.is_empty() || !plan.with_witness.is_empty();
-        let is_unfounded = || Warning::all(snapshot, plan).iter().any(Warning::forbids_forecast);
+        let is_unfounded = || plan.recovery.obstacles.iter().any(Obstacle::is_doubt);
         if plan.regions.lost() == 0 || has_witness || is_unfounded() {
             return None;
         }
         let has_record = |store: &StoreId| snapshot.stores.contains_key(store);
-        let named = commands::named(snapshot, plan).into_iter().filter(has_record).collect();
+        let named = plan.recovery.named.iter().copied().filter(has_record).collect();
         let rehearsal = rehearsal::rehearse(snapshot, &named, release)?;
         let (mut regions, mut unusual) = (LossCounts::default(), Vec::new());
         let mut tiflash_decides = BTreeSet::new();

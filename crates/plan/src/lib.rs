@@ -1,13 +1,14 @@
-//! Says what `unsafe remove-failed-stores` would do to a real cluster, before anybody types it.
+//! Diagnoses a real cluster, and says what `unsafe remove-failed-stores` would do to it.
 //!
-//! An operator has what `pd-ctl store` and `pd-ctl region` print. [`Reader`] reads it; [`Snapshot`]
-//! is what was understood of it, with each [`Problem`]. [`Plan`] is what follows from it, and
-//! [`Report`] says so in words.
+//! An operator has the output of pd-ctl and SQL, and logs. [`Reader`] reads them; [`Snapshot`] is
+//! what was understood, with each [`Problem`]. The rules of [`sim::diagnosis`] judge it, and
+//! [`Report`] holds their findings with evidence and cures, and the [`Plan`] of a recovery.
+//! [`before`] says whether a command is safe. [`lines`], [`sheet`], [`json`] and
+//! [`plan_json`] only show the report.
 
 pub mod snapshot;
 mod keys;
 mod names;
-pub mod log;
 pub mod problem;
 pub mod read;
 mod marks;
@@ -15,7 +16,6 @@ mod write;
 mod mask;
 pub mod plan;
 mod stores;
-pub mod quorum;
 pub mod bring_back;
 pub mod tables;
 pub mod rehearsal;
@@ -24,16 +24,27 @@ pub mod tolerance;
 pub mod warning;
 pub mod commands;
 mod shell;
-pub mod tiflash;
+mod tiflash;
 pub mod progress;
+mod facts;
+mod steps;
+pub mod waits;
+pub mod findings;
+pub mod before;
 pub mod report;
+pub mod lines;
+pub mod sheet;
+pub mod json;
+pub mod plan_json;
 
 pub use forecast::Forecast;
-pub use log::{Message, Sighting};
 pub use plan::{Plan, Verdict};
 pub use problem::Problem;
 pub use progress::Progress;
 pub use read::{Reader, decode};
-pub use report::Report;
+pub use report::{Options, Report};
+pub use sheet::Sheet;
+pub use sim::diagnosis::log::{Message, Sighting};
 pub use snapshot::{Config, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress};
+pub use steps::{sets, start_again};
 pub use stores::{not_simulated, releases};

@@ -1,6 +1,9 @@
-//! The names of tables, and how they are written in SQL.
+//! The names of tables and stores, and how those of tables are written in SQL.
 
-use sim::TableId;
+use std::collections::BTreeSet;
+
+use sim::{StoreId, TableId};
+use text::{Lang, text};
 
 use crate::Snapshot;
 
@@ -38,6 +41,28 @@ impl Snapshot {
         let partition = self.partitions.get(&id);
         let whole = partition.and_then(|partition| name.strip_suffix(partition)?.strip_suffix(' '));
         Some(whole.unwrap_or(name))
+    }
+
+    /// A table by its name, or else by its ID.
+    pub fn name_of_table(&self, id: TableId, lang: Lang) -> String {
+        self.table_names.get(&id).cloned().unwrap_or_else(|| text!(lang, "report-table", id))
+    }
+
+    /// These tables by name, each once: a partition goes by the name of its table.
+    pub(crate) fn names_of(&self, ids: &[TableId], lang: Lang) -> Vec<String> {
+        let name = |id: &TableId| {
+            self.whole_table(*id).map_or_else(|| self.name_of_table(*id, lang), str::to_owned)
+        };
+        let mut seen = BTreeSet::new();
+        ids.iter().map(name).filter(|name| seen.insert(name.clone())).collect()
+    }
+
+    /// `TiKV 4 (10.0.1.4:20160)`, or `store 4` if it is not listed.
+    pub fn described(&self, id: StoreId, lang: Lang) -> String {
+        match self.stores.get(&id).map(|store| &store.meta).filter(|it| !it.address.is_empty()) {
+            Some(meta) => format!("{} {id} ({})", meta.engine.name(), meta.address),
+            None => text!(lang, "report-store", id),
+        }
     }
 
     /// The database and the name of a table; for a partition those of its table.

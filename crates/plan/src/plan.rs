@@ -2,20 +2,25 @@
 
 use std::collections::BTreeSet;
 
+use sim::diagnosis::quorum::{self, Standing};
+use sim::diagnosis::recovery::{Obstacle, Recovery, RecoveryAction};
 use sim::region::{Peer, PeerRole};
+use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::bring_back::{BringBack, Patterns, WithoutSet};
-use crate::quorum::{self, Standing};
-use crate::stores::{StoreState, Stores};
 use crate::tables::{self, OutsideLoss, TableLoss};
 use crate::tolerance::{self, Level};
 use crate::warning::Warning;
-use crate::{Problem, Progress, Snapshot};
+use crate::{Problem, Snapshot};
 
 /// What follows from the members of the Regions alone, while some stores have failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
+    /// The recovery that gives up the failed stores.
+    pub recovery: Recovery,
+    /// How many TiKV and TiFlash stores are in service after it.
+    left: [u64; 2],
     /// The failed stores, ascending.
     pub failed: Vec<StoreId>,
     /// Whether the operator has named the failed stores.
@@ -92,20 +97,6 @@ pub enum Verdict {
     NotEnoughData,
 }
 
-/// What a recovery does with a Region.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RecoveryAction {
-    /// Nothing: it can elect a leader itself.
-    None,
-    /// One of its living replicas becomes the leader by force. PD: `generateForceLeaderPlan`.
-    ForceLeader,
-    /// No living TiKV store has a replica, and TiFlash cannot lead: an empty Region takes its
-    /// place. PD: `generateCreateEmptyRegionPlan`.
-    CreateEmpty,
-    /// Nothing that helps: only witnesses are alive, and they have no data.
-    Fail,
-}
-
 /// Prints the names of all tables.
 pub const TABLE_NAMES: &str =
     "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID FROM information_schema.tables";
@@ -113,16 +104,6 @@ pub const TABLE_NAMES: &str =
 /// Prints the names of all partitions, whose IDs are in the keys of partitioned tables.
 pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \
     TIDB_PARTITION_ID FROM information_schema.partitions";
-
-impl RecoveryAction {
-    /// Whether no data of the Region is left.
-    pub(crate) fn loses_all(self) -> bool {
-        match self {
-            RecoveryAction::CreateEmpty | RecoveryAction::Fail => true,
-            RecoveryAction::ForceLeader | RecoveryAction::None => false,
-        }
-    }
-}
 
 impl Plan {
     /// The one command whose output would help most, if any would.
@@ -142,33 +123,28 @@ impl Plan {
     /// The plan for a cluster in which exactly the stores `failed` have failed. Without them they
     /// are those that PD does not hear from.
     pub fn of(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Plan {
+        let facts = snapshot.facts();
         let (is_explicit, unheard) = (failed.is_some(), snapshot.unheard());
         let failed = failed.unwrap_or(&unheard).clone();
-        let stores = Stores::of(snapshot, &failed);
+        let recovery = Recovery::of(&facts, &failed);
         let mut regions = RegionCounts::default();
         let (mut majority_lost, mut all_voters_lost) = (Vec::new(), Vec::new());
-        let (mut emptied, mut gone) = (Vec::new(), BTreeSet::new());
+        let (mut emptied, gone) = (Vec::new(), recovery.gone.clone());
         let (mut only_witnesses, mut with_witness) = (Vec::new(), Vec::new());
         let (mut majority_in_doubt, mut data_in_doubt) = (Vec::new(), Vec::new());
-        let (mut actions, mut patterns) = (Vec::new(), Patterns::new());
+        let mut patterns = Patterns::new();
         let (mut with_down_voter, mut with_pending_voter) = (Vec::new(), Vec::new());
-        let is_running = |store| stores.is_alive(store) && !unheard.contains(&store);
-        for region in &snapshot.regions {
-            let (standing, shortages) = quorum::standing(region, |store| !stores.is_alive(store));
+        let is_running = |store| recovery.is_alive(store) && !unheard.contains(&store);
+        for (region, action) in snapshot.regions.iter().zip(&recovery.actions) {
+            let (standing, shortages) = quorum::standing(region, |store| !recovery.is_alive(store));
             match standing {
                 Standing::Untouched => regions.untouched += 1,
                 Standing::Degraded => regions.degraded += 1,
                 Standing::MajorityLost => majority_lost.push(region.id),
                 Standing::AllVotersLost => all_voters_lost.push(region.id),
             }
-            let living = || region.peers.iter().filter(|peer| stores.can_lead(peer.store));
+            let living = || region.peers.iter().filter(|peer| recovery.can_lead(&facts, **peer));
             let is_witness = |peer: &Peer| snapshot.witnesses.contains(&peer.id);
-            let action = match shortages.is_empty() {
-                true => RecoveryAction::None,
-                false if living().next().is_none() => RecoveryAction::CreateEmpty,
-                false if living().all(is_witness) => RecoveryAction::Fail,
-                false => RecoveryAction::ForceLeader,
-            };
             let is_down = |peer: &Peer| snapshot.down_peers.contains(&peer.id);
             let is_late = |peer: &Peer| is_down(peer) || snapshot.pending_peers.contains(&peer.id);
             let votes = |peer: &&Peer| peer.role != PeerRole::Learner && is_running(peer.store);
@@ -180,7 +156,7 @@ impl Plan {
                     // A dead store that is assumed to return brings its peers back.
                     let is_down = |peer: &Peer| is_down(peer) && is_running(peer.store);
                     let is_silent = |store| {
-                        !stores.is_alive(store)
+                        !recovery.is_alive(store)
                             || region.peer_on(store).as_ref().is_some_and(is_down)
                     };
                     let (_, shortages) = quorum::standing(region, is_silent);
@@ -197,12 +173,10 @@ impl Plan {
             if !shortages.is_empty() {
                 *patterns.entry(shortages).or_default() += 1;
             }
-            actions.push(action);
-            let is_gone = |store: &StoreId| stores.state(*store) == StoreState::Gone;
-            gone.extend(region.peers.iter().map(|peer| peer.store).filter(is_gone));
         }
         let without_leader = snapshot.with_ranges().iter().filter(|region| {
-            !snapshot.leaders.contains_key(&region.id) && quorum::has_majority(region, is_running)
+            !snapshot.leaders.contains_key(&region.id)
+                && quorum::has_majority(region, |peer| is_running(peer.store))
         });
         let mut without_leader: Vec<RegionId> = without_leader.map(|region| region.id).collect();
         for list in [
@@ -221,20 +195,19 @@ impl Plan {
         }
         regions.majority_lost = majority_lost.len();
         regions.all_voters_lost = all_voters_lost.len();
-        let (tables, outside_tables) = tables::losses(snapshot, &actions);
-        let with_ranges = snapshot.with_ranges().iter().zip(&actions);
-        let mut without_data = with_ranges.filter(|(_, action)| action.loses_all());
-        let loses_metadata = !tables.is_empty()
-            && without_data.any(|(region, _)| {
-                let end = region.end.bytes();
-                region.start.bytes() < b"n".as_slice() && (end.is_empty() || b"m".as_slice() < end)
-            });
-        let mut returnable = stores.returnable();
+        let (tables, outside_tables) = tables::losses(snapshot, &recovery.actions);
+        let loses_metadata = recovery.obstacles.contains(&Obstacle::MetadataLost);
+        let is_listed = |id: &StoreId| {
+            facts.stores.get(id).map_or(facts.stores.is_empty(), |store| !store.is_removed())
+        };
+        let mut returnable: Vec<StoreId> = failed.iter().copied().filter(is_listed).collect();
         let mut bring_back = BringBack::of(&patterns, &returnable);
         let mut may_return = Vec::new();
         if matches!(bring_back.without_set, Some(WithoutSet::Beyond { .. })) {
             let unlisted = gone.iter().copied().filter(|id| !snapshot.stores.contains_key(id));
-            may_return = Progress::not_removed(snapshot, unlisted.collect());
+            let is_removed =
+                |id: &StoreId| facts.recovery.iter().any(|shown| shown.has_removed(*id));
+            may_return = unlisted.filter(|id| !is_removed(id)).collect();
         }
         if !may_return.is_empty() {
             returnable.extend(&may_return);
@@ -245,7 +218,7 @@ impl Plan {
             is_explicit,
             may_return,
             assumed_to_return: unheard.difference(&failed).copied().collect(),
-            gone: gone.into_iter().collect(),
+            gone,
             regions,
             majority_lost,
             all_voters_lost,
@@ -262,11 +235,25 @@ impl Plan {
             tables,
             outside_tables,
             failed: failed.into_iter().collect(),
+            left: [Engine::TiKv, Engine::TiFlash]
+                .map(|it| recovery.left(&facts, it).count() as u64),
+            recovery,
         }
     }
 }
 
 impl Plan {
+    /// How many stores of an engine are in service after the recovery.
+    pub fn left(&self, engine: Engine) -> u64 {
+        self.left[usize::from(engine == Engine::TiFlash)]
+    }
+
+    /// The stores that the recovery gives up, ascending.
+    pub fn given_up(&self) -> Vec<StoreId> {
+        let all: BTreeSet<StoreId> = self.failed.iter().chain(&self.gone).copied().collect();
+        all.into_iter().collect()
+    }
+
     /// What it comes to.
     pub fn verdict(&self, snapshot: &Snapshot) -> Verdict {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
@@ -289,7 +276,7 @@ impl Plan {
     /// The cost of further failures; empty unless every Region is known to have its majority.
     pub fn tolerance(&self, snapshot: &Snapshot) -> Vec<Level> {
         match self.regions.lost() == 0 && self.knows_all(snapshot) {
-            true => tolerance::levels(snapshot, &self.failed),
+            true => tolerance::levels(snapshot, &self.recovery),
             false => Vec::new(),
         }
     }

@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
 use text::{Lang, text};
+use view::words::findings::list;
 
 use crate::marks::{region_ids, store_ids};
 pub use crate::read::Kind;
@@ -435,19 +436,6 @@ impl ListOf {
             ListOf::Tables => lang.text("input-tables"),
             ListOf::Rules => lang.text("input-rules"),
         }
-    }
-}
-
-/// How many ids or files a text has at most.
-const LISTED: usize = 10;
-
-/// The first items of a list, and how many more there are.
-pub(crate) fn list(lang: Lang, items: &[impl ToString]) -> String {
-    let first: Vec<String> = items.iter().take(LISTED).map(ToString::to_string).collect();
-    let first = first.join(", ");
-    match items.len().checked_sub(LISTED) {
-        None | Some(0) => first,
-        Some(more) => text!(lang, "plan-and-more", first, more),
     }
 }
 

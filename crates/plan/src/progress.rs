@@ -3,13 +3,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim::diagnosis::RecoveryFacts;
 use sim::event::RecoveryStage as Stage;
+use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
+use view::words::findings::list;
 
-use crate::problem::list;
 use crate::{Plan, RecoveryStage, Snapshot};
 
 /// Stores send a heartbeat every 10 s, and report with the one after they have done what PD wants.
@@ -68,15 +70,19 @@ impl Progress {
         Some(progress)
     }
 
-    /// Those of these unlisted stores that the recovery in the files has not removed. A recovery
-    /// that names no store (`--auto-detect`) removes them all.
-    pub(crate) fn not_removed(snapshot: &Snapshot, mut unlisted: Vec<StoreId>) -> Vec<StoreId> {
-        if let Some((shown, _)) = Progress::parse(snapshot)
-            && shown.stage != Stage::Idle
-        {
-            unlisted.retain(|store| !shown.failed.is_empty() && !shown.failed.contains(store));
-        }
-        unlisted
+    /// PD's account of the recovery, for the rules of the diagnosis.
+    pub(crate) fn facts(snapshot: &Snapshot) -> Option<RecoveryFacts> {
+        let (shown, actions) = Progress::parse(snapshot)?;
+        let is_first = |entry: &&RecoveryStage| stage(entry) == Some(Stage::CollectReport);
+        let begun = snapshot.recovery.iter().rfind(is_first).and_then(|it| moment_s(&it.time));
+        let now = snapshot.recovery.last().and_then(|entry| moment_s(&entry.time));
+        Some(RecoveryFacts {
+            stage: shown.stage,
+            lasted_ms: now.zip(begun).map(|(now, begun)| now.saturating_sub(begun) * SECOND),
+            named: shown.failed.into_iter().collect(),
+            awaited: [shown.unheard, shown.busy].concat(),
+            destroyed: actions.destroyed.into_iter().collect(),
+        })
     }
 
     /// PD's account alone, not yet compared with the plan.
@@ -177,10 +183,10 @@ impl Progress {
         self.departures = departures.into_iter().flatten().collect();
     }
 
-    /// All of it in words, a sentence a line, the most important first.
-    pub fn lines(&self, lang: Lang) -> Vec<String> {
+    /// The stage in a sentence.
+    pub fn stage_text(&self, lang: Lang) -> String {
         let error = self.error.as_deref().unwrap_or_default();
-        let stage = match self.stage {
+        match self.stage {
             Stage::Idle => lang.text("progress-idle").to_owned(),
             Stage::CollectReport => lang.text("progress-collect").to_owned(),
             Stage::TombstoneTiFlashLearner => lang.text("progress-tombstone").to_owned(),
@@ -193,7 +199,12 @@ impl Progress {
             Stage::ExitForceLeader => text!(lang, "progress-stopping", error),
             Stage::Finished => lang.text("progress-finished").to_owned(),
             Stage::Failed => text!(lang, "progress-failed", error),
-        };
+        }
+    }
+
+    /// All of it in words, a sentence a line, the most important first.
+    pub fn lines(&self, lang: Lang) -> Vec<String> {
+        let stage = self.stage_text(lang);
         let waits: Vec<StoreId> = self.unheard.iter().chain(&self.busy).copied().collect();
         // The usual duration would reassure where the wait is for dead stores.
         let is_stuck = self
@@ -294,12 +305,10 @@ fn numbers(line: &str) -> Vec<u64> {
     line[begin..].split(", ").filter_map(|number| number.trim().parse().ok()).collect()
 }
 
-/// Seconds of a moment such as `2026-12-17 10:45:07.924`, counted from any beginning.
+/// A moment such as `2026-12-17 10:45:07.924` in seconds. Only differences are meaningful.
 fn moment_s(text: &str) -> Option<u64> {
-    let digits = |range: std::ops::Range<usize>| text.get(range)?.parse::<u64>().ok();
-    // Of two days that follow each other, all but the last of a month are a day apart.
-    let day = digits(0..4)? * 372 + digits(5..7)? * 31 + digits(8..10)?;
-    Some(day * 86_400 + digits(11..13)? * 3_600 + digits(14..16)? * 60 + digits(17..19)?)
+    let moment: jiff::civil::DateTime = text.get(..19)?.parse().ok()?;
+    u64::try_from(moment.duration_since(jiff::civil::DateTime::MIN).as_secs()).ok()
 }
 
 fn some<T>(items: Vec<T>) -> Option<Vec<T>> {

@@ -9,7 +9,7 @@ use view::words::findings::name;
 
 use crate::commands::PlannedCommand;
 use crate::findings::{Context, Finding};
-use crate::{Forecast, Plan, Snapshot};
+use crate::{Forecast, Plan, Snapshot, Verdict};
 
 /// What is asked beyond the files.
 #[derive(Clone, Debug, Default)]
@@ -63,14 +63,27 @@ impl<'a> Report<'a> {
         let plan = Plan::of(input, options.failed.as_ref());
         let given = Some(options.releases.clone()).filter(|releases| !releases.is_empty());
         let releases = given.unwrap_or_else(|| crate::releases(input)).into_iter();
-        let forecasts: Vec<Forecast> = releases.filter_map(|it| Forecast::of(input, &plan, it)).collect();
+        let forecasts: Vec<Forecast> =
+            releases.filter_map(|it| Forecast::of(input, &plan, it)).collect();
         let recovery = PlannedCommand::all(input, &plan, forecasts.first());
         let facts = input.facts();
         let diagnosis = Diagnosis::of(&facts);
-        let context = Context { input, facts: &facts, diagnosis: &diagnosis, plan: &plan, recovery: &recovery, lang };
+        let context = Context {
+            input,
+            facts: &facts,
+            diagnosis: &diagnosis,
+            plan: &plan,
+            recovery: &recovery,
+            lang,
+        };
         let findings = diagnosis.findings.iter().map(|found| context.explain(found)).collect();
-        let unchecked = |(subject, is_essential): &_| Unchecked { subject: *subject, is_essential: *is_essential };
+        let unchecked = |(subject, is_essential): &_| Unchecked {
+            subject: *subject,
+            is_essential: *is_essential,
+        };
         let problems = input.problems.iter().map(|problem| problem.text(lang));
+        let asked = options.releases.iter().filter(|_| plan.regions.lost() > 0);
+        let too_old = asked.filter_map(|release| crate::not_simulated(*release, lang));
         Report {
             input,
             lang,
@@ -81,7 +94,7 @@ impl<'a> Report<'a> {
             },
             findings,
             unchecked: diagnosis.unchecked.iter().map(unchecked).collect(),
-            problems: options.unread.iter().cloned().chain(problems).collect(),
+            problems: options.unread.iter().cloned().chain(too_old).chain(problems).collect(),
             plan,
             forecasts,
             recovery,
@@ -102,11 +115,22 @@ impl<'a> Report<'a> {
         }
     }
 
+    /// Whether a majority is lost. A file that could not be read may have shown that one is.
+    pub fn plan_verdict(&self) -> Verdict {
+        let verdict = self.plan.verdict(self.input);
+        let is_whole = self.problems.len() == self.input.problems.len();
+        if verdict == Verdict::NoMajorityLost && !is_whole {
+            Verdict::NotEnoughData
+        } else {
+            verdict
+        }
+    }
+
     /// Whether something is wrong although every Region is known to have its majority. Unsafe
     /// recovery would only do harm then.
     pub fn keeps_majorities(&self) -> bool {
         self.findings.iter().any(|finding| finding.code.severity() > Severity::Note)
-            && self.plan.verdict(self.input) == crate::Verdict::NoMajorityLost
+            && self.plan_verdict() == Verdict::NoMajorityLost
     }
 }
 

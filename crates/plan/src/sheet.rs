@@ -1,23 +1,24 @@
-//! The plan as a page of text, in the order in which an operator has to know it.
+//! The recovery plan as a page of text, in the order in which an operator has to know it.
 
 use std::collections::BTreeSet;
 
+use sim::diagnosis::recovery::Obstacle;
 use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 use text::{Lang, text};
 use unicode_width::UnicodeWidthStr;
+use view::words::findings::list;
 
 use crate::bring_back::BringBack;
 use crate::commands::{self, PlannedCommand};
 use crate::forecast::{Forecast, Frequency};
-use crate::problem::list;
 use crate::rehearsal::{Chance, Condition, TiflashRepair};
 use crate::tables::TableLoss;
-use crate::tiflash::{self, Resets};
+use crate::tiflash::Resets;
 use crate::tolerance::{self, Level, Loss, Mislabeled};
 use crate::warning::Warning;
-use crate::{Plan, Problem, Progress, Snapshot, Verdict, shell};
+use crate::{Plan, Problem, Progress, Report, Snapshot, Verdict, shell};
 
 /// How many rows of a list are shown at once.
 const ROWS: usize = 20;
@@ -27,7 +28,7 @@ const WORST: usize = 5;
 
 /// The page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Report {
+pub struct Sheet {
     /// What was read, and what is not known.
     pub facts: Vec<Section>,
     /// What follows from it.
@@ -74,16 +75,11 @@ impl From<String> for Line {
     }
 }
 
-impl Report {
-    /// What there is to say about a plan, about what is forecast for some releases, the operator's
-    /// first, and about further problems, such as files that could not be read.
-    pub fn of(
-        snapshot: &Snapshot,
-        plan: &Plan,
-        forecasts: &[Forecast],
-        more: &[String],
-        lang: Lang,
-    ) -> Report {
+impl Sheet {
+    /// The recovery plan of a report.
+    pub fn of(report: &Report<'_>) -> Sheet {
+        let Report { input: snapshot, plan, forecasts, recovery: steps, .. } = report;
+        let lang = report.lang;
         let page = Page { snapshot, plan, forecasts, lang };
         let mut facts = vec![page.read()];
         let has_log = |store: &StoreId| snapshot.logs.keys().any(|(_, of)| of == store);
@@ -97,13 +93,13 @@ impl Report {
             );
         }
         let warnings = Warning::all(snapshot, plan);
-        let problems = more.iter().cloned();
-        let problems = problems.chain(snapshot.problems.iter().map(|problem| problem.text(lang)));
+        let problems = report.problems.iter().cloned();
         let lines = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
         let lines: Vec<Line> = lines.map(Line::from).collect();
         if !lines.is_empty() {
             // Where harm may be hidden, that is what has to be known first.
-            let is_first = plan.verdict(snapshot) == Verdict::NotEnoughData || !more.is_empty();
+            let is_first = plan.verdict(snapshot) == Verdict::NotEnoughData
+                || snapshot.problems.len() < report.problems.len();
             let at = if is_first { 0 } else { facts.len() };
             facts.insert(at, Section { heading: lang.text("report-problems").to_owned(), lines });
         }
@@ -114,12 +110,11 @@ impl Report {
             _ => (page.recovery(), Some(page.afterwards())),
         };
         let sections = progress.into_iter().chain(follows).collect();
-        let steps = PlannedCommand::all(snapshot, plan, forecasts.first());
-        let commands = commands::lines(&steps, lang);
+        let commands = commands::lines(steps, lang);
         let gives_up = steps.iter().any(PlannedCommand::gives_up);
         let commands_heading =
             lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
-        Report { facts, sections, commands_heading, commands, afterwards }
+        Sheet { facts, sections, commands_heading, commands, afterwards }
     }
 }
 
@@ -157,7 +152,7 @@ pub fn remarks(
 /// What the loss of the failed stores would cost, in one sentence; `None` if no Region needs them.
 pub fn cost(plan: &Plan, lang: Lang) -> Option<String> {
     if plan.loses_metadata {
-        return Some(Warning::MetadataLost.text(lang));
+        return Some(Warning::Obstacle(Obstacle::MetadataLost).text(lang));
     }
     let emptied = plan.emptied.len() + plan.only_witnesses.len();
     let forced = plan.regions.lost() - emptied;
@@ -248,8 +243,7 @@ impl Page<'_> {
     }
 
     fn table(&self, id: TableId) -> String {
-        let name = self.snapshot.table_names.get(&id);
-        name.cloned().unwrap_or_else(|| text!(self.lang, "report-table", id))
+        self.snapshot.name_of_table(id, self.lang)
     }
 
     fn recovery(&self) -> Vec<Section> {
@@ -268,18 +262,6 @@ impl Page<'_> {
         let mut lines = Vec::new();
         let finished = self.finished().filter(|_| plan.regions.lost() == 0);
         if let Some(Progress { affected, .. }) = finished {
-            if 0 < plan.regions.degraded {
-                lines.push(text!(lang, "report-members-left", count = plan.regions.degraded));
-                let missing = commands::missing_tikv_stores(snapshot, plan);
-                lines.extend(missing.map(|(left, wanted)| {
-                    text!(lang, "report-add-tikv-stores", left, wanted, more = wanted - left)
-                }));
-            }
-            let without = tiflash::missing(snapshot, plan);
-            if !without.is_empty() {
-                let tables = self.tables_named(&without);
-                lines.push(text!(lang, "report-tiflash-missing", tables));
-            }
             if !affected.is_empty() {
                 lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
             }
@@ -334,7 +316,7 @@ impl Page<'_> {
             vec![self.store(id), address.unwrap_or_default(), regained]
         });
         lines.extend(self.rows(rows.collect()));
-        let start_again = commands::start_again(self.snapshot, plan);
+        let start_again = crate::start_again(self.snapshot, plan);
         if !start_again.is_empty() {
             lines.extend([Line::default(), lang.text("plan-start-again").to_owned().into()]);
             lines.extend(start_again.into_iter().map(|(_, command)| Line::from(command)));
@@ -372,7 +354,7 @@ impl Page<'_> {
         let command = commands.next().unwrap_or_else(|| "unsafe remove-failed-stores".to_owned());
         let heading = match self.has_begun() {
             true => lang.text("report-recovery-begun").to_owned(),
-            false if !Warning::against_recovery(self.snapshot, plan).is_empty() => {
+            false if !Warning::against_recovery(plan).is_empty() => {
                 lang.text("report-recovery-withheld").to_owned()
             }
             false => text!(lang, "report-recovery", command),
@@ -449,7 +431,7 @@ impl Page<'_> {
     /// there will be stores for.
     fn tiflash(&self, repairs: Vec<String>) -> Option<Section> {
         let Page { snapshot, plan, lang, .. } = *self;
-        let left = commands::left(snapshot, plan, Engine::TiFlash).count() as u64;
+        let left = plan.left(Engine::TiFlash);
         let wanting = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| left < **wanted);
         let tables: Vec<TableId> = wanting.map(|(table, _)| *table).collect();
         let mut lines = Vec::new();

@@ -3,6 +3,7 @@
 
 use sim::StoreId;
 use sim::store::{Engine, StoreMeta};
+use sim::tiup::node_id;
 
 use crate::{Snapshot, mask};
 
@@ -17,13 +18,15 @@ fn address(store: StoreId, address: &str) -> String {
 }
 
 /// TiUP's command to start these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`),
-/// and a TiFlash node by a port that only `tiup cluster display` shows.
+/// and a TiFlash node by a port that only `tiup cluster display` shows. Where TiFlash has its default
+/// port in PD, that port is taken for the default one, too.
 pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
     let node = |id: &StoreId| {
         let store = snapshot.stores.get(id);
-        let tikv = store.filter(|store| store.meta.engine == Engine::TiKv);
-        let node = store.and_then(|store| store.node.as_ref());
-        address(*id, node.or(tikv.map(|store| &store.meta.address)).map_or("", String::as_str))
+        let is_usual = |it: &&StoreMeta| it.engine == Engine::TiKv || it.address.ends_with(":3930");
+        let usual = store.map(|store| &store.meta).filter(is_usual);
+        let usual = usual.map(|meta| node_id(meta.engine, &meta.address));
+        address(*id, &store.and_then(|store| store.node.clone()).or(usual).unwrap_or_default())
     };
     let nodes: Vec<String> = stores.iter().map(node).collect();
     format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))

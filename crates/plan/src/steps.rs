@@ -42,7 +42,9 @@ impl PlannedCommand {
                     steps.push(PlannedCommand::cancel_delete(snapshot, *store));
                     continue;
                 }
-                RecoveryStep::RemoveFailedStores(all) => PlannedCommand::RemoveFailedStores(all.clone()),
+                RecoveryStep::RemoveFailedStores(all) => {
+                    PlannedCommand::RemoveFailedStores(all.clone())
+                }
                 RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
             };
             if !steps.contains(&PlannedCommand::ShowOperators) {
@@ -50,7 +52,8 @@ impl PlannedCommand {
             }
             steps.extend([command, PlannedCommand::Show]);
         }
-        steps.extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
+        steps
+            .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
         let tiflash = tiflash(snapshot, plan, forecast);
         steps.extend((!tiflash.is_empty()).then_some(Wait::AllRegions.into()));
         steps.extend(tiflash);

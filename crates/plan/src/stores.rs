@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::release::{FailedStoresFrom, OnlineRecovery};
+use sim::release::OnlineRecovery;
 use sim::store::{DISCONNECTED_AFTER, Engine, StoreStatus};
 use sim::{Release, StoreId};
 use text::{Lang, text};
@@ -10,7 +10,7 @@ use text::{Lang, text};
 use crate::{Snapshot, Store};
 
 /// The newest release with long-term support that can be simulated.
-const LATEST: Release = Release::V8_5_8;
+pub(crate) const LATEST: Release = Release::V8_5_8;
 
 /// The releases that a plan is made for: the cluster's own, if it is known, and the latest.
 pub fn releases(snapshot: &Snapshot) -> Vec<Release> {
@@ -72,74 +72,5 @@ impl Snapshot {
             *counts.entry(&store.version).or_default() += 1;
         }
         counts.into_iter().max_by_key(|(_, stores)| *stores).map(|(version, _)| version)
-    }
-
-    /// Whether the releases that the stores run, as far as they are known, have the recovery that
-    /// the plan speaks of.
-    pub fn has_recovery(&self) -> bool {
-        let is_known = self.stores.values().any(|store| !store.version.is_empty());
-        let recovery = self.release().map(|release| release.knobs().online_recovery);
-        !is_known || recovery == Some(OnlineRecovery::Staged)
-    }
-
-    /// Whether PD can detect failed stores: from 6.3 (pd#5403).
-    pub(crate) fn has_auto_detect(&self) -> bool {
-        let from = self.release().map(|release| release.knobs().failed_stores_from);
-        from != Some(FailedStoresFrom::Command)
-    }
-}
-
-/// What can be expected of a store.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum StoreState {
-    Alive,
-    /// Dead, but it can come back.
-    Failed,
-    /// A Tombstone, or a store that PD does not list.
-    Gone,
-}
-
-/// The stores, as the plan takes them.
-pub(crate) struct Stores {
-    known: BTreeMap<StoreId, (Engine, StoreState)>,
-    /// Where no store is known, those that are named have failed, and the others are alive.
-    unknown: StoreState,
-}
-
-impl Stores {
-    pub(crate) fn of(snapshot: &Snapshot, failed: &BTreeSet<StoreId>) -> Stores {
-        if snapshot.stores.is_empty() {
-            let failed = failed.iter().map(|id| (*id, (Engine::TiKv, StoreState::Failed)));
-            return Stores { known: failed.collect(), unknown: StoreState::Alive };
-        }
-        let known = snapshot.stores.iter().map(|(id, store)| {
-            let state = match store.status {
-                Some(StoreStatus::Tombstone) => StoreState::Gone,
-                _ if failed.contains(id) => StoreState::Failed,
-                _ => StoreState::Alive,
-            };
-            (*id, (store.meta.engine, state))
-        });
-        Stores { known: known.collect(), unknown: StoreState::Gone }
-    }
-
-    pub(crate) fn state(&self, store: StoreId) -> StoreState {
-        self.known.get(&store).map_or(self.unknown, |(_, state)| *state)
-    }
-
-    pub(crate) fn is_alive(&self, store: StoreId) -> bool {
-        self.state(store) == StoreState::Alive
-    }
-
-    /// Whether a replica there could become a leader.
-    pub(crate) fn can_lead(&self, store: StoreId) -> bool {
-        let engine = self.known.get(&store).map_or(Engine::TiKv, |(engine, _)| *engine);
-        engine == Engine::TiKv && self.is_alive(store)
-    }
-
-    /// The stores that have failed and can come back, ascending.
-    pub(crate) fn returnable(&self) -> Vec<StoreId> {
-        let failed = self.known.iter().filter(|(_, (_, state))| *state == StoreState::Failed);
-        failed.map(|(id, _)| *id).collect()
     }
 }

@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use sim::TableId;
+use sim::diagnosis::recovery::RecoveryAction;
 use sim::region::{Key, Region};
 
 use crate::Snapshot;
-use crate::plan::RecoveryAction;
 
 /// A table, and how many of its Regions are lost. PD merges small tables into one Region: such a
 /// Region counts for each of them.
@@ -95,6 +95,10 @@ impl TableIds {
             (snapshot.table_prefix(*id), snapshot.table_prefix(TableId(id.0.wrapping_add(1))))
         };
         TableIds { ranges: ids.iter().map(range).collect(), ids }
+    }
+
+    pub(crate) fn into_ids(self) -> Vec<TableId> {
+        self.ids
     }
 
     /// The tables of which a Region with a range has a part.

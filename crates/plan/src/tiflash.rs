@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use sim::TableId;
-use sim::region::{Key, Peer, PeerRole};
+use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
 use crate::rehearsal::TiflashRepair;
-use crate::stores::Stores;
 use crate::tables::TableIds;
-use crate::{Forecast, Plan, Snapshot, commands};
+use crate::{Forecast, Plan, Snapshot};
 
 /// The tables to reset after the planned recovery.
 #[derive(Default)]
@@ -65,27 +64,4 @@ fn with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
     };
     let regions = snapshot.with_ranges().iter().filter(|it| it.peers.iter().any(is_tiflash));
     regions.flat_map(|region| ids.of_region(region)).copied().collect()
-}
-
-/// The tables whose rows have fewer working TiFlash replicas than are wanted and there are stores
-/// for. Indexes lie before the rows, and never have one.
-pub fn missing(snapshot: &Snapshot, plan: &Plan) -> Vec<TableId> {
-    let stores = Stores::of(snapshot, &plan.failed.iter().copied().collect());
-    let left = commands::left(snapshot, plan, Engine::TiFlash).count() as u64;
-    let ids = TableIds::of(snapshot);
-    let works = |peer: &&Peer| {
-        stores.is_alive(peer.store)
-            && !stores.can_lead(peer.store)
-            && !snapshot.down_peers.contains(&peer.id)
-    };
-    let mut tables = BTreeSet::new();
-    for region in snapshot.with_ranges() {
-        let working = region.peers.iter().filter(works).count() as u64;
-        let lacks = |table: &&TableId| {
-            snapshot.tiflash_replicas.get(table).is_some_and(|wanted| working < left.min(*wanted))
-                && (region.end.is_empty() || Key::record_prefix(**table) < region.end)
-        };
-        tables.extend(ids.of_region(region).iter().filter(lacks));
-    }
-    tables.into_iter().collect()
 }

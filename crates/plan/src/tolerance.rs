@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim::diagnosis::quorum;
+use sim::diagnosis::recovery::Recovery;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 
-use crate::quorum;
-use crate::stores::Stores;
 use crate::{Snapshot, Store};
 
 /// The labels that tell where a store is, where no placement rule names them: those of TiDB's
@@ -73,8 +73,7 @@ struct Pattern<'a> {
 
 /// What would fail at each level beside the stores that have failed, the widest first and single
 /// stores last.
-pub fn levels(snapshot: &Snapshot, failed: &[StoreId]) -> Vec<Level> {
-    let stores = Stores::of(snapshot, &failed.iter().copied().collect());
+pub fn levels(snapshot: &Snapshot, stores: &Recovery) -> Vec<Level> {
     // A dead store that is assumed to return brings its peers back.
     let unheard = snapshot.unheard();
     let is_down =
@@ -99,11 +98,11 @@ pub fn levels(snapshot: &Snapshot, failed: &[StoreId]) -> Vec<Level> {
     let paths = (1..=labels.len()).map(|count| &labels[..count]).chain([&[][..]]);
     let levels = paths.filter_map(|path| {
         let label = path.last().cloned();
-        let groups = groups(snapshot, &stores, path);
+        let groups = groups(snapshot, stores, path);
         let count = groups.values().collect::<BTreeSet<_>>().len();
         // A label that is another on each store says what the stores say themselves.
         let is_told = label.is_none() || count < groups.len();
-        is_told.then(|| level(label, count, &groups, &stores, &patterns))
+        is_told.then(|| level(label, count, &groups, stores, &patterns))
     });
     levels.collect()
 }
@@ -111,8 +110,11 @@ pub fn levels(snapshot: &Snapshot, failed: &[StoreId]) -> Vec<Level> {
 /// The group of each living TiKV store: only they have voters. Stores are in one group if they have
 /// the same values of all these labels: rack `r1` of another zone is another rack.
 /// PD: `CompareLocation`.
-fn groups(snapshot: &Snapshot, stores: &Stores, path: &[String]) -> BTreeMap<StoreId, String> {
-    let living = snapshot.stores.iter().filter(|(id, _)| stores.can_lead(**id));
+fn groups(snapshot: &Snapshot, stores: &Recovery, path: &[String]) -> BTreeMap<StoreId, String> {
+    let living = snapshot.stores.iter().filter(|(id, store)| {
+        let is_tombstone = store.status == Some(StoreStatus::Tombstone);
+        store.meta.engine == Engine::TiKv && !is_tombstone && stores.is_alive(**id)
+    });
     let groups = living.filter_map(|(id, store)| {
         let Some(label) = path.last() else { return Some((*id, id.to_string())) };
         let values = path.iter().map(|label| store.meta.label(label));
@@ -126,7 +128,7 @@ fn level(
     label: Option<String>,
     count: usize,
     groups: &BTreeMap<StoreId, String>,
-    stores: &Stores,
+    stores: &Recovery,
     patterns: &[Pattern<'_>],
 ) -> Level {
     let (mut one, mut two) = (BTreeMap::new(), BTreeMap::new());

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 
 use page::{Page, live};
 use plan::commands;
-use plan::report::{self, Section};
-use plan::{Forecast, Plan, Reader, Report, Snapshot};
+use plan::sheet::{self as report, Section};
+use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot};
 use sim::{Release, StoreId};
 use text::Lang;
 #[cfg(target_arch = "wasm32")]
@@ -69,7 +69,9 @@ impl Planner {
         let masked = self.snapshot.clone().masked();
         let plan = self.plan();
         let forecasts = self.forecasts(&plan);
-        let report = Report::of(&masked, &plan, &forecasts, &[], self.lang);
+        let options =
+            Options { failed: self.failed.clone(), lang: self.lang, ..Options::default() };
+        let report = Sheet::of(&Report::of(&masked, &options));
         let mut lines = vec![Page::of(&masked, &plan, &forecasts, self.lang).headline()];
         lines.extend(report::cost(&plan, self.lang));
         let section = |Section { heading, lines }: Section| {

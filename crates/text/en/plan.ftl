@@ -93,12 +93,6 @@ report-tiflash-left = { $left ->
    *[other] { $left } TiFlash stores are left
 }. These tables want more replicas than that: { $tables }
 report-afterwards = AFTER A RECOVERY
-report-members-left = { $count ->
-    [one] One Region still has
-   *[other] { $count } Regions still have
-} members on removed stores. Save the files again after some minutes, to see whether PD has removed them
-report-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas: PD cannot replace the lost ones until you add { $more }
-report-tiflash-missing = These tables lack TiFlash replicas: { $tables }. If they still do after ten minutes, set their number to 0, wait until no Region of the table has a learner on a TiFlash store, and set it again
 report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
 report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
 report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
@@ -164,7 +158,6 @@ warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $st
    *[other] { $lost } Regions are
 } without a majority. No recovery is advised until that is settled: add the whole output of `pd-ctl store`, and start the dead ones or count them as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
-warn-offline-stays = These stores are being taken offline, and no other stores can take their replicas: { $stores }. They stay Offline until you add stores
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store, or restore a backup
 warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experiment of that name. What this plan says of a recovery applies to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores
@@ -179,7 +172,6 @@ warn-beyond-return = { $regions ->
     [one] One Region stays without a majority even if every failed store comes back
    *[other] { $regions } Regions stay without a majority even if every failed store comes back
 }
-commands-wait = Lines that begin with # have to wait: run them one by one, as their notes say
 warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: TiDB kept the definitions of all tables there. Start failed stores again, or restore a backup
 warn-outside-emptied = If the failed stores are gone for good, all data of { $count ->
     [one] one Region
@@ -187,17 +179,6 @@ warn-outside-emptied = If the failed stores are gone for good, all data of { $co
 } outside the tables is lost. TiDB may keep the definitions of all tables there
 warn-search-stopped = There are too many combinations of failed stores to find the smallest set to bring back
 warn-unnamed = These table IDs are hit and have no name, so no command checks them or repairs their TiFlash replicas: { $ids }. They may be partitions. Add the output of `{ $partitions }` and `{ $tables }`
-step-start-stores = first, as this plan assumes. Wait until PD shows the state Up
-step-cancel-delete = or PD may mark it as Tombstone after the recovery. Delete it again later
-step-show-operators = PD lets them go on during the recovery. To end one: pd-ctl operator remove REGION_ID
-step-remove-failed-stores = all at once. Never start them again with their old data
-step-auto-detect = gives up every store that PD has no record of, once any earlier recovery has finished. Never start them again with their old data
-step-show = repeat until it says that the recovery has finished
-step-add-tikv-stores = { $left } TiKV stores are left for { $wanted } replicas. Add { $more }, and wait until PD shows the state Up
-step-set-tiflash-replica = as many as before
-step-fewer-tiflash-replicas = it had { $before }. Now there are TiFlash stores for { $count }
-step-remove-tiflash-replicas = then wait until no Region of the table has a learner on a TiFlash store
-step-check-table = after the recovery
 
 ## The plan: what a recovery would do to a real cluster
 

@@ -62,9 +62,6 @@ report-tiflash-left = { $left ->
    *[other] 剩余 { $left } 个 TiFlash store
 }。以下表要求的副本数超过了这个数量：{ $tables }
 report-afterwards = 恢复之后
-report-members-left = { $count } 个 Region 在已移除的 store 上仍有成员。请几分钟后重新保存文件，确认 PD 是否已将其移除
-report-add-tikv-stores = 剩余 { $left } 个 TiKV store，而每个 Region 需要 { $wanted } 个副本：在增加 { $more } 个 store 之前，PD 无法补足丢失的副本
-report-tiflash-missing = 以下表缺少 TiFlash 副本：{ $tables }。如果十分钟后仍然缺少，请将副本数设为 0，等到该表的所有 Region 在 TiFlash store 上都没有 learner，然后重新设置副本数
 report-check = PD 显示以下表受到影响，请使用 `ADMIN CHECK TABLE` 检查其数据和索引是否一致：{ $tables }
 report-check-all = 请检查每张受影响的表的行数据与索引是否一致：`ADMIN CHECK TABLE`
 report-remove-tombstone = 请等待几分钟后再执行 `store remove-tombstone`。恢复刚结束时，PD 尚未获知所有 Region，会删除仍有 Region 成员的 store 的记录
@@ -108,7 +105,6 @@ warn-tombstones = 有 Region 的成员位于 Tombstone 状态的 store 上：{ $
 warn-silent-offline = 以下 Offline store 已没有心跳，或已被标记为物理损毁，因此按故障 store 处理：{ $stores }。请确认它们确实已失效
 warn-offline-in-doubt = 无法确认以下 Offline store 是否存活：{ $stores }。如果它们已失效，则有 { $lost } 个 Region 没有多数派。确认之前不提供恢复命令：请添加 `pd-ctl store` 的完整输出，并启动已失效的 store，或将其指定为故障 store
 warn-offline = 以下 store 正在下线：{ $stores }。恢复之后，即使它们拥有某些 Region 的最后副本，PD 也可能将它们标记为 Tombstone
-warn-offline-stays = 以下 store 正在下线，但没有其他 store 可以接收它们的副本：{ $stores }。在增加 store 之前，它们会一直处于 Offline 状态
 warn-no-tikv-store = 没有 TiKV store 仍在运行。`unsafe remove-failed-stores` 至少需要一个运行中的 TiKV store 才能完成，却会立即将所有 store 标记为 Tombstone。请启动一个 TiKV store，或者从备份中恢复数据
 warn-no-recovery = TiKV 6.1 之前没有 `unsafe remove-failed-stores`，或只有同名的实验功能。本计划中关于恢复的内容适用于更高的版本
 warn-only-witnesses = 以下 Region 只有 witness 仍在运行，而 witness 没有数据：{ $regions }。`unsafe remove-failed-stores` 无法完成，请让它们的一个故障 store 恢复运行
@@ -117,22 +113,10 @@ warn-majority-in-doubt = 以下 Region 所在的 store 仍在运行，但 PD 显
 warn-no-leader = 有 { $count } 个 Region 的多数派位于存活的 store 上，但文件中没有它们的 leader：{ $regions }。PD 重启后要通过心跳才能得知 leader，请两分钟后重新保存 `pd-ctl region` 的完整输出。如果仍然没有 leader，请在 TiKV 日志中检查各 store 之间以及与 PD 的连接
 warn-data-in-doubt = 以下 Region 仍在运行的 TiKV 副本全部处于 down 或 pending 状态：{ $regions }。它们缺少的可能不只是最近的写入，甚至可能没有任何数据。恢复对它们的影响未经模拟
 warn-beyond-return = 即使所有故障 store 都恢复运行，仍有 { $regions } 个 Region 没有多数派
-commands-wait = 以 # 开头的行需要等待：请按说明逐条执行
 warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动故障 store，或者从备份中恢复数据
 warn-outside-emptied = 如果故障 store 永久丢失，则不属于任何表的 { $count } 个 Region 的数据会全部丢失。TiDB 所有表的定义可能就在其中
 warn-search-stopped = 故障 store 的组合过多，无法找出需要恢复运行的最小一组
 warn-unnamed = 以下表 ID 受到影响但没有名称，因此无法给出检查表或修复 TiFlash 副本的命令：{ $ids }。它们可能是分区。请添加 `{ $partitions }` 和 `{ $tables }` 的输出
-step-start-stores = 本计划假定它先恢复运行。请等到 PD 显示其状态为 Up
-step-cancel-delete = 否则恢复之后 PD 可能将其标记为 Tombstone。之后可重新下线
-step-show-operators = 恢复期间 PD 不会停止这些 operator。如需结束其中一个：pd-ctl operator remove REGION_ID
-step-remove-failed-stores = 一次全部指定。此后切勿再用旧数据启动这些 store
-step-auto-detect = 放弃所有在 PD 中没有记录的 store，须等之前的恢复结束后再执行。此后切勿再用旧数据启动这些 store
-step-show = 重复执行，直到显示恢复已结束
-step-add-tikv-stores = 剩余 { $left } 个 TiKV store，而每个 Region 需要 { $wanted } 个副本。请增加 { $more } 个，并等到 PD 显示其状态为 Up
-step-set-tiflash-replica = 与原来的副本数相同
-step-fewer-tiflash-replicas = 原有 { $before } 个，剩余的 TiFlash store 只够 { $count } 个
-step-remove-tiflash-replicas = 然后等到该表的所有 Region 在 TiFlash store 上都没有 learner
-step-check-table = 恢复之后执行
 
 ## 恢复计划：对真实集群的影响
 

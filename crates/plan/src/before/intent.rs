@@ -29,7 +29,10 @@ pub(super) enum Action {
     /// Deletes stores with their data at once.
     Destroy(Selection),
     RemoveTombstones,
-    SetTiflashReplica { table: String, count: u64 },
+    SetTiflashReplica {
+        table: String,
+        count: u64,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +56,9 @@ impl Intent {
         }
         let unsupported = text!(lang, "before-unsupported");
         match ::commands::parse(&text) {
-            Ok(Request::Command(command)) => Ok(Intent { action: action(command).ok_or(unsupported)?, text }),
+            Ok(Request::Command(command)) => {
+                Ok(Intent { action: action(command).ok_or(unsupported)?, text })
+            }
             Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
             Err(error) => Err(format!("{unsupported}\n{error}")),
         }
@@ -66,8 +71,12 @@ fn action(command: Command) -> Option<Action> {
         Command::StopStores(stores) | Command::Machine(MachineCommand::Restart(stores)) => {
             Action::Stop(Selection::Stores(stores))
         }
-        Command::Pd(PdCommand::DeleteStore(store)) => Action::ScaleIn(Selection::Stores(vec![store])),
-        Command::Pd(PdCommand::DestroyStore(store)) => Action::Destroy(Selection::Stores(vec![store])),
+        Command::Pd(PdCommand::DeleteStore(store)) => {
+            Action::ScaleIn(Selection::Stores(vec![store]))
+        }
+        Command::Pd(PdCommand::DestroyStore(store)) => {
+            Action::Destroy(Selection::Stores(vec![store]))
+        }
         Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
         Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
         Command::Tiup(TiupCommand { action, nodes }) => {
@@ -101,17 +110,23 @@ impl Selection {
             }
             Selection::Host(host) => {
                 let is_there = |store: &&Store| {
-                    host_and_port(&store.meta.address).0.trim_matches(['[', ']']) == host.trim_matches(['[', ']'])
+                    host_and_port(&store.meta.address).0.trim_matches(['[', ']'])
+                        == host.trim_matches(['[', ']'])
                 };
                 add(host.clone(), all().filter(is_there).collect());
             }
             Selection::Nodes(nodes) => {
                 let (ids, roles) = nodes.filters();
-                let has_role = |it: &&Store| roles.is_empty() || roles.contains(&Role::of(it.meta.engine));
+                let has_role =
+                    |it: &&Store| roles.is_empty() || roles.contains(&Role::of(it.meta.engine));
                 for id in ids.iter().filter(|id| !is_pd(id)) {
-                    add(id.clone(), all().filter(has_role).filter(|store| is_node(store, id)).collect());
+                    add(
+                        id.clone(),
+                        all().filter(has_role).filter(|store| is_node(store, id)).collect(),
+                    );
                 }
-                stores.extend(all().filter(has_role).filter(|_| ids.is_empty()).map(|it| it.meta.id));
+                stores
+                    .extend(all().filter(has_role).filter(|_| ids.is_empty()).map(|it| it.meta.id));
             }
         }
         (stores.into_iter().collect(), unmatched)

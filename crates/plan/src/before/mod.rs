@@ -128,7 +128,8 @@ impl Check<'_> {
     fn say_of(&mut self, safety: Safety, text: String, stores: &[StoreId], regions: &[RegionId]) {
         let regions: BTreeSet<RegionId> = regions.iter().copied().collect();
         let hit = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
-        let tables: BTreeSet<TableId> = hit.flat_map(|it| self.facts.tables_of(it)).map(|it| it.id).collect();
+        let tables: BTreeSet<TableId> =
+            hit.flat_map(|it| self.facts.tables_of(it)).map(|it| it.id).collect();
         let tables = self.input.names_of(&Vec::from_iter(tables), self.lang);
         let (stores, regions) = (stores.to_vec(), regions.into_iter().collect());
         self.reasons.push(Reason { safety, text, stores, regions, tables });
@@ -175,7 +176,8 @@ impl Check<'_> {
         match stores.is_empty() {
             true => self.say(Safety::Safe, text!(lang, "before-no-members")),
             false => {
-                let text = text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
+                let text =
+                    text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
                 self.say_of(Safety::Unsafe, text, &stores, &regions);
             }
         }
@@ -190,7 +192,10 @@ impl Check<'_> {
         };
         let names: BTreeSet<_> = ids.iter().map(|id| input.whole_table(*id)).collect();
         if names.len() != 1 {
-            return self.say(Safety::Unknown, text!(lang, "before-no-such-table", table, query = TABLE_NAMES));
+            return self.say(
+                Safety::Unknown,
+                text!(lang, "before-no-such-table", table, query = TABLE_NAMES),
+            );
         }
         // Removing every learner is what rids a Region of dead ones, so it never has to wait.
         if count == 0 {
@@ -200,12 +205,19 @@ impl Check<'_> {
         if ids.len() > 1 {
             ids.retain(|id| input.partitions.contains_key(id));
         }
-        let mut issues = facts.issues_of(&ids.into_iter().map(Scope::Table).collect::<Vec<_>>());
+        let mut issues = facts.issues_within(Scope::Table(ids[0]), &ids);
         // A real cluster always has some operator running. A recovery has a reason of its own.
-        issues.retain(|it| !matches!(it, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_)));
+        issues.retain(|it| {
+            !matches!(it, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
+        });
         for issue in issues.iter().take(MOST_ISSUES) {
             let (store, region) = (issue.store(), issue.region());
-            self.say_of(Safety::Unsafe, issue_words(issue, lang), store.as_slice(), region.as_slice());
+            self.say_of(
+                Safety::Unsafe,
+                issue_words(issue, lang),
+                store.as_slice(),
+                region.as_slice(),
+            );
         }
         if let more @ 1.. = issues.len().saturating_sub(MOST_ISSUES) {
             self.say(Safety::Unsafe, text!(lang, "evidence-more", more));

@@ -16,12 +16,17 @@ use crate::findings::placement::{Blockage, with_status};
 pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     let (input, lang) = (check.input, check.lang);
     let facts = with_status(check.facts, stores, StoreStatus::Offline);
-    let is_there = |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| stores.contains(&peer.store));
+    let is_there =
+        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| stores.contains(&peer.store));
     let regions = || facts.regions.iter().filter(is_there);
-    let is_stuck = |it: &&RegionFacts<'_>| it.leader == Leader::Unreported || !has_healthy_majority(&facts, it, &[]);
+    let is_stuck = |it: &&RegionFacts<'_>| {
+        it.leader == Leader::Unreported || !has_healthy_majority(&facts, it, &[])
+    };
     let stuck: Vec<RegionId> = regions().filter(is_stuck).map(|facts| facts.region.id).collect();
     let mut causes = Vec::new();
-    causes.extend((!stuck.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &stuck))));
+    causes.extend(
+        (!stuck.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &stuck))),
+    );
     if facts.knows_stores {
         let is_theirs = |store: &StoreId| stores.contains(store);
         let blockage = Blockage::of(&facts, regions()).only(|it| it.leaving.iter().any(is_theirs));
@@ -31,7 +36,9 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     }
     if !causes.is_empty() {
         check.say_of(Safety::Unsafe, text!(lang, "before-stays-offline"), stores, &stuck);
-        return causes.into_iter().for_each(|cause| check.say_of(Safety::Unsafe, cause, stores, &[]));
+        return causes
+            .into_iter()
+            .for_each(|cause| check.say_of(Safety::Unsafe, cause, stores, &[]));
     }
     // Without labels no rule can tell stores apart, and without rules any may.
     let has_labels = input.stores.values().any(|it| !it.has_labels || !it.meta.labels.is_empty());
@@ -50,7 +57,8 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
 /// `--force` is for stores that are dead already.
 pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
     let facts = check.facts;
-    let has_peers = |store: &StoreId| facts.regions.iter().any(|it| it.region.peer_on(*store).is_some());
+    let has_peers =
+        |store: &StoreId| facts.regions.iter().any(|it| it.region.peer_on(*store).is_some());
     let living = stores.iter().copied().filter(|id| facts.runs(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if living.is_empty() {
@@ -66,7 +74,8 @@ fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
     let (input, facts, lang) = (check.input, check.facts, check.lang);
     let disk = |store: &StoreFacts<'_>| input.stores[&store.meta.id].space;
     let is_leaving = |store: &&StoreFacts<'_>| leaving.contains(&store.meta.id);
-    let places: BTreeSet<_> = facts.stores.values().filter(is_leaving).map(|it| place(check, it)).collect();
+    let places: BTreeSet<_> =
+        facts.stores.values().filter(is_leaving).map(|it| place(check, it)).collect();
     for at in places {
         let is_there = |store: &&StoreFacts<'_>| place(check, store) == at;
         let from = facts.stores.values().filter(is_leaving).filter(is_there);
@@ -80,10 +89,13 @@ fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
         match (needed, room.sum::<Option<u64>>()) {
             (Some(needed), Some(room)) if room >= needed => {}
             (Some(needed), Some(room)) => {
-                let text = text!(lang, "before-no-room", room = room / GIB, needed = needed.div_ceil(GIB));
+                let text =
+                    text!(lang, "before-no-room", room = room / GIB, needed = needed.div_ceil(GIB));
                 check.say_of(Safety::Unsafe, text, leaving, &[]);
             }
-            (None, _) | (_, None) => check.say(Safety::Unknown, text!(lang, "before-space-unknown")),
+            (None, _) | (_, None) => {
+                check.say(Safety::Unknown, text!(lang, "before-space-unknown"))
+            }
         }
     }
 }

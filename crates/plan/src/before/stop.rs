@@ -35,7 +35,8 @@ pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
 
 pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
     let mut harmed: BTreeMap<(Harm, StoreId), Vec<RegionId>> = BTreeMap::new();
-    for (harm, store, region) in single_harms(check.facts).filter(|(_, it, _)| stores.contains(it)) {
+    for (harm, store, region) in single_harms(check.facts).filter(|(_, it, _)| stores.contains(it))
+    {
         harmed.entry((harm, store)).or_default().push(region);
     }
     harmed.into_iter().for_each(|((harm, store), regions)| tell(check, harm, &[store], &regions));
@@ -59,15 +60,22 @@ pub(crate) fn has_healthy_majority(
 ) -> bool {
     has_majority(region.region, |peer| {
         let is_full = facts.stores.get(&peer.store).is_some_and(|it| it.space == Some(Space::Full));
-        !away.contains(&peer.store) && facts.may_answer(peer) && !facts.peer(peer.id).is_pending && !is_full
+        !away.contains(&peer.store)
+            && facts.may_answer(peer)
+            && !facts.peer(peer.id).is_pending
+            && !is_full
     })
 }
 
 /// The harm that the absence of each single store does to each Region.
-fn single_harms<'a>(facts: &'a Snapshot<'a>) -> impl Iterator<Item = (Harm, StoreId, RegionId)> + 'a {
+fn single_harms<'a>(
+    facts: &'a Snapshot<'a>,
+) -> impl Iterator<Item = (Harm, StoreId, RegionId)> + 'a {
     facts.regions.iter().flat_map(move |region| {
         let stores = region.region.peers.iter().map(|peer| peer.store);
-        stores.filter_map(move |store| Some((harm(facts, region, &[store])?, store, region.region.id)))
+        stores.filter_map(move |store| {
+            Some((harm(facts, region, &[store])?, store, region.region.id))
+        })
     })
 }
 
@@ -87,7 +95,8 @@ fn harm(facts: &Snapshot<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Opt
         return Some(Harm::LosesTiflash);
     }
     // A learner on TiKV is usually about to take the place of a voter.
-    let is_joining = |peer: &Peer| !is_voter(peer) && facts.engine(peer.store) == Some(Engine::TiKv);
+    let is_joining =
+        |peer: &Peer| !is_voter(peer) && facts.engine(peer.store) == Some(Engine::TiKv);
     let gains_a_leaver = peers().filter(is_joining).any(|peer| leaves(&peer));
     let is_unled = region.leader == Leader::Unreported;
     (loses_voter && (is_unled || gains_a_leaver)).then_some(Harm::Unsettled)
@@ -97,8 +106,12 @@ fn tell(check: &mut Check<'_>, harm: Harm, away: &[StoreId], ids: &[RegionId]) {
     let (lang, count) = (check.lang, ids.len());
     let (stores, regions) = (check.described(away), list(lang, ids));
     let (safety, text) = match harm {
-        Harm::LosesMajority => (Safety::Unsafe, text!(lang, "before-loses-majority", count, stores, regions)),
-        Harm::LosesTiflash => (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions)),
+        Harm::LosesMajority => {
+            (Safety::Unsafe, text!(lang, "before-loses-majority", count, stores, regions))
+        }
+        Harm::LosesTiflash => {
+            (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions))
+        }
         Harm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };
     check.say_of(safety, text, away, ids);

@@ -1,12 +1,12 @@
 //! The known bugs behind findings, and the releases that fix them. Which release has a bug follows
 //! from the behaviors that the simulation gives it, so backports count.
 
+use sim::event::RecoveryStage;
 use sim::release::{
     EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound, OrphanedPeers,
     RecoveryTimeout, ResidualJoint, SnapshotCancel, StoreDeleteCheck, StoredRegions,
     TiflashReports, TombstoneAnswer,
 };
-use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{Knobs, Release};
 use text::{Lang, text};

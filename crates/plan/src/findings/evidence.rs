@@ -26,15 +26,18 @@ pub(super) fn of(context: Context<'_>, found: &Finding) -> Vec<String> {
             let stage = Progress::of(input).map(|shown| shown.stage_text(lang));
             stage.into_iter().chain(some(states(), MOST_LISTED, lang)).collect()
         }
-        Code::DiskFull | Code::LowSpace | Code::WritesRefused => {
-            some(found.stores.iter().filter_map(|store| space(input, *store, lang)), MOST_LISTED, lang)
-        }
+        Code::DiskFull | Code::LowSpace | Code::WritesRefused => some(
+            found.stores.iter().filter_map(|store| space(input, *store, lang)),
+            MOST_LISTED,
+            lang,
+        ),
         Code::DeadLearner | Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => {
             let stores = some(states(), EXAMPLES, lang);
             [some(peers(context, found), EXAMPLES, lang), stores].concat()
         }
         Code::FewReplicas => {
-            let voters = found.voters.map(|(count, wanted)| text!(lang, "evidence-voters", count, wanted));
+            let voters =
+                found.voters.map(|(count, wanted)| text!(lang, "evidence-voters", count, wanted));
             voters.into_iter().collect()
         }
         Code::SchedulingHalted => {
@@ -107,16 +110,24 @@ fn space(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
 
 /// The first down and pending peers. A million of them would take long to put into words.
 fn peers<'a>(context: Context<'a>, found: &'a Finding) -> impl Iterator<Item = String> + 'a {
-    let members = context.regions(found).flat_map(|it| it.region.peers.iter().map(|peer| (it.region.id, *peer)));
-    let issues = members.filter(|(_, peer)| found.stores.contains(&peer.store)).filter_map(move |(region, peer)| {
-        let marks = context.facts.peer(peer.id);
-        let down = marks.down_s.map(|seconds| HealthIssue::PeerDown { region, peer, seconds });
-        down.or(marks.is_pending.then_some(HealthIssue::PeerPending { region, peer }))
-    });
+    let members = context
+        .regions(found)
+        .flat_map(|it| it.region.peers.iter().map(|peer| (it.region.id, *peer)));
+    let issues = members.filter(|(_, peer)| found.stores.contains(&peer.store)).filter_map(
+        move |(region, peer)| {
+            let marks = context.facts.peer(peer.id);
+            let down = marks.down_s.map(|seconds| HealthIssue::PeerDown { region, peer, seconds });
+            down.or(marks.is_pending.then_some(HealthIssue::PeerPending { region, peer }))
+        },
+    );
     issues.take(EXAMPLES).map(move |issue| issue_words(&issue, context.lang))
 }
 
-fn tables<'a>(input: &'a Snapshot, found: &'a Finding, lang: Lang) -> impl Iterator<Item = String> + 'a {
+fn tables<'a>(
+    input: &'a Snapshot,
+    found: &'a Finding,
+    lang: Lang,
+) -> impl Iterator<Item = String> + 'a {
     found.tables.iter().filter_map(move |id| {
         let (count, shown) = (input.tiflash_replicas.get(id)?, input.tiflash_progress.get(id)?);
         let (table, available) = (input.name_of_table(*id, lang), u8::from(shown.is_available));

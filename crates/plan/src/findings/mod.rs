@@ -9,7 +9,7 @@ pub(crate) mod settings;
 mod stores;
 
 use sim::diagnosis::{self, Code, Diagnosis, RegionFacts};
-use sim::{RegionId, StoreId};
+use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
 use view::words::findings::list;
 
@@ -28,6 +28,8 @@ pub struct Finding {
     pub regions: Vec<RegionId>,
     /// The names of the affected tables. A table without one is called by its ID.
     pub tables: Vec<String>,
+    /// The IDs of those tables, or of their partitions.
+    pub table_ids: Vec<TableId>,
     /// What the files show of it.
     pub evidence: Vec<String>,
     /// Why it is so in this cluster. [`view::words::findings::meaning`] says what it means in any.
@@ -80,6 +82,14 @@ impl Course {
 }
 
 impl Cure {
+    /// The steps as they are numbered: commands of one kind that follow each other share a number.
+    pub fn numbered(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
+        let is_alike = |a: &PlannedCommand, b: &PlannedCommand| {
+            std::mem::discriminant(a) == std::mem::discriminant(b) && a.note(lang) == b.note(lang)
+        };
+        self.steps.chunk_by(is_alike).collect()
+    }
+
     /// The heading of the cure at this place among those of its finding.
     pub fn heading(&self, place: usize, lang: Lang) -> String {
         match (self.gives_up.is_empty(), place) {
@@ -157,6 +167,7 @@ impl<'a> Context<'a> {
             stores: found.stores.clone(),
             regions,
             tables: self.input.names_of(&found.tables, self.lang),
+            table_ids: found.tables.clone(),
             evidence: evidence::of(self, found),
             causes,
             course: if is_held { Course::Unknown } else { course },
@@ -170,7 +181,9 @@ impl<'a> Context<'a> {
     fn explanation(self, found: &diagnosis::Finding) -> Explanation {
         match found.code {
             Code::RecoveryHangs => outages::recovery_hangs(self, found),
-            Code::RecoveryRunning => Explanation::new(Course::ByItself).cured_by([PlannedCommand::Show]),
+            Code::RecoveryRunning => {
+                Explanation::new(Course::ByItself).cured_by([PlannedCommand::Show])
+            }
             Code::RecoveryFailed => outages::recovery_failed(self),
             Code::NoMajority => outages::no_majority(self, found),
             Code::NoLeader => outages::no_leader(self),

@@ -39,7 +39,8 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
     } else if !returning.is_empty() {
         let is_blacklisted = bugs::BLACKLIST.if_in(input).is_some() && !plan.may_return.is_empty();
         let restart = is_blacklisted.then_some(PlannedCommand::RestartTikv);
-        explanation = explanation.cured_by(PlannedCommand::start(input, &returning).into_iter().chain(restart));
+        explanation = explanation
+            .cured_by(PlannedCommand::start(input, &returning).into_iter().chain(restart));
     }
     explanation.bug = explanation.bug.or(bugs::of_recovery(input));
     let obstacles = plan.recovery.obstacles.iter().filter(|_| plan.recovery.is_needed());
@@ -49,7 +50,10 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
 }
 
 pub(super) fn no_leader(context: Context<'_>) -> Explanation {
-    if [Code::StoreBlacklisted, Code::NetworkFault, Code::StoreDown].iter().any(|it| context.has(*it)) {
+    if [Code::StoreBlacklisted, Code::NetworkFault, Code::StoreDown]
+        .iter()
+        .any(|it| context.has(*it))
+    {
         return Explanation::new(Course::WithOthers);
     }
     let lacks_logs = context.facts.sightings.is_none();
@@ -72,9 +76,11 @@ pub(super) fn region_refused(context: Context<'_>, found: &Finding) -> Explanati
 pub(super) fn recovery_hangs(context: Context<'_>, found: &Finding) -> Explanation {
     let Context { input, plan, lang, .. } = context;
     let end = [PlannedCommand::ResignLeader, Wait::NoRecovery.into()];
-    let dead: Vec<StoreId> = found.stores.iter().copied().filter(|it| plan.failed.contains(it)).collect();
+    let dead: Vec<StoreId> =
+        found.stores.iter().copied().filter(|it| plan.failed.contains(it)).collect();
     if !dead.is_empty() {
-        let again = [PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()), PlannedCommand::Show];
+        let again =
+            [PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()), PlannedCommand::Show];
         let again = end.into_iter().chain(again).filter(|_| plan.recovery.obstacles.is_empty());
         let mut start = PlannedCommand::start(input, &dead);
         start.push(PlannedCommand::Show);

@@ -86,11 +86,15 @@ impl Blockage {
                 let (needed, usual) = labels(facts, shortfall, nth);
                 let engine = shortfall.rule.engine();
                 let suits = |store: &NewStore| {
-                    store.engine == engine && needed.iter().all(|(key, it)| store.labels.get(key) == Some(it))
+                    store.engine == engine
+                        && needed.iter().all(|(key, it)| store.labels.get(key) == Some(it))
                 };
                 match unused.iter().position(suits) {
                     Some(at) => drop(unused.remove(at)),
-                    None => stores.push(NewStore { engine, labels: usual.into_iter().chain(needed).collect() }),
+                    None => stores.push(NewStore {
+                        engine,
+                        labels: usual.into_iter().chain(needed).collect(),
+                    }),
                 }
             }
         }
@@ -113,7 +117,9 @@ fn labels(facts: &diagnosis::Snapshot<'_>, shortfall: &Shortfall, nth: usize) ->
     let isolated = rule.location_labels.iter().position(|key| *key == rule.isolation_level);
     let (isolating, others) = rule.location_labels.split_at(isolated.map_or(0, |at| at + 1));
     let mut needed: Labels = isolating.iter().map(location).collect();
-    for LabelConstraint { key, op, values } in rule.constraints.iter().filter(|it| it.key != "engine") {
+    for LabelConstraint { key, op, values } in
+        rule.constraints.iter().filter(|it| it.key != "engine")
+    {
         let (key, usual) = location(key);
         let value = match op {
             LabelOp::In if !values.contains(&usual) => values.get(nth).or(values.first()).cloned(),
@@ -138,7 +144,8 @@ fn cause(shortfall: &Shortfall, lang: Lang) -> String {
                 format!("{} {} {}", it.key, it.op.name(), it.values.join("|")).trim_end().to_owned()
             };
             // TiDB keeps every policy off TiFlash, which explains nothing.
-            let asked = constraints.iter().filter(|it| it.key != "engine" || constraints.len() == 1);
+            let asked =
+                constraints.iter().filter(|it| it.key != "engine" || constraints.len() == 1);
             let constraints = list(lang, &asked.map(words).collect::<Vec<_>>());
             text!(lang, "cause-constraints", rule, count, constraints)
         }
@@ -166,9 +173,12 @@ pub(crate) fn after_recovery(snapshot: &Snapshot, plan: &Plan) -> Vec<NewStore> 
     let mut facts = with_status(&snapshot.facts(), &plan.failed, StoreStatus::Tombstone);
     // The recovery keeps the Offline stores, and needs all others alive.
     let left = facts.stores.values_mut().filter(|store| !store.is_removed());
-    left.for_each(|store| (store.record, store.is_heard) = (Record::Status(StoreStatus::Up), Some(true)));
+    left.for_each(|store| {
+        (store.record, store.is_heard) = (Record::Status(StoreStatus::Up), Some(true))
+    });
     let lost: BTreeSet<StoreId> = plan.failed.iter().chain(&plan.gone).copied().collect();
-    let is_hit = |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| lost.contains(&peer.store));
+    let is_hit =
+        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| lost.contains(&peer.store));
     let blockage = Blockage::of(&facts, facts.regions.iter().filter(is_hit));
     blockage.only(|shortfall| shortfall.rule.engine() == Engine::TiKv).new_stores(&facts)
 }

@@ -19,14 +19,17 @@ use crate::waits::Wait;
 /// else one by one.
 pub(super) fn dead_learner(context: Context<'_>, found: &Finding) -> Explanation {
     let Context { input, facts, lang, .. } = context;
-    let is_dead = |peer: &&Peer| found.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
+    let is_dead =
+        |peer: &&Peer| found.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
     let removals = |facts: &RegionFacts<'_>| -> Vec<PlannedCommand> {
         let dead = facts.region.peers.iter().filter(is_dead);
         dead.map(|peer| PlannedCommand::RemovePeer(facts.region.id, peer.store)).collect()
     };
-    let is_unserved = |it: &&RegionFacts<'_>| !it.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
+    let is_unserved =
+        |it: &&RegionFacts<'_>| !it.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
     let unserved = context.regions(found).filter(is_unserved);
-    let unserved = unserved.flat_map(|region| facts.tiflash_tables_of(region)).map(|table| table.id);
+    let unserved =
+        unserved.flat_map(|region| facts.tiflash_tables_of(region)).map(|table| table.id);
     let mut tables = NamedTable::all(input, unserved.collect::<BTreeSet<TableId>>().into_iter());
     // PD removes the learners that a table no longer wants only while the voters are healthy.
     let voters = [Code::FewReplicas, Code::DownPeer, Code::RuleUnmet, Code::StoreDown];
@@ -43,7 +46,8 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Finding) -> Explanation
     steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
     let by_hand = context.regions(found).filter(|_| !tables.is_empty()).flat_map(removals);
     let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
-    let doubt = (!is_proven && facts.sightings.is_none()).then(|| text!(lang, "cause-maybe-network"));
+    let doubt =
+        (!is_proven && facts.sightings.is_none()).then(|| text!(lang, "cause-maybe-network"));
     let explanation = Explanation::new(Course::Stays).because(doubt).with_bug(&bugs::DEAD_LEARNERS);
     match is_out(context) {
         true => explanation,
@@ -89,7 +93,8 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
     let is_offline = |peer: &Peer| {
         facts.stores.get(&peer.store).is_some_and(|it| it.status() == Some(StoreStatus::Offline))
     };
-    let behind: Vec<_> = context.regions(found).filter(|it| it.region.peers.iter().any(is_offline)).collect();
+    let behind: Vec<_> =
+        context.regions(found).filter(|it| it.region.peers.iter().any(is_offline)).collect();
     match bugs::BEHIND_OFFLINE.if_in(input).filter(|_| !behind.is_empty()) {
         Some(bug) => {
             let add = |facts: &RegionFacts<'_>| {
@@ -119,7 +124,11 @@ pub(super) fn voters_missing(context: Context<'_>, found: &Finding) -> Explanati
             .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)));
     }
     waiting_for_others(context, &silent_stores(context, Engine::TiKv)).unwrap_or_else(|| {
-        Explanation::new(if context.has(Code::DownPeer) { Course::WithOthers } else { course(context) })
+        Explanation::new(if context.has(Code::DownPeer) {
+            Course::WithOthers
+        } else {
+            course(context)
+        })
     })
 }
 
@@ -132,18 +141,27 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Finding) -> Explanation {
         return explanation;
     }
     let Blockage { shortfalls, mut kept } = Blockage::of(facts, context.regions(found));
-    let blocked: BTreeSet<RegionId> =
-        context.diagnosis.get(Code::DeadLearner).into_iter().flat_map(|it| &it.regions).copied().collect();
-    let is_blocked = !shortfalls.is_empty() || kept.iter().any(|(region, _)| blocked.contains(region));
+    let blocked: BTreeSet<RegionId> = context
+        .diagnosis
+        .get(Code::DeadLearner)
+        .into_iter()
+        .flat_map(|it| &it.regions)
+        .copied()
+        .collect();
+    let is_blocked =
+        !shortfalls.is_empty() || kept.iter().any(|(region, _)| blocked.contains(region));
     // A store without a record may run, and its peers with it.
-    let is_surely_dead = |store: &StoreId| facts.stores.contains_key(store) || !context.has(Code::NoLeader);
+    let is_surely_dead =
+        |store: &StoreId| facts.stores.contains_key(store) || !context.has(Code::NoLeader);
     kept.retain(|(region, store)| {
         found.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
     });
     match (kept.is_empty(), is_blocked) {
-        (false, _) => Explanation::new(Course::Stays)
-            .because([text!(lang, "cause-kept")])
-            .cured_by(kept.into_iter().map(|(region, store)| PlannedCommand::RemovePeer(region, store))),
+        (false, _) => {
+            Explanation::new(Course::Stays).because([text!(lang, "cause-kept")]).cured_by(
+                kept.into_iter().map(|(region, store)| PlannedCommand::RemovePeer(region, store)),
+            )
+        }
         (true, true) => Explanation::new(Course::WithOthers),
         (true, false) => Explanation::new(course(context)),
     }
@@ -185,9 +203,11 @@ pub(super) fn course(context: Context<'_>) -> Course {
 fn waiting_for_others(context: Context<'_>, silent: &[StoreId]) -> Option<Explanation> {
     let lang = context.lang;
     let setting = settings::holding_back(context.facts, lang);
-    let silent = (!silent.is_empty()).then(|| text!(lang, "cause-silent", stores = list(lang, silent)));
+    let silent =
+        (!silent.is_empty()).then(|| text!(lang, "cause-silent", stores = list(lang, silent)));
     let causes: Vec<String> = setting.into_iter().chain(silent).collect();
-    (!causes.is_empty() || is_out(context)).then(|| Explanation::new(Course::WithOthers).because(causes))
+    (!causes.is_empty() || is_out(context))
+        .then(|| Explanation::new(Course::WithOthers).because(causes))
 }
 
 /// Whether Regions lack a leader. That is cured first, and changes what else is needed.
@@ -197,21 +217,28 @@ fn is_out(context: Context<'_>) -> bool {
 }
 
 fn silent_stores(context: Context<'_>, engine: Engine) -> Vec<StoreId> {
-    let stores = context.facts.stores.values().filter(|it| it.meta.engine == engine && it.is_silent());
+    let stores =
+        context.facts.stores.values().filter(|it| it.meta.engine == engine && it.is_silent());
     stores.map(|store| store.meta.id).collect()
 }
 
 /// Whether the rule would be met again if the silent stores came back. Starting them comes first.
 fn is_only_silent(context: Context<'_>, shortfall: &Shortfall) -> bool {
     let may_serve = |store: &&StoreFacts<'_>| {
-        store.is_silent() && store.status() != Some(StoreStatus::Offline) && shortfall.rule.admits(store.meta)
+        store.is_silent()
+            && store.status() != Some(StoreStatus::Offline)
+            && shortfall.rule.admits(store.meta)
     };
     context.facts.stores.values().filter(may_serve).count() as u64 >= shortfall.missing
 }
 
 /// How many TiFlash stores stay in the cluster, alive or not.
 fn tiflash_stores(context: Context<'_>) -> u64 {
-    let stores = context.facts.stores.values().filter(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
+    let stores = context
+        .facts
+        .stores
+        .values()
+        .filter(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
     stores.filter(|it| !it.is_removed() && it.status() != Some(StoreStatus::Offline)).count() as u64
 }
 

@@ -26,9 +26,11 @@ pub(super) fn network(found: &Finding) -> Explanation {
 pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
     let Context { input, facts, plan, .. } = context;
     let store = |id: &StoreId| facts.stores.get(id);
-    let startable = found.stores.iter().copied().filter(|id| store(id).is_some_and(|it| !it.is_destroyed));
+    let startable =
+        found.stores.iter().copied().filter(|id| store(id).is_some_and(|it| !it.is_destroyed));
     let startable: Vec<StoreId> = startable.collect();
-    let mut explanation = Explanation::new(if startable.is_empty() { Course::WithOthers } else { Course::Stays });
+    let mut explanation =
+        Explanation::new(if startable.is_empty() { Course::WithOthers } else { Course::Stays });
     if !startable.is_empty() {
         explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
     }
@@ -36,7 +38,8 @@ pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
     if plan.recovery.is_needed() || !facts.knows_stores || !facts.knows_regions {
         return explanation;
     }
-    let is_in_service = |id: &StoreId| store(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline));
+    let is_in_service =
+        |id: &StoreId| store(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline));
     let lost: Vec<StoreId> = found.stores.iter().copied().filter(is_in_service).collect();
     let blockage = Blockage::of(facts, context.regions(found));
     let mut steps = PlannedCommand::scale_out(input, blockage.new_stores(facts));
@@ -59,11 +62,15 @@ pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
     if !facts.knows_stores || !facts.knows_regions {
         return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
     }
-    let is_there = |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| found.stores.contains(&peer.store));
+    let is_there = |it: &&RegionFacts<'_>| {
+        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
+    };
     let regions = || facts.regions.iter().filter(is_there);
     let unled = context.unled(regions());
     let mut causes = Vec::from_iter(settings::holding_back(facts, lang));
-    causes.extend((!unled.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &unled))));
+    causes.extend(
+        (!unled.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &unled))),
+    );
     let is_theirs = |stores: &[StoreId]| stores.iter().any(|store| found.stores.contains(store));
     let mut blockage = Blockage::of(facts, regions()).only(|it| is_theirs(&it.leaving));
     blockage.kept.retain(|(_, store)| found.stores.contains(store));
@@ -76,11 +83,16 @@ pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
         return Explanation::new(replicas::course(context)).cured_by(waits);
     }
     let stuck = blockage.shortfalls.iter().flat_map(|shortfall| &shortfall.leaving);
-    let can_stay = |id: &&StoreId| stuck.clone().any(|it| it == *id) && facts.runs(**id) == Some(true);
-    let keep = found.stores.iter().filter(can_stay).map(|id| PlannedCommand::cancel_delete(input, *id));
+    let can_stay =
+        |id: &&StoreId| stuck.clone().any(|it| it == *id) && facts.runs(**id) == Some(true);
+    let keep =
+        found.stores.iter().filter(can_stay).map(|id| PlannedCommand::cancel_delete(input, *id));
     // PD counts TiFlash stores when it decides whether enough TiKV stores are left.
     let is_miscounted = facts.in_service(Engine::TiFlash).next().is_some()
-        && blockage.shortfalls.iter().any(|it| it.hindrance == Hindrance::TooFewStores && it.rule.is_default());
+        && blockage
+            .shortfalls
+            .iter()
+            .any(|it| it.hindrance == Hindrance::TooFewStores && it.rule.is_default());
     Explanation::new(Course::Stays)
         .because(blockage.causes(facts, lang))
         .because(causes)
@@ -110,8 +122,11 @@ pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
     }
     let is_erased = messages().any(|message| matches!(message, Message::StoreNotFound(_)));
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
-    let is_there = |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| found.stores.contains(&peer.store));
-    let members: Vec<RegionId> = facts.regions.iter().filter(is_there).map(|it| it.region.id).collect();
+    let is_there = |it: &&RegionFacts<'_>| {
+        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
+    };
+    let members: Vec<RegionId> =
+        facts.regions.iter().filter(is_there).map(|it| it.region.id).collect();
     let mut explanation = Explanation::new(Course::Stays).with_bug(bug);
     if !members.is_empty() {
         explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &members)));
@@ -130,7 +145,8 @@ impl<'a> Context<'a> {
     /// Those of these Regions that have no working leader.
     fn unled(self, regions: impl Iterator<Item = &'a RegionFacts<'a>>) -> Vec<RegionId> {
         let is_led = |region: &RegionFacts<'_>| {
-            matches!(region.leader, Leader::Reported(_)) && before::has_healthy_majority(self.facts, region, &[])
+            matches!(region.leader, Leader::Reported(_))
+                && before::has_healthy_majority(self.facts, region, &[])
         };
         regions.filter(|region| !is_led(region)).map(|facts| facts.region.id).collect()
     }
@@ -139,6 +155,10 @@ impl<'a> Context<'a> {
     pub(super) fn missing_answers(self) -> Vec<PlannedCommand> {
         let stores = (!self.facts.knows_stores).then_some("pd-ctl store > store.json");
         let regions = (!self.facts.knows_regions).then_some("pd-ctl region > region.json");
-        stores.into_iter().chain(regions).map(|line| PlannedCommand::Save(line.to_owned())).collect()
+        stores
+            .into_iter()
+            .chain(regions)
+            .map(|line| PlannedCommand::Save(line.to_owned()))
+            .collect()
     }
 }

@@ -21,11 +21,11 @@ use sim::store::Engine;
 use sim::{Release, StoreId};
 
 use crate::Snapshot;
-use crate::quorum::{self, Standing};
 use cast::Representative;
 use class::{Class, KnownStores};
 use course::{Course, Data, RegionOutcome};
 use order::Order;
+use sim::diagnosis::quorum::{self, Standing};
 
 pub use course::TiflashRepair;
 

@@ -1,10 +1,10 @@
 //! A real cluster as a scenario for the lab, at the moment before a recovery.
 
 use plan::commands::PlannedCommand;
-use plan::quorum::{self, Standing};
 use plan::tables::TableIds;
 use plan::{Plan, Snapshot};
 use scenario::{Saved, Scenario};
+use sim::diagnosis::quorum::{self, Standing};
 use sim::region::{Peer, PeerRole, Region};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::sorted::{SortedMap, SortedSet};

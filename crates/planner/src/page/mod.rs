@@ -13,7 +13,7 @@ use plan::commands::{self, PlannedCommand};
 use plan::plan::TABLE_NAMES;
 use plan::rehearsal::{Chance, TiflashRepair};
 use plan::warning::Warning;
-use plan::{Forecast, Plan, Problem, Progress, Snapshot, Verdict, report};
+use plan::{Forecast, Plan, Problem, Progress, Snapshot, Verdict};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{Lang, text};
@@ -94,7 +94,7 @@ impl Page<'_> {
         let how_to_add = |command| text!(*lang, "plan-page-how-to-add-logs", command);
         html! {
             <div class="facts">
-                { for report::read(snapshot, plan, *lang).into_iter().map(|read| html! {
+                { for plan::sheet::read(snapshot, plan, *lang).into_iter().map(|read| html! {
                     <span>{ read }</span>
                 }) }
                 if let Some(command) = next {
@@ -465,12 +465,12 @@ impl Page<'_> {
 
     /// The stores that are in a smallest set.
     fn helpful(&self) -> BTreeSet<StoreId> {
-        commands::sets(self.snapshot, self.plan).iter().flatten().copied().collect()
+        plan::sets(self.snapshot, self.plan).iter().flatten().copied().collect()
     }
 
     fn sentence(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
-        let sets = commands::sets(snapshot, plan);
+        let sets = plan::sets(snapshot, plan);
         let count = plan.regions.lost();
         let sentence = match (sets.len(), sets.first().map(Vec::len)) {
             (_, None) => return html! {},
@@ -535,7 +535,7 @@ impl Page<'_> {
                     </tbody>
                 </table>
                 <div class="meanings">
-                    { for report::repairs(self.snapshot, self.forecasts, *lang).iter().map(
+                    { for plan::sheet::repairs(self.snapshot, self.forecasts, *lang).iter().map(
                         |meaning| html! { <p>{ terms::with_code(meaning) }</p> }
                     ) }
                 </div>
@@ -556,14 +556,14 @@ impl Page<'_> {
         html! {
             <td class="tiflash-after">
                 { for mark.map(drawing::icon) }
-                { report::repair(repair, self.lang) }
+                { plan::sheet::repair(repair, self.lang) }
             </td>
         }
     }
 
     /// What else there is to say, in the report's words.
     fn sections(&self) -> Html {
-        let sections = report::remarks(self.snapshot, self.plan, self.forecasts, self.lang);
+        let sections = plan::sheet::remarks(self.snapshot, self.plan, self.forecasts, self.lang);
         html! {
             // What a heading without lines says, the headline has said.
             { for sections.into_iter().filter(|it| !it.lines.is_empty()).map(|section| html! {
@@ -631,7 +631,7 @@ impl Page<'_> {
     /// What to type, so that the stores come back.
     fn start_again(&self) -> Html {
         let lang = self.lang;
-        let commands = commands::start_again(self.snapshot, self.plan).into_iter();
+        let commands = plan::start_again(self.snapshot, self.plan).into_iter();
         let commands: Vec<(String, String)> =
             commands.map(|(set, command)| (command, self.named(&set))).collect();
         if commands.is_empty() {
@@ -653,7 +653,7 @@ impl Page<'_> {
     /// What to type, if the stores cannot come back; or what is left of it after the recovery.
     fn commands(&self) -> Html {
         let lang = self.lang;
-        let course = report::course(self.snapshot, self.plan, self.forecasts, lang);
+        let course = plan::sheet::course(self.snapshot, self.plan, self.forecasts, lang);
         let course = html! { { for course.into_iter().map(|line| html! { <p>{ line }</p> }) } };
         if self.fails() {
             return html! { <div class="problems">{ course }</div> };

@@ -128,6 +128,7 @@ impl Cluster {
                     None => Leader::None,
                 },
                 in_pd: self.in_pd(region, info, leader.is_some()),
+                has_operator: operator.is_some(),
                 operator,
             });
         }

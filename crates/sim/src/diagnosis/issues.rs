@@ -4,21 +4,27 @@
 
 use super::rules::{self, Case};
 use super::snapshot::{RegionFacts, Snapshot};
-use crate::base::ids::StoreId;
+use crate::base::ids::{StoreId, TableId};
 use crate::proto::health::{HealthIssue, Scope};
 
 impl Snapshot<'_> {
     /// Everything that is wrong within `scope`: first what concerns the whole cluster, then Region
     /// by Region in the order of their keys. Empty if it is healthy.
     pub fn issues(&self, scope: Scope) -> Vec<HealthIssue> {
+        self.issues_within(scope, &[])
+    }
+
+    /// The same for a table with partitions, which have the rows under IDs of their own.
+    pub fn issues_within(&self, scope: Scope, partitions: &[TableId]) -> Vec<HealthIssue> {
         if self.is_pd_serving == Some(false) {
             return vec![HealthIssue::PdSilent];
         }
-        let table = self.tables.iter().find(|table| scope == Scope::Table(table.id));
+        let is_meant = |id: TableId| scope == Scope::Table(id) || partitions.contains(&id);
         let covers = |facts: &RegionFacts<'_>| match scope {
-            Scope::Table(_) => {
-                facts.has_range && table.is_some_and(|it| it.has_rows_in(facts.region))
-            }
+            Scope::Table(_) => self
+                .tables_of(facts)
+                .iter()
+                .any(|it| it.has_rows_in(facts.region) && is_meant(it.id)),
             Scope::Region(region) => facts.region.id == region,
             Scope::Store(store) => facts.region.peer_on(store).is_some(),
         };
@@ -37,7 +43,7 @@ impl Snapshot<'_> {
                 }
                 (_, Scope::Store(store)) if !issue.is_of(store) => false,
                 (HealthIssue::HeartbeatStale { .. }, Scope::Region(_)) => false,
-                (HealthIssue::RowsWithoutRegion, _) => table.map(Scope::Table) == Some(scope),
+                (HealthIssue::RowsWithoutRegion, _) => table.is_some_and(is_meant),
                 (HealthIssue::DiskFull(store), _) => has_members(*store),
                 _ => region.is_none_or(covers),
             };

@@ -130,7 +130,9 @@ pub struct RegionFacts<'a> {
     pub leader: Leader,
     /// How PD's copy differs from the leader's. Files show only PD's.
     pub in_pd: Option<InPd<'a>>,
-    /// The operator that runs on it, if one is known to.
+    /// Whether an operator is known to run on it.
+    pub has_operator: bool,
+    /// That operator, if the simulation has it. A real PD has many more kinds.
     pub operator: Option<OperatorName>,
 }
 

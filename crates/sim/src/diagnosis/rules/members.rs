@@ -92,7 +92,7 @@ fn seems_destroyed(
     let is_down = marks.down_s.is_some() && !is_new && !evidence.is_unreachable(peer.store);
     store.process.is_none()
         && store.meta.engine == Engine::TiFlash
-        && (is_down || facts.operator.is_none() && (was_destroyed() || evidence.destroys(region)))
+        && (is_down || !facts.has_operator && (was_destroyed() || evidence.destroys(region)))
 }
 
 /// The fault of a member as PD shows it; `None` if PD has not noticed any.

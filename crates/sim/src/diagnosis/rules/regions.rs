@@ -88,8 +88,8 @@ fn is_left_from_recovery(snapshot: &Snapshot<'_>, facts: &RegionFacts<'_>) -> bo
 /// Reports a Region of which PD has another picture than its leader, or that PD is changing.
 pub(super) fn in_pd<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
     let region = facts.region.id;
-    if let Some(name) = facts.operator {
-        let issue = HealthIssue::OperatorUnderWay { region, name };
+    if facts.has_operator {
+        let issue = facts.operator.map(|name| HealthIssue::OperatorUnderWay { region, name });
         sink(Case::in_region(Code::OperatorRunning, facts).with(issue));
     }
     let (code, issue) = match facts.in_pd {

@@ -1,20 +1,27 @@
 //! The plan as `regionscope plan --json` prints it. Fields may be added; these keep their meaning.
 
-use plan::commands::{self, PlannedCommand};
-use plan::forecast::{Forecast, Frequency, LossCounts};
-use plan::rehearsal::TiflashRepair;
-use plan::tolerance::{Level, Loss};
-use plan::warning::Warning;
-use plan::{Plan, Progress, Snapshot, Verdict, tiflash};
-use serde::Serialize;
-use sim::{RegionId, StoreId};
-use view::Lang;
+use std::collections::BTreeSet;
 
+use serde::Serialize;
+use sim::diagnosis::Code;
+use sim::{RegionId, StoreId};
+
+use crate::findings::Finding;
+use crate::forecast::{Forecast, Frequency, LossCounts};
+use crate::rehearsal::TiflashRepair;
+use crate::tolerance::{Level, Loss};
+use crate::warning::Warning;
+use crate::{Progress, Report, Verdict, json};
+
+/// The whole output.
 #[derive(Serialize)]
-pub(crate) struct PlanJson<'a> {
+pub struct PlanJson<'a> {
     format: u32,
     /// The exit status in a word.
     verdict: &'static str,
+    /// The verdict and the findings of `regionscope diagnose`.
+    health: &'static str,
+    findings: serde_json::Value,
     read: Read,
     failed: Vec<u64>,
     regions: Regions,
@@ -157,21 +164,14 @@ struct Cost {
 }
 
 impl PlanJson<'_> {
-    /// The plan, with further problems, such as files that could not be read.
-    pub(crate) fn of<'a>(
-        snapshot: &'a Snapshot,
-        plan: &Plan,
-        verdict: Verdict,
-        forecasts: &[Forecast],
-        more: &[String],
-        lang: Lang,
-    ) -> PlanJson<'a> {
-        let warnings = Warning::all(snapshot, plan);
-        let problems = more.iter().cloned();
-        let problems = problems.chain(snapshot.problems.iter().map(|problem| problem.text(lang)));
+    /// The recovery plan of a report.
+    pub fn of<'a>(report: &Report<'a>) -> PlanJson<'a> {
+        let Report { input: snapshot, plan, forecasts, .. } = report;
+        let (lang, warnings) = (report.lang, Warning::all(snapshot, plan));
+        let problems = report.problems.iter().cloned();
         let problems = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
         let regions = |ids: &[RegionId]| ids.iter().map(|id| id.0).collect();
-        let groups = commands::sets(snapshot, plan)
+        let groups = crate::sets(snapshot, plan)
             .iter()
             .map(|set| Group { stores: stores(set), regions_regained: plan.regions.lost() });
         let alone = plan.bring_back.alone.iter();
@@ -185,15 +185,21 @@ impl PlanJson<'_> {
             shared_hit: table.shared_hit,
         });
         let outside = plan.outside_tables;
-        let steps = PlannedCommand::all(snapshot, plan, forecasts.first()).into_iter();
-        let withheld = Warning::against_recovery(snapshot, plan);
+        let is_of_tiflash =
+            |it: &&Finding| matches!(it.code, Code::DeadLearner | Code::TiflashMissing);
+        let lacking = report.findings.iter().filter(is_of_tiflash).flat_map(|it| &it.table_ids);
+        let lacking: BTreeSet<u64> = lacking.map(|id| id.0).collect();
+        let steps = report.recovery.iter();
+        let withheld = Warning::against_recovery(plan);
         PlanJson {
             format: 1,
-            verdict: match verdict {
+            verdict: match report.plan_verdict() {
                 Verdict::NoMajorityLost => "no-majority-lost",
                 Verdict::MajorityLost => "majority-lost",
                 Verdict::NotEnoughData => "not-enough-data",
             },
+            health: report.health.name(),
+            findings: json::findings(report),
             read: Read {
                 stores: snapshot.stores.len(),
                 regions: snapshot.regions.len(),
@@ -213,7 +219,7 @@ impl PlanJson<'_> {
             without_leader: regions(&plan.without_leader),
             with_down_voter: regions(&plan.with_down_voter),
             with_pending_voter: regions(&plan.with_pending_voter),
-            tiflash_missing: tiflash::missing(snapshot, plan).iter().map(|id| id.0).collect(),
+            tiflash_missing: lacking.into_iter().collect(),
             may_return: stores(&plan.may_return),
             bring_back: groups.collect(),
             alone: alone
