@@ -7,6 +7,10 @@ pub mod cases;
 
 pub mod console;
 
+pub mod operator;
+
+pub mod judge;
+
 pub mod facts;
 
 pub mod golden;

@@ -127,8 +127,11 @@ fn check_recovery(cluster: &Cluster, stores: &[StoreId], auto_detect: bool, name
         let waits = |id: &&StoreId| records[*id].state != StoreState::Tombstone && !runs(id);
         assert_eq!(records.keys().find(waits), None, "{name}: PD would wait for its report");
     } else {
-        let failed: Vec<StoreId> = records.keys().copied().filter(|id| !runs(id)).collect();
-        assert_eq!(stores, failed, "{name}");
+        // A Tombstone has to be named only if Regions have members there.
+        let has_members = |id: &StoreId| cluster.dead_peers().iter().any(|(_, peer, _)| peer.store == *id);
+        let is_needed = |id: &&StoreId| records[*id].state != StoreState::Tombstone || has_members(id);
+        let unnamed = records.keys().filter(is_needed).find(|id| !runs(id) && !stores.contains(id));
+        assert_eq!((unnamed, stores.iter().find(|id| runs(id))), (None, None), "{name}");
     }
 }
 

@@ -7,6 +7,7 @@ mod clients;
 mod compat;
 mod dependencies;
 mod determinism;
+mod diagnosis;
 mod exports;
 mod faults;
 mod exercises;

@@ -1,18 +1,20 @@
 //! The commands of a plan do what they are given for: a simulated cluster fails, the plan is made
 //! of what its pd-ctl prints, and its commands are typed there.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use plan::commands::PlannedCommand;
+use plan::commands::{NewStore, PlannedCommand};
+use plan::waits::Wait;
 use plan::warning::Warning;
-use plan::{Forecast, Plan, Reader, Report, Snapshot, Verdict};
+use plan::{Forecast, Plan, Reader, Options, Report, Sheet, Snapshot, Verdict};
 use scenario::{Run, Scenario};
+use sim::diagnosis::recovery::Obstacle;
 use sim::health::Scope;
-use sim::store::StoreState;
+use sim::store::{Engine, StoreState};
 use sim::{Millis, Release, StoreId, TableId};
 use tests::console::type_line;
+use tests::operator;
 use tests::script::cluster_of;
-use view::Lang;
 
 /// Six TiKV and a TiFlash store. Regions 10 and 20 lose their majority without stores 1 and 2.
 const CLUSTER: &str = "\
@@ -49,7 +51,7 @@ fn a_store_that_is_being_taken_offline_is_kept_until_the_recovery_is_over() {
     let mut run =
         after(CLUSTER, Release::V8_5_7, &["pd-ctl store delete 6", "stop store 1,2", "wait 30s"]);
     let steps = recover(&mut run);
-    assert_eq!(steps[0], PlannedCommand::CancelDelete(StoreId(6)));
+    assert_eq!(steps[0], PlannedCommand::CancelDelete { store: StoreId(6), has_command: true });
     let state = run.worlds()[0].cluster.pd().stores()[&StoreId(6)].state;
     assert_eq!(state, StoreState::Up);
 }
@@ -111,7 +113,9 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::Show,
             PlannedCommand::AutoDetect,
             PlannedCommand::Show,
-            PlannedCommand::AddTikvStores { left: 2, wanted: 3 },
+            PlannedCommand::DescribeStores(vec![tikv()]),
+            PlannedCommand::ScaleOut,
+            Wait::UpCount(4).into(),
         ]
     );
 }
@@ -197,7 +201,7 @@ region 30 after test.t leader 3 voters 1 2 3";
 fn stores_are_added_where_too_few_are_left_for_the_replicas() {
     let mut run = after(SMALL, Release::V8_5_2, &["stop store 1,2", "wait 30s"]);
     let steps = recover(&mut run);
-    let add = PlannedCommand::AddTikvStores { left: 1, wanted: 3 };
+    let add = PlannedCommand::DescribeStores(vec![tikv(), tikv()]);
     assert!(steps.contains(&add), "{steps:?}");
     let table = Scope::Table(TableId(45));
     assert_eq!(run.worlds()[0].cluster.health_of(table), [], "{steps:?}");
@@ -233,7 +237,7 @@ fn no_command_gives_up_a_cluster_without_a_living_tikv_store() {
     let snapshot = snapshot(&mut run);
     let plan = Plan::of(&snapshot, None);
     assert_eq!(PlannedCommand::all(&snapshot, &plan, None), []);
-    assert!(Warning::all(&snapshot, &plan).contains(&Warning::NoTikvStore));
+    assert!(Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoTikvStore)));
 }
 
 #[test]
@@ -282,7 +286,7 @@ fn after_the_recovery_the_plan_says_what_is_left_to_do() {
         PlannedCommand::all(&snapshot, &plan, None),
         [PlannedCommand::CheckTable("test.t".to_owned())]
     );
-    let report = Report::of(&snapshot, &plan, &[], &[], Lang::En);
+    let report = Sheet::of(&Report::of(&snapshot, &Options::default()));
     let lines = report.sections.iter().flat_map(|section| &section.lines);
     let lines: Vec<&str> = lines.map(|line| line.text.as_str()).collect();
     assert!(lines.contains(&"The recovery has finished"), "{lines:#?}");
@@ -300,6 +304,10 @@ fn nothing_is_to_be_typed_where_pd_would_refuse_it_or_no_region_needs_it() {
     assert_eq!(PlannedCommand::all(&snapshot, &what_if, None), []);
     let answer = type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     assert!(answer.contains("store 2 is up and connected"), "{answer}");
+}
+
+fn tikv() -> NewStore {
+    NewStore { engine: Engine::TiKv, labels: BTreeMap::new() }
 }
 
 /// The cluster after these lines.
@@ -340,46 +348,7 @@ fn recover_without(run: &mut Run, failed: Option<&BTreeSet<StoreId>>) -> Vec<Pla
     let release = run.worlds()[0].release.expect("it runs a release");
     let forecast = Forecast::of(&before, &plan, release);
     let steps = PlannedCommand::all(&before, &plan, forecast.as_ref());
-    for step in &steps {
-        // The console has no TiUP.
-        if let PlannedCommand::StartStores { stores, .. } = step {
-            for store in stores {
-                type_line(run, &format!("start store {store}"));
-            }
-            type_line(run, "wait 30s");
-            continue;
-        }
-        if let PlannedCommand::AddTikvStores { left, wanted } = step {
-            for id in 100..100 + wanted - left {
-                type_line(run, &format!("add store {id} tikv"));
-            }
-            type_line(run, "wait 30s");
-            continue;
-        }
-        let command = step.command();
-        if *step == PlannedCommand::Show {
-            type_line(run, "wait until recovery finished for at most 5m");
-        }
-        let answer = type_line(run, &command);
-        let is_done = match step {
-            PlannedCommand::Show => answer.contains("Unsafe recovery Finished"),
-            PlannedCommand::SetTiflashReplica { .. } | PlannedCommand::RemoveTiflashReplicas(_) => {
-                answer.contains("Query OK")
-            }
-            // The simulation has no rows that could differ from an index.
-            PlannedCommand::CheckTable(_)
-            | PlannedCommand::ShowOperators
-            | PlannedCommand::AddTikvStores { .. }
-            | PlannedCommand::StartStores { .. } => true,
-            PlannedCommand::CancelDelete(_)
-            | PlannedCommand::RemoveFailedStores(_)
-            | PlannedCommand::AutoDetect => answer.starts_with("Success!"),
-        };
-        assert!(is_done, "{command}: {answer}");
-        if matches!(step, PlannedCommand::RemoveTiflashReplicas(_)) {
-            type_line(run, "wait 15m");
-        }
-    }
+    assert_eq!(operator::follow(run, &steps), Ok(()));
     type_line(run, "wait 15m");
     let after = snapshot(run);
     let plan = Plan::of(&after, None);

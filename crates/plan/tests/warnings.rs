@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use plan::commands::PlannedCommand;
 use plan::rehearsal::TiflashRepair;
 use plan::warning::Warning;
-use plan::{Forecast, Plan, Reader, Report, Snapshot, Verdict};
+use plan::{Forecast, Plan, Options, Reader, Report, Sheet, Snapshot, Verdict};
+use sim::diagnosis::recovery::Obstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{PeerId, RegionId, Release, StoreId, TableId};
-use text::Lang;
 
 /// Stores by their states and how many seconds ago PD last heard from them. A Region has voters on
 /// stores 1, 2 and 3, another one on 4.
@@ -66,7 +66,7 @@ fn a_store_that_pd_calls_offline_may_be_dead() {
 #[test]
 fn a_store_that_goes_offline_alive_is_not_given_up() {
     let offline = |silence| [("Offline", silence), ("Down", 9_000), ("Up", 0), ("Up", 0)];
-    let may_live = vec![Warning::OfflineNamed(vec![StoreId(1)])];
+    let may_live = vec![Warning::Obstacle(Obstacle::OfflineNamed(vec![StoreId(1)]))];
     assert_eq!(plan(&offline(9), Some(&[1, 2])), (may_live, Verdict::MajorityLost));
     assert_eq!(plan(&offline(90), Some(&[1, 2])), (vec![], Verdict::MajorityLost));
     for (silence, has_commands) in [(9, false), (90, true)] {
@@ -87,7 +87,7 @@ fn what_is_named_is_compared_with_what_pd_knows() {
     let not_named = vec![Warning::NotNamed(vec![StoreId(2)])];
     assert_eq!(plan(&two_down, Some(&[1])), (not_named, Verdict::NotEnoughData));
     // The only Region has the definitions of all tables, too.
-    let still_up = vec![Warning::MetadataLost, Warning::StillUp(vec![StoreId(3)])];
+    let still_up = vec![Warning::Obstacle(Obstacle::MetadataLost), Warning::Obstacle(Obstacle::StillUp(vec![StoreId(3)]))];
     assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, Verdict::MajorityLost));
     // A number that was mistyped must not look like good news.
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
@@ -129,7 +129,7 @@ fn an_old_release_has_no_recovery_to_recommend() {
             store.version = version.to_owned();
         }
         let plan = Plan::of(&snapshot, None);
-        let warns = Warning::all(&snapshot, &plan).contains(&Warning::NoRecovery);
+        let warns = Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoRecovery));
         assert_eq!(warns, !has_recovery, "{version}");
         assert_eq!(
             !PlannedCommand::all(&snapshot, &plan, None).is_empty(),
@@ -187,7 +187,7 @@ fn a_recovery_with_a_witness_is_not_promised() {
     assert_eq!((&plan.only_witnesses, &plan.emptied), (&region, &vec![]));
     assert_eq!(plan.outside_tables.emptied, 1, "its data is lost all the same");
     let warnings = Warning::all(&snapshot, &plan);
-    let expected = [Warning::MetadataLost, Warning::OnlyWitnesses(region.clone())];
+    let expected = [Warning::Obstacle(Obstacle::MetadataLost), Warning::Obstacle(Obstacle::OnlyWitnesses(region.clone()))];
     assert_eq!(warnings, expected);
     assert_eq!(PlannedCommand::all(&snapshot, &plan, None), []);
     assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);
@@ -275,7 +275,7 @@ fn a_recovery_without_a_simulation_says_so() {
     }
     let plan = Plan::of(&snapshot, None);
     assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);
-    let report = Report::of(&snapshot, &plan, &[], &[], Lang::En);
+    let report = Sheet::of(&Report::of(&snapshot, &Options::default()));
     let mut lines = report.sections.iter().flat_map(|section| &section.lines);
     assert!(lines.any(|line| line.text.contains("Not simulated: what `--auto-detect`")));
 }

@@ -1,0 +1,174 @@
+//! Random clusters, each with one injected fault or none.
+
+use scenario::Run;
+use sim::Release;
+use sim::diagnosis::Code;
+use sim::prng::Prng;
+
+use crate::console::type_line;
+use crate::script::cluster_of;
+
+const RELEASES: [Release; 8] = [
+    Release::V6_5_0,
+    Release::V6_5_10,
+    Release::V7_1_6,
+    Release::V7_5_7,
+    Release::V8_1_1,
+    Release::V8_5_2,
+    Release::V8_5_7,
+    Release::V8_5_8,
+];
+
+/// A cluster, and what happens to it.
+#[derive(Clone, Debug)]
+pub struct Case {
+    /// The seed, the release and the kind of fault.
+    pub name: String,
+    /// The codes of which one has to be reported. Empty if no fault was injected.
+    pub expected: &'static [Code],
+    /// The TiKV stores.
+    pub tikv: Vec<u64>,
+    /// The TiFlash stores.
+    pub tiflash: Vec<u64>,
+    /// The tables, each with the TiFlash replicas that it has at the start.
+    pub tables: Vec<(String, u64)>,
+    seed: u64,
+    release: Release,
+    setup: String,
+    lines: Vec<String>,
+}
+
+impl Case {
+    /// The case of a seed. A quarter of them have no fault.
+    pub fn of(seed: u64) -> Case {
+        let mut prng = Prng::new(seed);
+        let tikv: Vec<u64> = (1..=prng.between(3, 6)).collect();
+        let tiflash: Vec<u64> = (101..101 + prng.between(0, 2)).collect();
+        let table = |nth| (format!("db.t{nth}"), prng.between(0, tiflash.len() as u64));
+        let tables: Vec<(String, u64)> = (1..=2).map(table).collect();
+        let has_zones = prng.once_in(2);
+        let mut setup = Vec::new();
+        for id in &tikv {
+            let zone = if has_zones { format!(" zone z{}", id % 3) } else { String::new() };
+            // The last store may share its machine with the first.
+            let address = match *id == tikv.len() as u64 && prng.once_in(3) {
+                true => "10.0.0.1:20161".to_owned(),
+                false => format!("10.0.0.{id}:20160"),
+            };
+            setup.push(format!("store {id} tikv{zone} address {address}"));
+        }
+        setup.extend(tiflash.iter().map(|id| format!("store {id} tiflash address 10.0.0.{id}:3930")));
+        for (name, replicas) in &tables {
+            let tiflash = if *replicas > 0 { format!(" tiflash {replicas} available") } else { String::new() };
+            setup.push(format!("table {name}{tiflash} regions {}", prng.between(1, 3)));
+        }
+        let mut lines: Vec<String> = ["load all 1/s", "wait 12s", "load off"].map(str::to_owned).into();
+        lines.extend(has_zones.then(|| "pd-ctl config set location-labels zone".to_owned()));
+        let (release, setup) = (prng.one_of(&RELEASES), setup.join("\n"));
+        let mut case = Case { name: String::new(), expected: &[], tikv, tiflash, tables, seed, release, setup, lines };
+        let (kind, expected, lines) = match prng.once_in(4) {
+            true => case.routine(&mut prng),
+            false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones)).flatten().next().expect("it repeats"),
+        };
+        case.lines.extend(lines.split("; ").map(str::to_owned));
+        case.lines.push("wait 70s".to_owned());
+        Case { name: format!("seed {seed}, {release}, {kind}"), expected, ..case }
+    }
+
+    /// The cluster after the fault has settled.
+    pub fn run(&self) -> Run {
+        let worlds = [(Some(self.release), self.release.knobs())];
+        let run = Run::new(cluster_of("judge", &self.setup), &worlds, Some(self.seed));
+        let mut run = run.expect("the cluster is whole");
+        self.lines.iter().for_each(|line| drop(type_line(&mut run, line)));
+        run
+    }
+
+    /// Everyday work that leaves traces in the files, and no fault.
+    fn routine(&self, prng: &mut Prng) -> Injection {
+        let store = prng.one_of(&self.tikv);
+        let lines = match prng.between(0, 3) {
+            0 => format!("stop store {store}; wait 1m; start store {store}; wait 2m"),
+            1 => "add store 50 tikv; wait 5m".to_owned(),
+            2 => "pd-ctl member leader resign; wait 2m".to_owned(),
+            _ => "wait 1s".to_owned(),
+        };
+        ("no fault", &[], lines)
+    }
+
+    /// A random fault; `None` if the one that was drawn does not fit the cluster.
+    fn fault(&self, prng: &mut Prng, has_zones: bool) -> Option<Injection> {
+        let [a, b] = prng.some_of(&self.tikv, 2)[..] else { return None };
+        let spare = self.tikv.len() - 3;
+        let replicated = self.tables.iter().any(|(_, replicas)| *replicas > 0);
+        let down = prng.one_of(&["wait 30s", "wait 11m"]);
+        let lose = format!("stop store {a},{b}; lose disk of {a}; lose disk of {b}; wait 30s");
+        let recover = format!("pd-ctl unsafe remove-failed-stores {a},{b}");
+        let others: Vec<String> = self.tikv.iter().filter(|id| ![a, b].contains(id)).map(u64::to_string).collect();
+        let finish = "wait until recovery finished for at most 3m";
+        Some(match prng.between(0, 19) {
+            0 => ("a store stops", &[Code::StoreDown], format!("stop store {a}; {down}")),
+            1 => ("a store is lost", &[Code::StoreDown], format!("stop store {a}; lose disk of {a}; {down}")),
+            2 => ("two stores stop", &[Code::NoMajority, Code::StoreDown], format!("stop store {a},{b}; {down}")),
+            3 => ("two stores are lost", &[Code::NoMajority, Code::StoreDown], lose),
+            4 if replicated => ("TiFlash stops", &[Code::StoreDown], format!("stop store 101; {down}")),
+            5 if spare == 0 && !self.tiflash.is_empty() => {
+                ("too few stores", &[Code::StoreOffline], format!("pd-ctl store delete {a}"))
+            }
+            6 if has_zones && (1..3).contains(&spare) => {
+                let lines = "pd-ctl config set isolation-level zone; pd-ctl store delete 3; wait 2m";
+                ("a zone is scaled in", &[Code::StoreOffline], lines.to_owned())
+            }
+            7 if spare == 1 => {
+                let fills = self.tikv.iter().filter(|id| **id != a).map(|id| format!("fill disk of {id} to 100%"));
+                let fills = fills.take(prng.between(1, 3) as usize).collect::<Vec<_>>().join("; ");
+                ("a scale-in meets full disks", &[Code::DiskFull], format!("{fills}; wait 15s; pd-ctl store delete {a}"))
+            }
+            8 if spare > 0 => {
+                let lines = format!("pd-ctl config set replica-schedule-limit 0; pd-ctl store delete {a}");
+                ("a scale-in meets a limit", &[Code::LimitZero], lines)
+            }
+            9 => {
+                let limit = prng.one_of(&["leader", "region", "replica"]);
+                ("a limit is 0", &[Code::LimitZero], format!("pd-ctl config set {limit}-schedule-limit 0"))
+            }
+            10 => ("evict-leader", &[Code::EvictLeader], format!("pd-ctl scheduler add evict-leader-scheduler {a}")),
+            11 => ("a disk is full", &[Code::DiskFull], format!("fill disk of {a} to 97%")),
+            12 if !self.tiflash.is_empty() => {
+                let count = self.tiflash.len() + 1;
+                ("too many TiFlash replicas", &[Code::TiflashMissing], format!("ALTER TABLE db.t1 SET TIFLASH REPLICA {count}"))
+            }
+            13 if replicated && spare < 2 => {
+                // TiFlash gets writes that the surviving voters lack, as in tikv#18440.
+                let behind = format!("load all 1/s; wait 3s; delay {a},{b} {} 2s; wait 2s", others.join(","));
+                let lines = format!("{behind}; {lose}; load off; heal; {recover}; {finish}; {down}");
+                ("tikv#18440", &[Code::DeadLearner, Code::FewReplicas, Code::RecoveryHangs], lines)
+            }
+            14 if spare > 1 => {
+                let third = &others[0];
+                let lines = format!("{lose}; stop store {third}; wait 30s; {recover}; wait 1m");
+                ("a recovery misses a store", &[Code::RecoveryHangs], lines)
+            }
+            15 if spare < 2 => {
+                ("few stores after a recovery", &[Code::FewReplicas], format!("{lose}; {recover}; {finish}; wait 1m"))
+            }
+            16 if spare > 0 && self.release != Release::V8_5_7 => {
+                let erase = format!("pd-ctl store delete {a}; wait until store {a} is Tombstone for at most 10m");
+                let lines = format!("{erase}; pd-ctl store remove-tombstone; wait 1m; stop store {a}; wait 1m");
+                ("a lookup loop", &[Code::AddressLookup], lines)
+            }
+            17 => {
+                let lines = format!("cut {a} {b},{}; load all 1/s; wait 30s; load off; wait 11m", others.join(","));
+                ("a store is cut off", &[Code::DownPeer, Code::NetworkFault], lines)
+            }
+            18 => ("scheduling is halted", &[Code::SchedulingHalted], "pd-ctl config set halt-scheduling true".to_owned()),
+            19 if self.tables.iter().any(|(_, replicas)| *replicas == self.tiflash.len() as u64 && *replicas > 0) => {
+                ("TiFlash is scaled in", &[Code::StoreOffline], "pd-ctl store delete 101".to_owned())
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// The kind of a fault, the codes that name it, and its commands with `; ` between them.
+type Injection = (&'static str, &'static [Code], String);

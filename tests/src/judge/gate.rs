@@ -1,0 +1,95 @@
+//! Judges the answers of `diagnose --before` by running the command.
+
+use std::collections::BTreeSet;
+
+use plan::before::{Gate, Intent, Safety};
+use scenario::Run;
+use sim::StoreId;
+use sim::prng::Prng;
+use sim::store::StoreState;
+use view::Lang;
+
+use super::Score;
+use super::cases::Case;
+use super::truth::Service;
+use crate::console::type_line;
+use crate::operator::{self, cluster};
+
+/// Asks about a random command, runs it in the case's cluster, and compares.
+pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
+    let all = [case.tikv.clone(), case.tiflash.clone()].concat();
+    let store = StoreId(prng.one_of(&all));
+    let address = cluster(&run).store(store).expect("it is of the case").meta().address.clone();
+    let host = address.split(':').next().unwrap_or_default();
+    let (table, _) = prng.one_of(&case.tables);
+    let count = prng.between(1, 2);
+    let list = |ids: Vec<u64>| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
+    let stop = |line: String| (line.clone(), line, Goal::Nothing);
+    let (asked, typed, goal) = match prng.between(0, 6) {
+        0 => stop(format!("stop store {}", list(prng.some_of(&all, 2)))),
+        1 => stop(format!("tiup cluster stop prod -N {address}")),
+        // Service has to go on while a restart lasts, however long that is.
+        2 => (format!("restart store {store}"), format!("stop store {store}"), Goal::Nothing),
+        3 => {
+            let is_there = |it: &&sim::raftstore::Store| it.meta().address.starts_with(&format!("{host}:"));
+            let stores = cluster(&run).stores().filter(is_there).filter(|it| it.is_running()).map(|it| it.id().0);
+            (format!("restart host {host}"), format!("stop store {}", list(stores.collect())), Goal::Nothing)
+        }
+        4 => (format!("pd-ctl store delete {store}"), format!("pd-ctl store delete {store}"), Goal::Tombstone(store)),
+        5 => stop("pd-ctl store remove-tombstone".to_owned()),
+        _ => {
+            let line = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
+            (line.clone(), line, Goal::Tiflash(table))
+        }
+    };
+    let input = operator::read(&operator::files(&mut run));
+    let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
+    let gate = Gate::of(&input, &intent, true, Lang::En);
+    let before = Service::of(cluster(&run));
+    let is_refused = operator::enter(&mut run, &typed).is_err();
+    let harm = goal.harm(&mut run, &before, is_refused);
+    let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
+    match harm {
+        Some(harm) if gate.safety == Safety::Safe => score.violations.push(format!("{}, but {harm}", name())),
+        Some(_) => score.count("a harmful command is unsafe", gate.safety == Safety::Unsafe, name),
+        // In an outage, a command can make things worse without any change that clients notice.
+        None if is_refused || !before.is_whole => {}
+        None => score.count("a harmless command is safe", gate.safety == Safety::Safe, name),
+    }
+}
+
+/// What a command is meant to bring about.
+enum Goal {
+    Nothing,
+    Tombstone(StoreId),
+    Tiflash(String),
+}
+
+impl Goal {
+    /// The harm that the command has done; not reaching its goal is one.
+    fn harm(&self, run: &mut Run, before: &Service, is_refused: bool) -> Option<String> {
+        // The answer says that a setting would delay the command, and that is no harm.
+        if !matches!(self, Goal::Nothing) {
+            type_line(run, "pd-ctl config set halt-scheduling false");
+            type_line(run, "pd-ctl config set replica-schedule-limit 64");
+        }
+        let (wait, leaving) = match self {
+            Goal::Nothing => (None, None),
+            Goal::Tombstone(store) => (Some(format!("store {store} is Tombstone")), Some(*store)),
+            Goal::Tiflash(table) => (Some(format!("progress {table} at least 100")), None),
+        };
+        type_line(run, "wait 1m");
+        if let Some(wait) = wait.filter(|_| !is_refused) {
+            type_line(run, &format!("wait until {wait} for at most 10m"));
+            type_line(run, "wait 30s");
+        }
+        let cluster = cluster(run);
+        let is_missed = match self {
+            Goal::Nothing => false,
+            Goal::Tombstone(store) => cluster.pd().stores().get(store).is_some_and(|it| it.state != StoreState::Tombstone),
+            Goal::Tiflash(table) => cluster.tidb().table(table).is_some_and(|it| it.awaits_tiflash()),
+        };
+        let harm = before.harm(cluster, &BTreeSet::from_iter(leaving), false);
+        harm.or(is_missed.then(|| "it does not finish".to_owned()))
+    }
+}

@@ -1,0 +1,155 @@
+//! The simulation judges the diagnosis. It prints what an operator's tools would print, has that
+//! text alone diagnosed, types the advice into the same cluster, and checks each promise.
+//!
+//! The truth comes from reads, writes and the stores' own state ([`truth`]), never from the rules.
+
+pub mod cases;
+pub mod gate;
+pub mod truth;
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use plan::commands::PlannedCommand;
+use plan::findings::{Course, Cure, Finding};
+use plan::{Options, Report};
+use scenario::Run;
+use sim::diagnosis::{Code, Health};
+
+use self::truth::Service;
+use crate::console::type_line;
+use crate::operator::{self, cluster};
+
+/// A cure may uncover another fault, so the operator diagnoses again.
+const ROUNDS: usize = 3;
+
+/// How often each promise was kept, and everything that must never happen.
+#[derive(Debug, Default)]
+pub struct Score {
+    /// For each promise: how often it was kept, and the cases in which it was not.
+    pub rates: BTreeMap<&'static str, (usize, Vec<String>)>,
+    /// False all-clears, unannounced harm, and cures for healthy clusters.
+    pub violations: Vec<String>,
+}
+
+impl Score {
+    /// Notes whether a promise was kept in a case.
+    pub fn count(&mut self, promise: &'static str, is_kept: bool, case: impl FnOnce() -> String) {
+        let (kept, missed) = self.rates.entry(promise).or_default();
+        *kept += usize::from(is_kept);
+        missed.extend((!is_kept).then(case));
+    }
+
+    /// The share of the cases in which a promise was kept, in percent; 0 if it was never tried.
+    pub fn percent(&self, promise: &str) -> usize {
+        self.rates.get(promise).map_or(0, |(kept, missed)| 100 * kept / (kept + missed.len()))
+    }
+}
+
+impl fmt::Display for Score {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (promise, (kept, missed)) in &self.rates {
+            writeln!(f, "{promise}: {kept} of {}", kept + missed.len())?;
+            missed.iter().take(12).try_for_each(|case| writeln!(f, "    {case}"))?;
+        }
+        writeln!(f, "violations: {}", self.violations.len())?;
+        self.violations.iter().take(40).try_for_each(|case| writeln!(f, "    {case}"))
+    }
+}
+
+/// The verdict and the findings on what the tools print now.
+pub fn diagnose(run: &mut Run) -> (Health, Vec<Finding>) {
+    let input = operator::read(&operator::files(run));
+    let releases = plan::releases(&input).into_iter().take(1).collect();
+    let report = Report::of(&input, &Options { releases, ..Options::default() });
+    (report.health, report.findings)
+}
+
+/// The codes of findings, for a message.
+pub fn codes(findings: &[Finding]) -> Vec<&'static str> {
+    findings.iter().map(|finding| finding.code.name()).collect()
+}
+
+/// Diagnoses and cures until the cluster is sound. Returns how many rounds that took.
+///
+/// # Errors
+/// Why the advice did not heal it.
+pub fn treat(run: &mut Run, name: &str, score: &mut Score) -> Result<usize, String> {
+    let mut trouble = None;
+    for round in 1..=ROUNDS {
+        trouble = treat_once(run, name, score);
+        if trouble.is_none() {
+            return Ok(round);
+        }
+    }
+    Err(trouble.unwrap_or_default())
+}
+
+/// Follows one diagnosis, and checks the promises that hold at any moment: no cure for a sound
+/// cluster, and no harm that was not announced. Returns what is wrong afterwards.
+pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String> {
+    let before = Service::of(cluster(run));
+    let is_sound = truth::faults(cluster(run)).is_empty();
+    let (_, findings) = diagnose(run);
+    let mut cures: Vec<&Cure> = Vec::new();
+    for cure in findings.iter().filter_map(|finding| choose(run, finding)) {
+        // Two findings can have one cure, and one that gives up stores outdates the others.
+        let is_next = cures.iter().all(|it| it.steps != cure.steps && it.gives_up.is_empty());
+        cures.extend(is_next.then_some(cure));
+    }
+    let steps = || cures.iter().flat_map(|cure| &cure.steps);
+    let change = steps().find(|step| changes(step));
+    if is_sound {
+        score.violations.extend(change.map(|it| format!("{name}: {it:?} for a sound cluster")));
+        return None;
+    }
+    let errors = cures.iter().filter_map(|cure| operator::follow(run, &cure.steps).err());
+    let advice = format!("{:?} {:?}", codes(&findings), errors.collect::<Vec<_>>());
+    let faults = settle(run);
+    let announced = cures.iter().flat_map(|cure| &cure.gives_up).copied().collect();
+    let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas(_)));
+    let harm = before.harm(cluster(run), &announced, is_reset).filter(|_| change.is_some());
+    score.violations.extend(harm.map(|harm| format!("{name}: {harm} after {advice}")));
+    (!faults.is_empty()).then(|| format!("{advice} leave {faults:?}"))
+}
+
+/// Checks that a finding ends by itself if it says so.
+pub fn wait_out(run: &mut Run, findings: &[Finding], name: &str, score: &mut Score) {
+    let is_promised = |it: &&Finding| it.course == Course::ByItself && it.code < Code::OperatorRunning;
+    let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
+    if promised.is_empty() {
+        return;
+    }
+    settle(run);
+    let (_, later) = diagnose(run);
+    let left = later.iter().find(|finding| promised.contains(&finding.code));
+    score.count("a finding ends by itself if it says so", left.is_none(), || format!("{name}: {:?}", left.map(|it| it.code)));
+}
+
+/// The cure that an operator takes, who knows which disks are lost.
+fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
+    let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
+    let starts_lost = |step: &PlannedCommand| {
+        matches!(step, PlannedCommand::StartStores { stores, .. } if stores.iter().any(is_lost))
+    };
+    finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
+}
+
+/// Whether a step changes the cluster.
+fn changes(step: &PlannedCommand) -> bool {
+    use PlannedCommand::{CheckTable, Display, Save, ShowOperators};
+    step.until().is_none() && !matches!(step, Save(_) | Display | ShowOperators | CheckTable(_))
+}
+
+/// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.
+fn settle(run: &mut Run) -> Vec<String> {
+    let mut faults = Vec::new();
+    for pause in ["wait 70s", "wait 2m", "wait 12m"] {
+        type_line(run, pause);
+        faults = truth::faults(cluster(run));
+        if faults.is_empty() {
+            break;
+        }
+    }
+    faults
+}

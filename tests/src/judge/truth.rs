@@ -1,0 +1,114 @@
+//! How a simulated cluster really is, from reads and the stores' own state. Nothing here uses the
+//! rules of the diagnosis.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use scenario::{Condition, holds};
+use sim::clients::ReadFrom;
+use sim::disk::DiskUsage;
+use sim::fault::Fault;
+use sim::raftstore::Store;
+use sim::region::{Peer, PeerRole};
+use sim::store::{StoreState, StoreStatus};
+use sim::{Cluster, Halt, RegionId, StoreId};
+
+/// What a cluster does for its clients at one moment.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Service {
+    /// The rows of each table that can be read and written.
+    pub tables: BTreeMap<String, u64>,
+    /// The tables that TiFlash answers for.
+    pub on_tiflash: BTreeSet<String>,
+    /// Whether every Region can commit, also those with indexes and metadata.
+    pub is_whole: bool,
+    lost_writes: u64,
+    /// The stores that are given up, or that somebody is scaling in.
+    leaving: BTreeSet<StoreId>,
+}
+
+impl Service {
+    /// Reads every table from TiKV and from TiFlash.
+    pub fn of(cluster: &Cluster) -> Service {
+        let rows = |name: &str, from| cluster.count_rows(name, from)?.ok();
+        let tables = || cluster.tidb().tables();
+        let writable = tables().filter(|it| holds(&Condition::Writable(it.name.clone()), cluster));
+        let on_tiflash = tables().filter(|it| it.available && rows(&it.name, ReadFrom::TiFlash).is_some());
+        let records = cluster.pd().stores().values();
+        let leaving = records.filter(|it| it.state != StoreState::Up).map(|it| it.meta.id);
+        Service {
+            tables: writable.filter_map(|it| Some((it.name.clone(), rows(&it.name, ReadFrom::TiKv)?))).collect(),
+            on_tiflash: on_tiflash.map(|table| table.name.clone()).collect(),
+            is_whole: cluster.leaderless().next().is_none() && cluster.region_ids().all(|id| commits(cluster, id)),
+            lost_writes: cluster.client_stats().lost(),
+            leaving: cluster.given_up().chain(leaving).collect(),
+        }
+    }
+
+    /// What has become worse since, beyond giving up the `announced` stores, and the TiFlash
+    /// replicas if they are `reset`.
+    pub fn harm(&self, cluster: &Cluster, announced: &BTreeSet<StoreId>, reset: bool) -> Option<String> {
+        let now = Service::of(cluster);
+        let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
+        let shrunk = self.tables.iter().find(|(name, rows)| now.tables.get(*name) < Some(rows));
+        let unanswered = self.on_tiflash.difference(&now.on_tiflash).next().filter(|_| !reset);
+        let has_lost = now.lost_writes > self.lost_writes && announced.is_empty();
+        let harms = [
+            unannounced.map(|store| format!("store {store} is given up")),
+            shrunk.map(|(table, _)| format!("{table} has lost rows or is unavailable")),
+            unanswered.map(|table| format!("TiFlash no longer answers for {table}")),
+            has_lost.then(|| "acknowledged writes are lost".to_owned()),
+            (self.is_whole && !now.is_whole).then(|| "a Region is unavailable".to_owned()),
+        ];
+        harms.into_iter().flatten().next()
+    }
+}
+
+/// Everything that keeps a cluster from being sound.
+pub fn faults(cluster: &Cluster) -> Vec<String> {
+    let (pd, service) = (cluster.pd(), Service::of(cluster));
+    let mut faults = Vec::new();
+    let mut note = |is_fault: bool, what: &dyn Fn() -> String| faults.extend(is_fault.then(what));
+    note(!service.is_whole, &|| "a Region cannot commit".to_owned());
+    note(pd.recovery().stage().is_running(), &|| "a recovery runs".to_owned());
+    for table in cluster.tidb().tables() {
+        let (name, wants) = (&table.name, table.replica_count > 0);
+        note(!service.tables.contains_key(name), &|| format!("{name} is unavailable"));
+        let lacks = table.awaits_tiflash() || wants && !service.on_tiflash.contains(name);
+        note(lacks, &|| format!("{name} lacks TiFlash"));
+    }
+    note(!cluster.dead_peers().is_empty(), &|| format!("{:?}", cluster.dead_peers()[0]));
+    let is_short = |id: &RegionId| cluster.leader_of(*id).is_some_and(|leader| {
+        let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+        (voters.count() as u64) < pd.max_replicas()
+    });
+    note(cluster.region_ids().any(|id| is_short(&id)), &|| "a Region lacks voters".to_owned());
+    let is_behind = pd.regions().any(|it| !it.down_peers.is_empty() || !it.pending_peers.is_empty());
+    note(is_behind, &|| "a peer is behind".to_owned());
+    for record in pd.stores().values().filter(|record| record.state != StoreState::Tombstone) {
+        let (id, status) = (record.meta.id, record.status(cluster.now()));
+        let store = cluster.store(id).filter(|store| store.is_running());
+        note(status != StoreStatus::Up || store.is_none(), &|| format!("store {id} is out"));
+        let is_full = cluster.disk(id).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
+        note(is_full || pd.is_low_space(id), &|| format!("store {id} is full"));
+        let loops = |it: &Store| it.client().connections().any(|(_, to)| to.is_resolve_loop());
+        note(store.is_some_and(loops), &|| format!("store {id} looks up an address in vain"));
+        let bans = cluster.stores().any(|it| it.is_running() && it.client().blacklist().any(|to| to == id));
+        note(bans, &|| format!("store {id} is blacklisted"));
+    }
+    let config = pd.config();
+    let limits = [config.leader_schedule_limit, config.region_schedule_limit, config.replica_schedule_limit];
+    let is_held = limits.contains(&0) || pd.halt() == Halt::Halted || pd.evicting_since().is_some();
+    note(is_held, &|| "PD is held back".to_owned());
+    note(cluster.faults().iter().any(|it| matches!(it, Fault::Cut(_))), &|| "a link is cut".to_owned());
+    faults
+}
+
+/// Whether a Region has a regular leader, and most of its voters run and have disk space.
+fn commits(cluster: &Cluster, id: RegionId) -> bool {
+    let Some(leader) = cluster.leader_of(id).filter(|leader| leader.force_leader().is_none()) else {
+        return false;
+    };
+    let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+    let runs = |peer: &&Peer| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
+    voters.clone().count() < 2 * voters.filter(runs).count() && !cluster.refuses_writes_for_space(id)
+}

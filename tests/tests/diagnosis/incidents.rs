@@ -1,0 +1,80 @@
+//! Every incident of the library, at every step and in each of its releases.
+
+use scenario::{Run, library};
+use sim::diagnosis::{Code, Health};
+use tests::console::type_line;
+use tests::judge::{self, Score, truth};
+use tests::operator::cluster;
+
+/// For each incident, the finding that its last step shows in the release with the bug, and the
+/// incident that the finding names.
+const ENDINGS: [(&str, Code, &str); 16] = [
+    ("cache-masks-the-change", Code::AddressLookup, "tikv-17875"),
+    ("live-store-tombstone", Code::NoMajority, "live-store-tombstone"),
+    ("pd-10350", Code::StoreOffline, "pd-10350"),
+    ("pd-10924", Code::TiflashMissing, "pd-10924"),
+    ("pd-5044", Code::NoMajority, "pd-5044"),
+    ("pd-6107", Code::RecoveryHangs, "pd-6107"),
+    ("pd-9624", Code::DeadLearner, "tikv-18440"),
+    ("recovered-region-refused", Code::RegionRefused, "recovered-region-refused"),
+    ("tikv-12644", Code::RecoveryFailed, "tikv-12644"),
+    ("tikv-17875", Code::AddressLookup, "tikv-17875"),
+    ("tikv-18197", Code::RecoveryFailed, "tikv-18197"),
+    ("tikv-18440", Code::DeadLearner, "tikv-18440"),
+    ("tikv-18458", Code::DeadLearner, "tikv-18440"),
+    ("tikv-18872", Code::SnapshotCanceled, "tikv-18872"),
+    ("tikv-19980", Code::StoreBlacklisted, "tikv-19980"),
+    ("tikv-9590", Code::AddressLookup, "tikv-9590"),
+];
+
+/// The incident after so many of its steps.
+pub(super) fn played(id: &str, side: usize, steps: usize) -> Run {
+    let scenario = library::load(id).expect("it is in the library");
+    let release = scenario.releases.into_iter().nth(side).expect("it has two releases");
+    let mut run = Run::of_releases(scenario, &[release], None).expect("it is sound");
+    for _ in 0..steps {
+        run.start_next_step();
+        run.finish_script();
+    }
+    run
+}
+
+pub(super) fn steps(id: &str) -> usize {
+    library::load(id).expect("it is in the library").steps.iter().filter(|step| !step.optional).count()
+}
+
+#[test]
+fn each_incident_is_named_at_its_end_and_cured() {
+    assert_eq!(ENDINGS.len(), library::ids().count(), "a new incident needs a row");
+    let (mut score, mut wrong) = (Score::default(), Vec::new());
+    for (id, code, incident) in ENDINGS {
+        let mut run = played(id, 0, steps(id));
+        let (_, findings) = judge::diagnose(&mut run);
+        if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
+            wrong.push(format!("{id} is not named: {:?}", judge::codes(&findings)));
+        }
+        wrong.extend(judge::treat(&mut run, id, &mut score).err().map(|why| format!("{id}: {why}")));
+    }
+    assert!(wrong.is_empty() && score.violations.is_empty(), "{}\n{score}", wrong.join("\n"));
+}
+
+#[test]
+fn no_step_gets_a_false_all_clear_or_harmful_advice() {
+    let mut score = Score::default();
+    for (id, side) in library::ids().flat_map(|id| [(id, 0), (id, 1)]) {
+        // The other test has the last step of the release with the bug.
+        for step in 1..steps(id) + side {
+            let (name, mut run) = (format!("{id}, side {side}, step {step}"), played(id, side, step));
+            if judge::diagnose(&mut run).0 != Health::Healthy {
+                judge::treat_once(&mut run, &name, &mut score);
+            } else if !truth::faults(cluster(&run)).is_empty() {
+                // The files cannot show a fault before PD has noticed it, or a log has it.
+                type_line(&mut run, "wait 12m");
+                let faults = truth::faults(cluster(&run));
+                let is_false = !faults.is_empty() && judge::diagnose(&mut run).0 == Health::Healthy;
+                score.violations.extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));
+            }
+        }
+    }
+    assert!(score.violations.is_empty(), "{score}");
+}

@@ -1,0 +1,54 @@
+//! Random clusters with a fault or none. `cargo xtask judge` runs many more seeds.
+
+use sim::diagnosis::{Code, Health};
+use sim::prng::Prng;
+use tests::judge::cases::Case;
+use tests::judge::{self, Score, gate, truth};
+use tests::operator::cluster;
+
+/// The promises that have to be kept in 95 % of the cases.
+const PROMISES: [&str; 4] =
+    ["a healthy cluster is healthy", "a harmless command is safe", "the fault is named", "its cure heals"];
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn the_simulation_judges_the_diagnosis() {
+    let setting = |name, default: u64| std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"));
+    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 60));
+    let mut score = Score::default();
+    (from..from + seeds).for_each(|seed| judge_seed(seed, &mut score));
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    for promise in PROMISES {
+        assert!(score.percent(promise) >= 95, "{promise}\n{score}");
+    }
+}
+
+fn judge_seed(seed: u64, score: &mut Score) {
+    let case = Case::of(seed);
+    let (name, mut run) = (&case.name, case.run());
+    let faults = truth::faults(cluster(&run));
+    let (health, findings) = judge::diagnose(&mut run);
+    let found = || format!("{name}: {health:?} {:?}", judge::codes(&findings));
+    if faults.is_empty() {
+        score.count(PROMISES[0], health == Health::Healthy, found);
+    } else if health == Health::Healthy {
+        score.violations.push(format!("{name}: healthy despite {faults:?}"));
+    } else if !case.expected.is_empty() {
+        score.count(PROMISES[2], findings.iter().any(|it| case.expected.contains(&it.code)), found);
+    }
+    let is_lost = findings.iter().any(|it| it.code == Code::NoMajority && it.cures.iter().all(|cure| cure.gives_up.is_empty()))
+        && cluster(&run).stores().any(|store| store.has_lost_disk());
+    let rounds = judge::treat(&mut run, name, score);
+    // Where the definitions of all tables are lost with their disks, only a backup helps.
+    if !faults.is_empty() && !is_lost {
+        score.count(PROMISES[3], rounds.is_ok(), || format!("{name}: {rounds:?}"));
+        score.count("the first diagnosis is enough", rounds == Ok(1), || name.clone());
+    }
+    let mut prng = Prng::new(!seed);
+    let mut again = case.run();
+    match prng.once_in(8) {
+        true => judge::wait_out(&mut again, &findings, name, score),
+        false => gate::check(&case, again, &mut prng, score),
+    }
+}
