@@ -3,7 +3,8 @@
 //! Everything that may take the page a moment is waited for; what never comes is an error that
 //! says what was missing.
 
-use std::{cell::RefCell, env, fmt::Display, fs, path::PathBuf, thread, time::Duration};
+use std::fmt::{self, Display};
+use std::{cell::RefCell, env, error::Error, fs, path::PathBuf, thread, time::Duration};
 
 use anyhow::{Context, Result, bail};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
@@ -21,8 +22,8 @@ const PATIENCE: Duration = Duration::from_secs(20);
 /// How often one looks meanwhile.
 const GLANCE: Duration = Duration::from_millis(50);
 
-/// How often an element is found anew that the page has made anew meanwhile.
-const RENEWALS: usize = 5;
+/// The driver's errors for an element that has left the page.
+const STALE: [&str; 2] = ["stale element reference", "no such element"];
 
 /// Below this width, in CSS pixels, a page is on a phone.
 const PHONE: u32 = 600;
@@ -40,7 +41,21 @@ pub struct Element<'a> {
     id: RefCell<ElementId>,
     /// How it was found, and as which: the page may have made it anew since.
     found: (String, usize),
+    /// How long its replacement is waited for.
+    patience: Duration,
 }
+
+/// An element left the page between finding and using it, and none has taken its place.
+#[derive(Debug)]
+struct Gone(String);
+
+impl Display for Gone {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} is gone", self.0)
+    }
+}
+
+impl Error for Gone {}
 
 impl Browser {
     /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still.
@@ -90,7 +105,7 @@ impl Browser {
             found = self.find_all(selector)?;
             Ok(!found.is_empty())
         })?;
-        Ok(found.swap_remove(0))
+        Ok(Element { patience: PATIENCE, ..found.swap_remove(0) })
     }
 
     /// The first element whose `data-testid` is `id`, as soon as there is one.
@@ -107,6 +122,7 @@ impl Browser {
             engine,
             id: RefCell::new(id),
             found: (selector.to_string(), at),
+            patience: 5 * GLANCE,
         });
         Ok(elements.collect())
     }
@@ -190,19 +206,19 @@ impl Browser {
         self.wait_longer(PATIENCE, what, holds)
     }
 
-    /// The same, for what takes its time.
+    /// The same, with a patience of its own. An element that is gone counts as "not yet".
     pub fn wait_longer(
         &self,
         patience: Duration,
         what: impl Display,
         mut holds: impl FnMut() -> Result<bool>,
     ) -> Result<()> {
-        let glances = patience.as_millis() / GLANCE.as_millis();
-        for _ in 0..glances {
-            if holds()? {
-                return Ok(());
+        for _ in 0..glances(patience) {
+            match holds() {
+                Ok(true) => return Ok(()),
+                Err(error) if !error.is::<Gone>() => return Err(error),
+                Ok(false) | Err(_) => thread::sleep(GLANCE),
             }
-            thread::sleep(GLANCE);
         }
         bail!("there was never {what}");
     }
@@ -328,19 +344,21 @@ impl Browser {
 }
 
 impl Element<'_> {
-    /// Does `action` with the element, or with the one in its place where the page has made that
-    /// anew.
+    /// Does `action` with the element. If the page has removed it, waits for its replacement: a
+    /// part can be absent for many frames, for example while a run is replayed.
     fn with<T>(&self, action: impl Fn(&Session, &ElementId) -> Result<T>) -> Result<T> {
-        for _ in 0..RENEWALS {
+        let (selector, at) = &self.found;
+        for _ in 0..glances(self.patience) {
             match action(self.session, &self.id.borrow()) {
-                Err(error) if error.to_string().starts_with("stale element reference") => {}
+                Err(error) if STALE.iter().any(|kind| error.to_string().starts_with(kind)) => {}
                 answer => return answer,
             }
-            let (selector, at) = &self.found;
-            let anew = self.session.elements(selector)?.into_iter().nth(*at);
-            *self.id.borrow_mut() = anew.with_context(|| format!("{selector} is gone"))?;
+            match self.session.elements(selector)?.into_iter().nth(*at) {
+                Some(replacement) => *self.id.borrow_mut() = replacement,
+                None => thread::sleep(GLANCE),
+            }
         }
-        action(self.session, &self.id.borrow())
+        Err(Gone(selector.clone()).into())
     }
 
     /// Clicks its middle, scrolling there first. Errors where something lies above it.
@@ -386,6 +404,10 @@ impl Element<'_> {
     pub fn property(&self, name: &str) -> Result<Value> {
         self.with(|session, id| session.get_of(id, &format!("property/{name}")))
     }
+}
+
+fn glances(patience: Duration) -> u128 {
+    patience.as_millis() / GLANCE.as_millis()
 }
 
 fn text(value: Value) -> Result<String> {
