@@ -362,7 +362,7 @@ view-picture = Picture
 view-heat = Heatmap
 view-table = Table
 heat-keys = Regions by their most severe state. Use the arrow keys to select, Enter to zoom in, 0 to show all
-legend-all = Explain
+legend-all = Legend
 
 ## Sharing
 

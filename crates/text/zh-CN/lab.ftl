@@ -359,7 +359,7 @@ view-picture = 图示
 view-heat = 热力图
 view-table = 表格
 heat-keys = 按最严重状态着色的 Region。方向键选择，Enter 放大，0 显示全部
-legend-all = 图例说明
+legend-all = 图例
 
 ## Sharing
 
