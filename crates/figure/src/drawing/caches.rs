@@ -103,7 +103,7 @@ fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
         return group("", [name(&id), state]);
     }
     let host = entry.address.rsplit_once(':').map_or(&*entry.address, |(host, _)| host);
-    let label = match 9.0 * em < area.width {
+    let label = match 8.4 * em < area.width {
         true => pen.fit(&[&format!("{id} → {host}")], area.width - 2.2 * em),
         false => id,
     };

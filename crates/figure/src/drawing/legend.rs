@@ -27,7 +27,11 @@ pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
     // A healthy cluster is where newcomers begin, and its legend has room.
     let marks = marks_in(pictures);
     if marks.last() == Some(&Mark::Learner) && pictures.len() == 1 {
-        let card = framed(path("p-ring p-dim", "M-8-11H8V11H-8z".into()));
+        // An empty box would look like a missing glyph, so the card has its switch.
+        let outline = "M-6-11H6q4 0 4 4V7q0 4-4 4H-6q-4 0-4-4V-7q0-4 4-4z";
+        let switch = "M-3-7H3a3 3 0 0 1 0 6H-3a3 3 0 0 1 0-6z";
+        let parts = [path("p-ring p-dim", outline.into()), path("p-mark p-ink", switch.into())];
+        let card = framed(group("", parts));
         items.insert(0, item(card, ["legend-store", "legend-store-means"]));
     }
     items.extend(marks.into_iter().map(|mark| item(icon(mark), words::mark(mark))));

@@ -24,7 +24,8 @@ impl Size {
     fn font(self) -> f64 {
         let (width, height) = self.drawn();
         let by_width = (width / 43.0).max((width / 29.0).min(13.0));
-        by_width.min(height / 31.5).clamp(11.0, 24.0).round()
+        // Rounding up would leave too little height for the whole address caches.
+        by_width.round().min((height / 31.1).floor()).clamp(11.0, 24.0)
     }
 
     /// The width of the names left of the stores.
