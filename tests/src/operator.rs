@@ -22,7 +22,10 @@ const ANSWERS: [(&str, &str); 10] = [
     ("operator.json", "pd-ctl operator show"),
     ("recovery.json", "pd-ctl unsafe remove-failed-stores show"),
     ("tiflash_replica.txt", "SELECT * FROM information_schema.tiflash_replica"),
-    ("names.txt", "SELECT TABLE_ID, DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status"),
+    (
+        "names.txt",
+        "SELECT TABLE_ID, DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status",
+    ),
 ];
 
 /// The logs are cut to the lines of so many events, as `tail` would cut them.
@@ -71,7 +74,8 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
     for step in steps {
         let mut line = step.command().replace("NEW_HOST_", &hosts);
         for store in cluster(run).stores() {
-            let (name, address) = (format!("ADDRESS_OF_STORE_{}", store.id()), &store.meta().address);
+            let (name, address) =
+                (format!("ADDRESS_OF_STORE_{}", store.id()), &store.meta().address);
             line = replace_word(&line, &name, address);
         }
         match (step, step.until()) {
@@ -128,6 +132,7 @@ fn wait(run: &mut Run, query: &str, until: Until) -> Result<(), String> {
 /// `ADDRESS_OF_STORE_1` is also the beginning of `ADDRESS_OF_STORE_10`.
 fn replace_word(line: &str, name: &str, with: &str) -> String {
     let replaced = |word: &str| if word == name { with.to_owned() } else { word.to_owned() };
-    let words = line.split(' ').map(|word| word.split(',').map(replaced).collect::<Vec<_>>().join(","));
+    let words =
+        line.split(' ').map(|word| word.split(',').map(replaced).collect::<Vec<_>>().join(","));
     words.collect::<Vec<_>>().join(" ")
 }

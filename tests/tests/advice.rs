@@ -128,8 +128,10 @@ fn check_recovery(cluster: &Cluster, stores: &[StoreId], auto_detect: bool, name
         assert_eq!(records.keys().find(waits), None, "{name}: PD would wait for its report");
     } else {
         // A Tombstone has to be named only if Regions have members there.
-        let has_members = |id: &StoreId| cluster.dead_peers().iter().any(|(_, peer, _)| peer.store == *id);
-        let is_needed = |id: &&StoreId| records[*id].state != StoreState::Tombstone || has_members(id);
+        let has_members =
+            |id: &StoreId| cluster.dead_peers().iter().any(|(_, peer, _)| peer.store == *id);
+        let is_needed =
+            |id: &&StoreId| records[*id].state != StoreState::Tombstone || has_members(id);
         let unnamed = records.keys().filter(is_needed).find(|id| !runs(id) && !stores.contains(id));
         assert_eq!((unnamed, stores.iter().find(|id| runs(id))), (None, None), "{name}");
     }

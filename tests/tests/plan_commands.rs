@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use plan::commands::{NewStore, PlannedCommand};
 use plan::waits::Wait;
 use plan::warning::Warning;
-use plan::{Forecast, Plan, Reader, Options, Report, Sheet, Snapshot, Verdict};
+use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot, Verdict};
 use scenario::{Run, Scenario};
 use sim::diagnosis::recovery::Obstacle;
 use sim::health::Scope;

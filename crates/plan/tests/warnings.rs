@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use plan::commands::PlannedCommand;
 use plan::rehearsal::TiflashRepair;
 use plan::warning::Warning;
-use plan::{Forecast, Plan, Options, Reader, Report, Sheet, Snapshot, Verdict};
+use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot, Verdict};
 use sim::diagnosis::recovery::Obstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
@@ -87,7 +87,10 @@ fn what_is_named_is_compared_with_what_pd_knows() {
     let not_named = vec![Warning::NotNamed(vec![StoreId(2)])];
     assert_eq!(plan(&two_down, Some(&[1])), (not_named, Verdict::NotEnoughData));
     // The only Region has the definitions of all tables, too.
-    let still_up = vec![Warning::Obstacle(Obstacle::MetadataLost), Warning::Obstacle(Obstacle::StillUp(vec![StoreId(3)]))];
+    let still_up = vec![
+        Warning::Obstacle(Obstacle::MetadataLost),
+        Warning::Obstacle(Obstacle::StillUp(vec![StoreId(3)])),
+    ];
     assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, Verdict::MajorityLost));
     // A number that was mistyped must not look like good news.
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
@@ -129,7 +132,8 @@ fn an_old_release_has_no_recovery_to_recommend() {
             store.version = version.to_owned();
         }
         let plan = Plan::of(&snapshot, None);
-        let warns = Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoRecovery));
+        let warns =
+            Warning::all(&snapshot, &plan).contains(&Warning::Obstacle(Obstacle::NoRecovery));
         assert_eq!(warns, !has_recovery, "{version}");
         assert_eq!(
             !PlannedCommand::all(&snapshot, &plan, None).is_empty(),
@@ -187,7 +191,10 @@ fn a_recovery_with_a_witness_is_not_promised() {
     assert_eq!((&plan.only_witnesses, &plan.emptied), (&region, &vec![]));
     assert_eq!(plan.outside_tables.emptied, 1, "its data is lost all the same");
     let warnings = Warning::all(&snapshot, &plan);
-    let expected = [Warning::Obstacle(Obstacle::MetadataLost), Warning::Obstacle(Obstacle::OnlyWitnesses(region.clone()))];
+    let expected = [
+        Warning::Obstacle(Obstacle::MetadataLost),
+        Warning::Obstacle(Obstacle::OnlyWitnesses(region.clone())),
+    ];
     assert_eq!(warnings, expected);
     assert_eq!(PlannedCommand::all(&snapshot, &plan, None), []);
     assert_eq!(Forecast::of(&snapshot, &plan, Release::V8_5_7), None);

@@ -57,18 +57,38 @@ impl Case {
             };
             setup.push(format!("store {id} tikv{zone} address {address}"));
         }
-        setup.extend(tiflash.iter().map(|id| format!("store {id} tiflash address 10.0.0.{id}:3930")));
+        setup.extend(
+            tiflash.iter().map(|id| format!("store {id} tiflash address 10.0.0.{id}:3930")),
+        );
         for (name, replicas) in &tables {
-            let tiflash = if *replicas > 0 { format!(" tiflash {replicas} available") } else { String::new() };
+            let tiflash = if *replicas > 0 {
+                format!(" tiflash {replicas} available")
+            } else {
+                String::new()
+            };
             setup.push(format!("table {name}{tiflash} regions {}", prng.between(1, 3)));
         }
-        let mut lines: Vec<String> = ["load all 1/s", "wait 12s", "load off"].map(str::to_owned).into();
+        let mut lines: Vec<String> =
+            ["load all 1/s", "wait 12s", "load off"].map(str::to_owned).into();
         lines.extend(has_zones.then(|| "pd-ctl config set location-labels zone".to_owned()));
         let (release, setup) = (prng.one_of(&RELEASES), setup.join("\n"));
-        let mut case = Case { name: String::new(), expected: &[], tikv, tiflash, tables, seed, release, setup, lines };
+        let mut case = Case {
+            name: String::new(),
+            expected: &[],
+            tikv,
+            tiflash,
+            tables,
+            seed,
+            release,
+            setup,
+            lines,
+        };
         let (kind, expected, lines) = match prng.once_in(4) {
             true => case.routine(&mut prng),
-            false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones)).flatten().next().expect("it repeats"),
+            false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones))
+                .flatten()
+                .next()
+                .expect("it repeats"),
         };
         case.lines.extend(lines.split("; ").map(str::to_owned));
         case.lines.push("wait 70s".to_owned());
@@ -104,44 +124,81 @@ impl Case {
         let down = prng.one_of(&["wait 30s", "wait 11m"]);
         let lose = format!("stop store {a},{b}; lose disk of {a}; lose disk of {b}; wait 30s");
         let recover = format!("pd-ctl unsafe remove-failed-stores {a},{b}");
-        let others: Vec<String> = self.tikv.iter().filter(|id| ![a, b].contains(id)).map(u64::to_string).collect();
+        let others: Vec<String> =
+            self.tikv.iter().filter(|id| ![a, b].contains(id)).map(u64::to_string).collect();
         let finish = "wait until recovery finished for at most 3m";
         Some(match prng.between(0, 19) {
             0 => ("a store stops", &[Code::StoreDown], format!("stop store {a}; {down}")),
-            1 => ("a store is lost", &[Code::StoreDown], format!("stop store {a}; lose disk of {a}; {down}")),
-            2 => ("two stores stop", &[Code::NoMajority, Code::StoreDown], format!("stop store {a},{b}; {down}")),
+            1 => (
+                "a store is lost",
+                &[Code::StoreDown],
+                format!("stop store {a}; lose disk of {a}; {down}"),
+            ),
+            2 => (
+                "two stores stop",
+                &[Code::NoMajority, Code::StoreDown],
+                format!("stop store {a},{b}; {down}"),
+            ),
             3 => ("two stores are lost", &[Code::NoMajority, Code::StoreDown], lose),
-            4 if replicated => ("TiFlash stops", &[Code::StoreDown], format!("stop store 101; {down}")),
+            4 if replicated => {
+                ("TiFlash stops", &[Code::StoreDown], format!("stop store 101; {down}"))
+            }
             5 if spare == 0 && !self.tiflash.is_empty() => {
                 ("too few stores", &[Code::StoreOffline], format!("pd-ctl store delete {a}"))
             }
             6 if has_zones && (1..3).contains(&spare) => {
-                let lines = "pd-ctl config set isolation-level zone; pd-ctl store delete 3; wait 2m";
+                let lines =
+                    "pd-ctl config set isolation-level zone; pd-ctl store delete 3; wait 2m";
                 ("a zone is scaled in", &[Code::StoreOffline], lines.to_owned())
             }
             7 if spare == 1 => {
-                let fills = self.tikv.iter().filter(|id| **id != a).map(|id| format!("fill disk of {id} to 100%"));
+                let fills = self
+                    .tikv
+                    .iter()
+                    .filter(|id| **id != a)
+                    .map(|id| format!("fill disk of {id} to 100%"));
                 let fills = fills.take(prng.between(1, 3) as usize).collect::<Vec<_>>().join("; ");
-                ("a scale-in meets full disks", &[Code::DiskFull], format!("{fills}; wait 15s; pd-ctl store delete {a}"))
+                (
+                    "a scale-in meets full disks",
+                    &[Code::DiskFull],
+                    format!("{fills}; wait 15s; pd-ctl store delete {a}"),
+                )
             }
             8 if spare > 0 => {
-                let lines = format!("pd-ctl config set replica-schedule-limit 0; pd-ctl store delete {a}");
+                let lines =
+                    format!("pd-ctl config set replica-schedule-limit 0; pd-ctl store delete {a}");
                 ("a scale-in meets a limit", &[Code::LimitZero], lines)
             }
             9 => {
                 let limit = prng.one_of(&["leader", "region", "replica"]);
-                ("a limit is 0", &[Code::LimitZero], format!("pd-ctl config set {limit}-schedule-limit 0"))
+                (
+                    "a limit is 0",
+                    &[Code::LimitZero],
+                    format!("pd-ctl config set {limit}-schedule-limit 0"),
+                )
             }
-            10 => ("evict-leader", &[Code::EvictLeader], format!("pd-ctl scheduler add evict-leader-scheduler {a}")),
+            10 => (
+                "evict-leader",
+                &[Code::EvictLeader],
+                format!("pd-ctl scheduler add evict-leader-scheduler {a}"),
+            ),
             11 => ("a disk is full", &[Code::DiskFull], format!("fill disk of {a} to 97%")),
             12 if !self.tiflash.is_empty() => {
                 let count = self.tiflash.len() + 1;
-                ("too many TiFlash replicas", &[Code::TiflashMissing], format!("ALTER TABLE db.t1 SET TIFLASH REPLICA {count}"))
+                (
+                    "too many TiFlash replicas",
+                    &[Code::TiflashMissing],
+                    format!("ALTER TABLE db.t1 SET TIFLASH REPLICA {count}"),
+                )
             }
             13 if replicated && spare < 2 => {
                 // TiFlash gets writes that the surviving voters lack, as in tikv#18440.
-                let behind = format!("load all 1/s; wait 3s; delay {a},{b} {} 2s; wait 2s", others.join(","));
-                let lines = format!("{behind}; {lose}; load off; heal; {recover}; {finish}; {down}");
+                let behind = format!(
+                    "load all 1/s; wait 3s; delay {a},{b} {} 2s; wait 2s",
+                    others.join(",")
+                );
+                let lines =
+                    format!("{behind}; {lose}; load off; heal; {recover}; {finish}; {down}");
                 ("tikv#18440", &[Code::DeadLearner, Code::FewReplicas, Code::RecoveryHangs], lines)
             }
             14 if spare > 1 => {
@@ -149,21 +206,42 @@ impl Case {
                 let lines = format!("{lose}; stop store {third}; wait 30s; {recover}; wait 1m");
                 ("a recovery misses a store", &[Code::RecoveryHangs], lines)
             }
-            15 if spare < 2 => {
-                ("few stores after a recovery", &[Code::FewReplicas], format!("{lose}; {recover}; {finish}; wait 1m"))
-            }
+            15 if spare < 2 => (
+                "few stores after a recovery",
+                &[Code::FewReplicas],
+                format!("{lose}; {recover}; {finish}; wait 1m"),
+            ),
             16 if spare > 0 && self.release != Release::V8_5_7 => {
-                let erase = format!("pd-ctl store delete {a}; wait until store {a} is Tombstone for at most 10m");
-                let lines = format!("{erase}; pd-ctl store remove-tombstone; wait 1m; stop store {a}; wait 1m");
+                let erase = format!(
+                    "pd-ctl store delete {a}; wait until store {a} is Tombstone for at most 10m"
+                );
+                let lines = format!(
+                    "{erase}; pd-ctl store remove-tombstone; wait 1m; stop store {a}; wait 1m"
+                );
                 ("a lookup loop", &[Code::AddressLookup], lines)
             }
             17 => {
-                let lines = format!("cut {a} {b},{}; load all 1/s; wait 30s; load off; wait 11m", others.join(","));
+                let lines = format!(
+                    "cut {a} {b},{}; load all 1/s; wait 30s; load off; wait 11m",
+                    others.join(",")
+                );
                 ("a store is cut off", &[Code::DownPeer, Code::NetworkFault], lines)
             }
-            18 => ("scheduling is halted", &[Code::SchedulingHalted], "pd-ctl config set halt-scheduling true".to_owned()),
-            19 if self.tables.iter().any(|(_, replicas)| *replicas == self.tiflash.len() as u64 && *replicas > 0) => {
-                ("TiFlash is scaled in", &[Code::StoreOffline], "pd-ctl store delete 101".to_owned())
+            18 => (
+                "scheduling is halted",
+                &[Code::SchedulingHalted],
+                "pd-ctl config set halt-scheduling true".to_owned(),
+            ),
+            19 if self
+                .tables
+                .iter()
+                .any(|(_, replicas)| *replicas == self.tiflash.len() as u64 && *replicas > 0) =>
+            {
+                (
+                    "TiFlash is scaled in",
+                    &[Code::StoreOffline],
+                    "pd-ctl store delete 101".to_owned(),
+                )
             }
             _ => return None,
         })

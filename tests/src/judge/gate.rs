@@ -31,11 +31,24 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         // Service has to go on while a restart lasts, however long that is.
         2 => (format!("restart store {store}"), format!("stop store {store}"), Goal::Nothing),
         3 => {
-            let is_there = |it: &&sim::raftstore::Store| it.meta().address.starts_with(&format!("{host}:"));
-            let stores = cluster(&run).stores().filter(is_there).filter(|it| it.is_running()).map(|it| it.id().0);
-            (format!("restart host {host}"), format!("stop store {}", list(stores.collect())), Goal::Nothing)
+            let is_there =
+                |it: &&sim::raftstore::Store| it.meta().address.starts_with(&format!("{host}:"));
+            let stores = cluster(&run)
+                .stores()
+                .filter(is_there)
+                .filter(|it| it.is_running())
+                .map(|it| it.id().0);
+            (
+                format!("restart host {host}"),
+                format!("stop store {}", list(stores.collect())),
+                Goal::Nothing,
+            )
         }
-        4 => (format!("pd-ctl store delete {store}"), format!("pd-ctl store delete {store}"), Goal::Tombstone(store)),
+        4 => (
+            format!("pd-ctl store delete {store}"),
+            format!("pd-ctl store delete {store}"),
+            Goal::Tombstone(store),
+        ),
         5 => stop("pd-ctl store remove-tombstone".to_owned()),
         _ => {
             let line = format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}");
@@ -50,7 +63,9 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let harm = goal.harm(&mut run, &before, is_refused);
     let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
     match harm {
-        Some(harm) if gate.safety == Safety::Safe => score.violations.push(format!("{}, but {harm}", name())),
+        Some(harm) if gate.safety == Safety::Safe => {
+            score.violations.push(format!("{}, but {harm}", name()))
+        }
         Some(_) => score.count("a harmful command is unsafe", gate.safety == Safety::Unsafe, name),
         // In an outage, a command can make things worse without any change that clients notice.
         None if is_refused || !before.is_whole => {}
@@ -86,8 +101,12 @@ impl Goal {
         let cluster = cluster(run);
         let is_missed = match self {
             Goal::Nothing => false,
-            Goal::Tombstone(store) => cluster.pd().stores().get(store).is_some_and(|it| it.state != StoreState::Tombstone),
-            Goal::Tiflash(table) => cluster.tidb().table(table).is_some_and(|it| it.awaits_tiflash()),
+            Goal::Tombstone(store) => {
+                cluster.pd().stores().get(store).is_some_and(|it| it.state != StoreState::Tombstone)
+            }
+            Goal::Tiflash(table) => {
+                cluster.tidb().table(table).is_some_and(|it| it.awaits_tiflash())
+            }
         };
         let harm = before.harm(cluster, &BTreeSet::from_iter(leaving), false);
         harm.or(is_missed.then(|| "it does not finish".to_owned()))

@@ -115,7 +115,8 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
 
 /// Checks that a finding ends by itself if it says so.
 pub fn wait_out(run: &mut Run, findings: &[Finding], name: &str, score: &mut Score) {
-    let is_promised = |it: &&Finding| it.course == Course::ByItself && it.code < Code::OperatorRunning;
+    let is_promised =
+        |it: &&Finding| it.course == Course::ByItself && it.code < Code::OperatorRunning;
     let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
     if promised.is_empty() {
         return;
@@ -123,15 +124,15 @@ pub fn wait_out(run: &mut Run, findings: &[Finding], name: &str, score: &mut Sco
     settle(run);
     let (_, later) = diagnose(run);
     let left = later.iter().find(|finding| promised.contains(&finding.code));
-    score.count("a finding ends by itself if it says so", left.is_none(), || format!("{name}: {:?}", left.map(|it| it.code)));
+    score.count("a finding ends by itself if it says so", left.is_none(), || {
+        format!("{name}: {:?}", left.map(|it| it.code))
+    });
 }
 
 /// The cure that an operator takes, who knows which disks are lost.
 fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
-    let starts_lost = |step: &PlannedCommand| {
-        matches!(step, PlannedCommand::StartStores { stores, .. } if stores.iter().any(is_lost))
-    };
+    let starts_lost = |step: &PlannedCommand| matches!(step, PlannedCommand::StartStores { stores, .. } if stores.iter().any(is_lost));
     finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
 }
 

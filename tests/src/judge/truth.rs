@@ -32,13 +32,17 @@ impl Service {
         let rows = |name: &str, from| cluster.count_rows(name, from)?.ok();
         let tables = || cluster.tidb().tables();
         let writable = tables().filter(|it| holds(&Condition::Writable(it.name.clone()), cluster));
-        let on_tiflash = tables().filter(|it| it.available && rows(&it.name, ReadFrom::TiFlash).is_some());
+        let on_tiflash =
+            tables().filter(|it| it.available && rows(&it.name, ReadFrom::TiFlash).is_some());
         let records = cluster.pd().stores().values();
         let leaving = records.filter(|it| it.state != StoreState::Up).map(|it| it.meta.id);
         Service {
-            tables: writable.filter_map(|it| Some((it.name.clone(), rows(&it.name, ReadFrom::TiKv)?))).collect(),
+            tables: writable
+                .filter_map(|it| Some((it.name.clone(), rows(&it.name, ReadFrom::TiKv)?)))
+                .collect(),
             on_tiflash: on_tiflash.map(|table| table.name.clone()).collect(),
-            is_whole: cluster.leaderless().next().is_none() && cluster.region_ids().all(|id| commits(cluster, id)),
+            is_whole: cluster.leaderless().next().is_none()
+                && cluster.region_ids().all(|id| commits(cluster, id)),
             lost_writes: cluster.client_stats().lost(),
             leaving: cluster.given_up().chain(leaving).collect(),
         }
@@ -46,7 +50,12 @@ impl Service {
 
     /// What has become worse since, beyond giving up the `announced` stores, and the TiFlash
     /// replicas if they are `reset`.
-    pub fn harm(&self, cluster: &Cluster, announced: &BTreeSet<StoreId>, reset: bool) -> Option<String> {
+    pub fn harm(
+        &self,
+        cluster: &Cluster,
+        announced: &BTreeSet<StoreId>,
+        reset: bool,
+    ) -> Option<String> {
         let now = Service::of(cluster);
         let unannounced = now.leaving.difference(&self.leaving).find(|id| !announced.contains(id));
         let shrunk = self.tables.iter().find(|(name, rows)| now.tables.get(*name) < Some(rows));
@@ -77,12 +86,15 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         note(lacks, &|| format!("{name} lacks TiFlash"));
     }
     note(!cluster.dead_peers().is_empty(), &|| format!("{:?}", cluster.dead_peers()[0]));
-    let is_short = |id: &RegionId| cluster.leader_of(*id).is_some_and(|leader| {
-        let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-        (voters.count() as u64) < pd.max_replicas()
-    });
+    let is_short = |id: &RegionId| {
+        cluster.leader_of(*id).is_some_and(|leader| {
+            let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+            (voters.count() as u64) < pd.max_replicas()
+        })
+    };
     note(cluster.region_ids().any(|id| is_short(&id)), &|| "a Region lacks voters".to_owned());
-    let is_behind = pd.regions().any(|it| !it.down_peers.is_empty() || !it.pending_peers.is_empty());
+    let is_behind =
+        pd.regions().any(|it| !it.down_peers.is_empty() || !it.pending_peers.is_empty());
     note(is_behind, &|| "a peer is behind".to_owned());
     for record in pd.stores().values().filter(|record| record.state != StoreState::Tombstone) {
         let (id, status) = (record.meta.id, record.status(cluster.now()));
@@ -92,23 +104,31 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         note(is_full || pd.is_low_space(id), &|| format!("store {id} is full"));
         let loops = |it: &Store| it.client().connections().any(|(_, to)| to.is_resolve_loop());
         note(store.is_some_and(loops), &|| format!("store {id} looks up an address in vain"));
-        let bans = cluster.stores().any(|it| it.is_running() && it.client().blacklist().any(|to| to == id));
+        let bans = cluster
+            .stores()
+            .any(|it| it.is_running() && it.client().blacklist().any(|to| to == id));
         note(bans, &|| format!("store {id} is blacklisted"));
     }
     let config = pd.config();
-    let limits = [config.leader_schedule_limit, config.region_schedule_limit, config.replica_schedule_limit];
+    let limits =
+        [config.leader_schedule_limit, config.region_schedule_limit, config.replica_schedule_limit];
     let is_held = limits.contains(&0) || pd.halt() == Halt::Halted || pd.evicting_since().is_some();
     note(is_held, &|| "PD is held back".to_owned());
-    note(cluster.faults().iter().any(|it| matches!(it, Fault::Cut(_))), &|| "a link is cut".to_owned());
+    note(cluster.faults().iter().any(|it| matches!(it, Fault::Cut(_))), &|| {
+        "a link is cut".to_owned()
+    });
     faults
 }
 
 /// Whether a Region has a regular leader, and most of its voters run and have disk space.
 fn commits(cluster: &Cluster, id: RegionId) -> bool {
-    let Some(leader) = cluster.leader_of(id).filter(|leader| leader.force_leader().is_none()) else {
+    let Some(leader) = cluster.leader_of(id).filter(|leader| leader.force_leader().is_none())
+    else {
         return false;
     };
     let voters = leader.region().peers.iter().filter(|peer| peer.role != PeerRole::Learner);
-    let runs = |peer: &&Peer| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
-    voters.clone().count() < 2 * voters.filter(runs).count() && !cluster.refuses_writes_for_space(id)
+    let runs =
+        |peer: &&Peer| cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some());
+    voters.clone().count() < 2 * voters.filter(runs).count()
+        && !cluster.refuses_writes_for_space(id)
 }

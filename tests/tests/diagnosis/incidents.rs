@@ -40,7 +40,12 @@ pub(super) fn played(id: &str, side: usize, steps: usize) -> Run {
 }
 
 pub(super) fn steps(id: &str) -> usize {
-    library::load(id).expect("it is in the library").steps.iter().filter(|step| !step.optional).count()
+    library::load(id)
+        .expect("it is in the library")
+        .steps
+        .iter()
+        .filter(|step| !step.optional)
+        .count()
 }
 
 #[test]
@@ -53,7 +58,8 @@ fn each_incident_is_named_at_its_end_and_cured() {
         if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
             wrong.push(format!("{id} is not named: {:?}", judge::codes(&findings)));
         }
-        wrong.extend(judge::treat(&mut run, id, &mut score).err().map(|why| format!("{id}: {why}")));
+        wrong
+            .extend(judge::treat(&mut run, id, &mut score).err().map(|why| format!("{id}: {why}")));
     }
     assert!(wrong.is_empty() && score.violations.is_empty(), "{}\n{score}", wrong.join("\n"));
 }
@@ -64,7 +70,8 @@ fn no_step_gets_a_false_all_clear_or_harmful_advice() {
     for (id, side) in library::ids().flat_map(|id| [(id, 0), (id, 1)]) {
         // The other test has the last step of the release with the bug.
         for step in 1..steps(id) + side {
-            let (name, mut run) = (format!("{id}, side {side}, step {step}"), played(id, side, step));
+            let (name, mut run) =
+                (format!("{id}, side {side}, step {step}"), played(id, side, step));
             if judge::diagnose(&mut run).0 != Health::Healthy {
                 judge::treat_once(&mut run, &name, &mut score);
             } else if !truth::faults(cluster(&run)).is_empty() {
@@ -72,7 +79,9 @@ fn no_step_gets_a_false_all_clear_or_harmful_advice() {
                 type_line(&mut run, "wait 12m");
                 let faults = truth::faults(cluster(&run));
                 let is_false = !faults.is_empty() && judge::diagnose(&mut run).0 == Health::Healthy;
-                score.violations.extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));
+                score
+                    .violations
+                    .extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));
             }
         }
     }

@@ -14,8 +14,12 @@ use view::Lang;
 type Files = Vec<(String, String)>;
 
 const SEEDS: std::ops::Range<u64> = 1_000..1_024;
-const COMMANDS: [&str; 4] =
-    ["stop store 1", "pd-ctl store delete 2", "pd-ctl store remove-tombstone", "ALTER TABLE db.t1 SET TIFLASH REPLICA 1"];
+const COMMANDS: [&str; 4] = [
+    "stop store 1",
+    "pd-ctl store delete 2",
+    "pd-ctl store remove-tombstone",
+    "ALTER TABLE db.t1 SET TIFLASH REPLICA 1",
+];
 
 /// What is compared of a diagnosis.
 struct Outcome {
@@ -30,10 +34,14 @@ struct Outcome {
 
 fn outcome(files: &Files) -> Outcome {
     let input = operator::read(files);
-    let report = Report::of(&input, &Options { releases: vec![sim::Release::V8_5_8], ..Options::default() });
+    let report =
+        Report::of(&input, &Options { releases: vec![sim::Release::V8_5_8], ..Options::default() });
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
-    let faults = report.findings.iter().map(|it| it.code).filter(|it| it.severity() > Severity::Note);
-    let ask = |line| Gate::of(&input, &Intent::parse(line, Lang::En).expect("it is one"), true, Lang::En).safety;
+    let faults =
+        report.findings.iter().map(|it| it.code).filter(|it| it.severity() > Severity::Note);
+    let ask = |line| {
+        Gate::of(&input, &Intent::parse(line, Lang::En).expect("it is one"), true, Lang::En).safety
+    };
     Outcome {
         json: plan::json::diagnosis(&report, None),
         health: report.health,
@@ -72,7 +80,15 @@ fn reduced(files: &Files, prng: &mut Prng) -> (String, Files) {
             format!("{name} cut at {length}")
         }
         _ => {
-            let field = prng.one_of(&["state_name", "labels", "last_heartbeat", "capacity", "leader", "peers", "version"]);
+            let field = prng.one_of(&[
+                "state_name",
+                "labels",
+                "last_heartbeat",
+                "capacity",
+                "leader",
+                "peers",
+                "version",
+            ]);
             if let Ok(mut json) = serde_json::from_str(&text) {
                 remove(&mut json, field);
                 files[at].1 = json.to_string();
@@ -105,16 +121,27 @@ fn less_input_never_reassures() {
         for _ in 0..10 {
             let (what, files) = reduced(&files, &mut prng);
             let part = outcome(&files);
-            let is_admitted = |code: &&Code| subjects(**code).iter().any(|it| part.unchecked.contains(it));
-            let cleared = whole.codes.iter().find(|code| !is_admitted(code)).filter(|_| part.health == Health::Healthy);
+            let is_admitted =
+                |code: &&Code| subjects(**code).iter().any(|it| part.unchecked.contains(it));
+            let cleared = whole
+                .codes
+                .iter()
+                .find(|code| !is_admitted(code))
+                .filter(|_| part.health == Health::Healthy);
             let mut answers = whole.answers.iter().zip(part.answers).zip(COMMANDS);
-            let allowed = answers.find(|((whole, part), _)| **whole != Safety::Safe && *part == Safety::Safe);
+            let allowed =
+                answers.find(|((whole, part), _)| **whole != Safety::Safe && *part == Safety::Safe);
             let faults = [
                 cleared.map(|code| format!("an all-clear on {code:?}")),
                 allowed.map(|(_, command)| format!("{command} is safe")),
-                part.given_up.difference(&whole.given_up).next().map(|it| format!("store {it} is given up")),
+                part.given_up
+                    .difference(&whole.given_up)
+                    .next()
+                    .map(|it| format!("store {it} is given up")),
             ];
-            wrong.extend(faults.into_iter().flatten().map(|fault| format!("{}, {what}: {fault}", case.name)));
+            wrong.extend(
+                faults.into_iter().flatten().map(|fault| format!("{}, {what}: {fault}", case.name)),
+            );
         }
     }
     assert!(faulty > 10, "only {faulty} clusters have a fault");

@@ -7,13 +7,19 @@ use tests::judge::{self, Score, gate, truth};
 use tests::operator::cluster;
 
 /// The promises that have to be kept in 95 % of the cases.
-const PROMISES: [&str; 4] =
-    ["a healthy cluster is healthy", "a harmless command is safe", "the fault is named", "its cure heals"];
+const PROMISES: [&str; 4] = [
+    "a healthy cluster is healthy",
+    "a harmless command is safe",
+    "the fault is named",
+    "its cure heals",
+];
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_judges_the_diagnosis() {
-    let setting = |name, default: u64| std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"));
+    let setting = |name, default: u64| {
+        std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
+    };
     let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 60));
     let mut score = Score::default();
     (from..from + seeds).for_each(|seed| judge_seed(seed, &mut score));
@@ -37,8 +43,9 @@ fn judge_seed(seed: u64, score: &mut Score) {
     } else if !case.expected.is_empty() {
         score.count(PROMISES[2], findings.iter().any(|it| case.expected.contains(&it.code)), found);
     }
-    let is_lost = findings.iter().any(|it| it.code == Code::NoMajority && it.cures.iter().all(|cure| cure.gives_up.is_empty()))
-        && cluster(&run).stores().any(|store| store.has_lost_disk());
+    let is_lost = findings.iter().any(|it| {
+        it.code == Code::NoMajority && it.cures.iter().all(|cure| cure.gives_up.is_empty())
+    }) && cluster(&run).stores().any(|store| store.has_lost_disk());
     let rounds = judge::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
     if !faults.is_empty() && !is_lost {

@@ -9,16 +9,26 @@ use tests::{judge, operator, project};
 #[test]
 fn each_recorded_recovery_has_its_verdicts() {
     let root = project::root().join("tests/recorded/recoveries");
-    let mut folders: Vec<_> = fs::read_dir(root).expect("it is there").map(|it| it.expect("it is").path()).collect();
+    let mut folders: Vec<_> =
+        fs::read_dir(root).expect("it is there").map(|it| it.expect("it is").path()).collect();
     folders.sort();
     let mut verdicts = String::new();
     for folder in folders {
-        for names in [&["store.json", "region.json"][..], &["store-after.json", "region-after.json", "commands.txt"]] {
-            let file = |name: &&str| ((*name).to_owned(), fs::read_to_string(folder.join(name)).expect("it is there"));
+        for names in [
+            &["store.json", "region.json"][..],
+            &["store-after.json", "region-after.json", "commands.txt"],
+        ] {
+            let file = |name: &&str| {
+                ((*name).to_owned(), fs::read_to_string(folder.join(name)).expect("it is there"))
+            };
             let input = operator::read(&names.iter().map(file).collect::<Vec<_>>());
             let report = Report::of(&input, &Options::default());
-            let (folder, codes) = (folder.file_name().expect("it has a name").display(), judge::codes(&report.findings));
-            verdicts += &format!("{folder} {}: {} {}\n", names[0], report.health.name(), codes.join(" "));
+            let (folder, codes) = (
+                folder.file_name().expect("it has a name").display(),
+                judge::codes(&report.findings),
+            );
+            verdicts +=
+                &format!("{folder} {}: {} {}\n", names[0], report.health.name(), codes.join(" "));
             assert_ne!(report.health.name(), "unknown", "{verdicts}");
         }
     }

@@ -9,7 +9,7 @@ use std::io::{BufReader, Read};
 use std::path::Path;
 use std::{env, fs};
 
-use plan::{Plan, Reader, Report, Snapshot};
+use plan::{Options, Reader, Report, Sheet, Snapshot};
 use sim::StoreId;
 use sim::prng::Prng;
 use text::Lang;
@@ -160,8 +160,8 @@ fn check(snapshot: &Snapshot) {
     for problem in &snapshot.problems {
         assert!(Lang::ALL.into_iter().all(|lang| !problem.text(lang).is_empty()));
     }
-    let plan = Plan::of(snapshot, None);
-    assert!(!Report::of(snapshot, &plan, &[], &[], Lang::En).facts.is_empty());
+    let report = Report::of(snapshot, &Options::default());
+    assert!(!Sheet::of(&report).facts.is_empty() && !plan::lines::diagnosis(&report).is_empty());
 }
 
 #[test]
