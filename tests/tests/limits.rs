@@ -124,6 +124,7 @@ fn the_page_states_the_constants() {
         let stated = value(&words.next().expect(row).replace(',', ""));
         let unit = match words.next() {
             Some("MiB") if !name.ends_with("_MIB") => 1 << 20,
+            Some("GiB") => 1 << 30,
             Some("days") => sim::ids::DAY,
             Some(_) | None => 1,
         };

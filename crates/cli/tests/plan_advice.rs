@@ -350,3 +350,31 @@ fn a_failed_write_leaves_no_masked_file() {
     let output = shell.output().expect("the shell starts");
     assert_eq!((output.status.code(), files()), (Some(64), before), "{output:?}");
 }
+
+#[test]
+fn sql_results_alone_give_the_losses_of_tables_and_the_tiflash_reset() {
+    let files = "sql_store.txt sql_status.txt sql_peers.txt tiflash_replica.txt";
+    let plan = Case::new("sql-alone").plan(files, 1);
+    plan.says("shop.orders").omits("without their keys").omits("PROBLEMS");
+    assert_eq!(
+        plan.commands("SET TIFLASH REPLICA 0"),
+        ["ALTER TABLE shop.orders SET TIFLASH REPLICA 0;"]
+    );
+}
+
+#[test]
+fn wrapped_lines_are_named_and_get_no_recovery() {
+    let plan = Case::new("saved-forms").plan("store.json region-wrapped.json", 1);
+    plan.says("long lines were wrapped").withholds_recovery();
+}
+
+#[test]
+fn lost_definitions_are_noticed_in_a_keyspace() {
+    let plan = Case::new("keyspaces").plan(BOTH, 1);
+    plan.says("table 101").withholds_recovery();
+}
+
+#[test]
+fn a_destroyed_replica_in_an_old_dump_is_no_region() {
+    Case::new("destroyed-replica").plan("store.json region.json 3.json", 0).omits("outdated");
+}

@@ -18,6 +18,9 @@ use serde_json::{Value, json};
 const RECORDED: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries/14-8.5.2");
 
+/// A certificate without extensions, as `openssl x509 -req` can sign one. Its key was thrown away.
+const VERSION_1: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/version-1.crt");
+
 #[test]
 fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
     let folder = Folder::new("plan");
@@ -40,6 +43,40 @@ fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
         plan
     };
     assert_eq!(plan(of_snapshot), plan(of_pd_ctl));
+}
+
+#[test]
+fn a_snapshot_has_the_settings_and_outlasts_a_member_that_is_down() {
+    let folder = Folder::new("settings");
+    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+    let members = format!("{},tikv://{address}/", free_address());
+    let saved = regionscope(&["snapshot", "--pd", &members, &folder.path()]);
+    assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
+    let mut reader = plan::Reader::default();
+    for file in fs::read_dir(folder.path()).expect("it was made").map_while(Result::ok) {
+        let text = fs::read(file.path()).expect("it was saved");
+        reader.read(&file.file_name().to_string_lossy(), &text[..]).expect("it is in memory");
+    }
+    let snapshot = reader.finish();
+    assert_eq!(snapshot.problems, []);
+    assert!(snapshot.has_tombstones);
+    assert_eq!(
+        (snapshot.config.leader_schedule_limit, snapshot.config.max_replicas),
+        (Some(0), Some(3))
+    );
+    assert_eq!(snapshot.evicted, Some([sim::StoreId(2)].into()));
+    assert_eq!(snapshot.operators, Some([].into()));
+    assert!(Path::new(&folder.path()).join("recovery.json").exists(), "a 503 is asked again");
+}
+
+#[test]
+fn a_redirect_is_not_followed() {
+    let folder = Folder::new("moved");
+    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+    let saved = regionscope(&["snapshot", "--pd", &format!("{address}/moved"), &folder.path()]);
+    assert_eq!(saved.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&saved.stderr).contains("redirects to another address"));
+    assert_eq!(asked.lock().expect("no request has failed").len(), 1);
 }
 
 #[test]
@@ -77,7 +114,9 @@ fn a_snapshot_that_fails_halfway_leaves_nothing_and_can_be_repeated() {
     let mut damaged = recorded("region.json");
     let regions = damaged["regions"].as_array_mut().expect("PD lists them");
     regions.push(json!({"start_key": "FF", "end_key": 7}));
-    for (regions, status, files) in [(damaged, 2, 0), (recorded("region.json"), 0, 3)] {
+    for (regions, status, files) in
+        [(damaged, 2, 0), (json!({"regions": []}), 2, 0), (recorded("region.json"), 0, 9)]
+    {
         let (address, _) = serve(recorded("store.json"), regions);
         let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
         assert_eq!(saved.status.code(), Some(status));
@@ -87,10 +126,7 @@ fn a_snapshot_that_fails_halfway_leaves_nothing_and_can_be_repeated() {
 
 #[test]
 fn without_pd_there_is_not_enough_data() {
-    // A port that was free a moment ago.
-    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
-    let address = listener.local_addr().expect("it has an address").to_string();
-    drop(listener);
+    let address = free_address();
     let folder = Folder::new("silent");
     let saved = regionscope(&["snapshot", "--pd", &address, &folder.path()]);
     assert_eq!(saved.status.code(), Some(2));
@@ -124,6 +160,7 @@ fn pd_is_asked_over_tls_with_the_files_that_pd_ctl_takes() {
         (vec!["--cacert", &key], "no certificate can be read from"),
         (vec!["--cacert", &ca, "--cert", &cert], "--key <FILE>"),
         (vec!["--cacert", &ca, "--cert", &ca, "--key", &key], "is not the key of"),
+        (vec!["--cacert", &ca, "--cert", VERSION_1, "--key", &key], "version 3 is needed"),
     ] {
         let (code, text) = snapshot(&files);
         assert!(code == Some(64) && text.contains(expected), "{code:?}: {text}");
@@ -164,6 +201,12 @@ fn certify(folder: &Folder) -> Arc<ServerConfig> {
         .with_client_cert_verifier(verifier.expect("there is a CA"))
         .with_single_cert(vec![pd.der().clone()], pd_key.into());
     Arc::new(config.expect("the key belongs to the certificate"))
+}
+
+/// A port that was free a moment ago.
+fn free_address() -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    listener.local_addr().expect("it has an address").to_string()
 }
 
 fn regionscope(arguments: &[&str]) -> Output {
@@ -240,12 +283,28 @@ fn answer_one(
     asked: &Asked,
 ) -> io::Result<()> {
     let path = request.split(' ').nth(1).unwrap_or_default().to_owned();
-    asked.lock().expect("no request has failed").push(request);
+    let mut asked = asked.lock().expect("no request has failed");
+    let is_first = !asked.contains(&request);
+    asked.push(request);
     let (status, body) = match path.split_once('?').unwrap_or((&path, "")) {
+        // As while PD elects a leader.
+        (path, _) if is_first && path.ends_with("/show") => (503, "no leader".into()),
+        (path, _) if path.starts_with("/moved") => {
+            let moved = "HTTP/1.1 307 X\r\nLocation: /pd/api/v1/stores\r\nContent-Length: 0";
+            return write!(stream, "{moved}\r\n\r\n");
+        }
         ("/pd/api/v1/stores", "state=0&state=1&state=2") => (200, stores.to_string()),
         ("/pd/api/v1/regions/key", query) => (200, page(regions, query).to_string()),
         ("/pd/api/v1/config/rules", _) => (412, "\"placement rules feature is disabled\"".into()),
         ("/pd/api/v1/admin/unsafe/remove-failed-stores/show", _) => (200, "[]".into()),
+        ("/pd/api/v1/stores", "state=2") => (200, r#"{"count":0,"stores":[]}"#.into()),
+        ("/pd/api/v1/config/schedule", _) => (200, r#"{"leader-schedule-limit":0}"#.into()),
+        ("/pd/api/v1/config/replicate", _) => (200, r#"{"max-replicas":3}"#.into()),
+        ("/pd/api/v1/schedulers", _) => (200, r#"["evict-leader-scheduler"]"#.into()),
+        ("/pd/api/v1/scheduler-config/evict-leader-scheduler/list", _) => {
+            (200, r#"{"store-id-ranges":{"2":[{"start-key":"","end-key":""}]}}"#.into())
+        }
+        ("/pd/api/v1/operators", _) => (200, "[]".into()),
         _ => (404, "404 page not found".into()),
     };
     // Go sends what is larger than its buffer in chunks.

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::placement::Rule;
-use sim::region::Key;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
 
@@ -134,7 +133,7 @@ impl Snapshot {
     /// of a placement policy. PD removes a member too many only when all rules are satisfied, so
     /// they decide whether TiFlash replicas come back. PD: `fixOrphanPeers`.
     fn has_own_rules(&self, table: TableId) -> bool {
-        let (start, end) = (Key::table_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
+        let (start, end) = (self.table_prefix(table), self.table_prefix(TableId(table.0 + 1)));
         let is_usual = |rule: &Rule| {
             let is_default = rule.name() == ("pd", "default")
                 && rule.constraints.is_empty()

@@ -4,6 +4,8 @@
 //! across keyspaces. Where only one keyspace has tables, they keep their IDs, so that the results of
 //! SQL name them. Otherwise a [`TableId`] has the keyspace in its upper bits.
 
+use std::collections::BTreeSet;
+
 use sim::TableId;
 use sim::region::Key;
 
@@ -19,11 +21,14 @@ pub(crate) fn keyspace_and_table(key: &Key) -> Option<(u32, TableId)> {
     (table >> TABLE_BITS == 0).then_some((u32::from_be_bytes([0, *a, *b, *c]), TableId(table)))
 }
 
+fn prefix(keyspace: u32) -> Vec<u8> {
+    [b"x", &keyspace.to_be_bytes()[1..]].concat()
+}
+
 /// Puts an encoded key into a keyspace. The encoding has groups of eight bytes, each followed by
 /// 0xFF less its padding. TiKV: `codec/bytes.rs`.
 pub(crate) fn in_keyspace(keyspace: u32, key: &Key) -> Key {
-    let mut raw = keyspace.to_be_bytes().to_vec();
-    raw[0] = b'x';
+    let mut raw = prefix(keyspace);
     for group in key.bytes().chunks_exact(9) {
         raw.extend(&group[..8_usize.saturating_sub(usize::from(0xFF - group[8]))]);
     }
@@ -67,6 +72,17 @@ impl Snapshot {
     /// The first key of a table's rows, which follow its indexes.
     pub fn record_prefix(&self, table: TableId) -> Key {
         self.key_of(table, Key::record_prefix)
+    }
+
+    /// The ranges of keys with the definitions of these tables: those that begin with `m`, in each
+    /// of their keyspaces.
+    pub fn definitions(&self, tables: impl Iterator<Item = TableId>) -> Vec<(Key, Key)> {
+        let keyspaces: BTreeSet<Option<u32>> = tables.map(|id| self.keyspace_of(id).0).collect();
+        let range = |keyspace: Option<u32>| {
+            let prefix = keyspace.map(prefix).unwrap_or_default();
+            [b"m", b"n"].map(|first| Key::new(&[&prefix[..], first].concat())).into()
+        };
+        keyspaces.into_iter().map(range).collect()
     }
 
     fn key_of(&self, table: TableId, key: fn(TableId) -> Key) -> Key {

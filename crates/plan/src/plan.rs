@@ -107,8 +107,8 @@ pub enum RecoveryAction {
 }
 
 /// Prints the names of all tables.
-pub const TABLE_NAMES: &str =
-    "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID FROM information_schema.tables";
+pub const TABLE_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID FROM information_schema.tables \
+    WHERE TABLE_TYPE = 'BASE TABLE'";
 
 /// Prints the names of all partitions, whose IDs are in the keys of partitioned tables.
 pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \
@@ -224,11 +224,13 @@ impl Plan {
         let (tables, outside_tables) = tables::losses(snapshot, &actions);
         let with_ranges = snapshot.with_ranges().iter().zip(&actions);
         let mut without_data = with_ranges.filter(|(_, action)| action.loses_all());
-        let loses_metadata = !tables.is_empty()
-            && without_data.any(|(region, _)| {
-                let end = region.end.bytes();
-                region.start.bytes() < b"n".as_slice() && (end.is_empty() || b"m".as_slice() < end)
-            });
+        let definitions = snapshot.definitions(tables.iter().map(|table| table.id));
+        let loses_metadata = without_data.any(|(region, _)| {
+            let has = |(start, end): &(_, _)| {
+                region.start < *end && (region.end.is_empty() || *start < region.end)
+            };
+            definitions.iter().any(has)
+        });
         let mut returnable = stores.returnable();
         let mut bring_back = BringBack::of(&patterns, &returnable);
         let mut may_return = Vec::new();

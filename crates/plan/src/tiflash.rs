@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use sim::TableId;
-use sim::region::{Key, Peer, PeerRole};
+use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
 use crate::rehearsal::TiflashRepair;
@@ -83,7 +83,7 @@ pub fn missing(snapshot: &Snapshot, plan: &Plan) -> Vec<TableId> {
         let working = region.peers.iter().filter(works).count() as u64;
         let lacks = |table: &&TableId| {
             snapshot.tiflash_replicas.get(table).is_some_and(|wanted| working < left.min(*wanted))
-                && (region.end.is_empty() || Key::record_prefix(**table) < region.end)
+                && (region.end.is_empty() || snapshot.record_prefix(**table) < region.end)
         };
         tables.extend(ids.of_region(region).iter().filter(lacks));
     }

@@ -92,7 +92,7 @@ pub fn levels(snapshot: &Snapshot, failed: &[StoreId]) -> Vec<Level> {
         let new = || Pattern { region, down, regions: 0, tables: BTreeSet::new() };
         let pattern = patterns.entry(voters).or_insert_with(new);
         pattern.regions += 1;
-        pattern.tables.extend(region.start.table());
+        pattern.tables.extend(snapshot.table_of(&region.start));
     }
     let patterns: Vec<Pattern<'_>> = patterns.into_values().collect();
     let labels = location_labels(snapshot);

@@ -153,13 +153,9 @@ impl Case {
                 false => StoreStatus::Up,
             };
             let store = Store {
-                meta: StoreMeta { id, engine, address, labels: SortedMap::new() },
                 status: Some(status),
                 version: release.name().to_owned(),
-                last_heartbeat: None,
-                is_destroyed: false,
-                region_count: None,
-                leader_count: None,
+                ..Store::new(StoreMeta { id, engine, address, labels: SortedMap::new() })
             };
             snapshot.stores.insert(id, store);
         }

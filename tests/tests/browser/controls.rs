@@ -303,7 +303,11 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
     let folder = project::root().join("target").join("browser");
     fs::create_dir_all(&folder)?;
     let own = folder.join("own.scn");
-    fs::copy(project::root().join("crates/scenario/clusters/own-cluster.scn"), &own)?;
+    // As Windows PowerShell saves it.
+    let text =
+        fs::read_to_string(project::root().join("crates/scenario/clusters/own-cluster.scn"))?;
+    let utf16 = [0xFEFF].into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes);
+    fs::write(&own, utf16.collect::<Vec<u8>>())?;
     let own = own.to_str().context("a path in Unicode")?.to_owned();
     both("files", |page| {
         for _ in 0..3 {

@@ -1,8 +1,8 @@
 //! The clipboard, files and the address. Whatever is made is made here: nothing is sent anywhere.
 
 use gloo::events::EventListener;
-use js_sys::Array;
-use wasm_bindgen::prelude::Closure;
+use js_sys::{Array, ArrayBuffer, Uint8Array};
+use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Blob, BlobPropertyBag, CanvasRenderingContext2d, Event, HtmlAnchorElement, HtmlCanvasElement,
@@ -133,11 +133,43 @@ pub(crate) fn read_file(event: &Event, callback: impl Fn(String, Option<String>)
     if (LARGEST_FILE as f64) < file.size() {
         return callback(name, None);
     }
-    when_settled(&file.text(), move |text| {
-        // What is no UTF-8 arrives with replacements in it.
-        let text = text.as_string().filter(|text| !text.contains(['\0', '\u{fffd}']));
-        callback(name, text);
+    when_settled(&file.array_buffer(), move |bytes| {
+        let bytes = bytes.dyn_ref::<ArrayBuffer>().map(|bytes| Uint8Array::new(bytes));
+        callback(name, bytes.and_then(|bytes| decode(&bytes)));
     });
+}
+
+#[wasm_bindgen]
+extern "C" {
+    type TextDecoder;
+
+    #[wasm_bindgen(constructor, catch)]
+    fn new(encoding: &str) -> Result<TextDecoder, JsValue>;
+
+    #[wasm_bindgen(method)]
+    fn decode(this: &TextDecoder, bytes: &Uint8Array) -> String;
+}
+
+/// UTF-8, UTF-16 or GBK as text. The browser has the tables that the program takes from a library.
+fn decode(bytes: &Uint8Array) -> Option<String> {
+    let encodings = encodings(&bytes.to_vec());
+    let mut texts =
+        encodings.iter().filter_map(|it| Some(TextDecoder::new(it).ok()?.decode(bytes)));
+    // Bytes that are invalid in an encoding arrive as replacement characters.
+    texts.find(|text| !text.contains(['\0', '\u{fffd}']))
+}
+
+/// The encodings that a file may have, the likeliest first.
+fn encodings(bytes: &[u8]) -> &'static [&'static str] {
+    match bytes {
+        [0xFF, 0xFE, ..] | [1..0x80, 0, 1..0x80, 0, ..] => &["utf-16le"],
+        [0xFE, 0xFF, ..] | [0, 1..0x80, 0, 1..0x80, ..] => &["utf-16be"],
+        // Latin-1 is often valid GBK by accident, but has no two such bytes in a row.
+        _ if bytes.windows(2).any(|pair| matches!(pair, [0xA1..=0xFE, 0xA1..=0xFE])) => {
+            &["utf-8", "gb18030"]
+        }
+        _ => &["utf-8"],
+    }
 }
 
 /// What a field of several lines holds.

@@ -177,6 +177,7 @@ impl File<'_> {
 
     /// A line that is neither JSON, nor a row, nor from a log.
     fn other(&mut self, kind: Kind, text: &str, table: &mut Table, line: u64) {
+        let text = &line::without_colours(text);
         if let Some(count) = table::row_count(text) {
             let is_of_replicas = count == 0
                 && self.origin.says("tiflash")

@@ -106,12 +106,13 @@ pub(super) fn kind(line: &[u8]) -> Line {
     }
 }
 
-/// Whether a member of indented JSON follows a time.
+/// Whether a line of indented JSON follows a time.
 fn is_stamped(text: &str) -> bool {
     let is_of_time = |c: char| c.is_ascii_digit() || "-/:.+TZ[] ".contains(c);
     let rest = text.trim_start_matches(is_of_time);
     let time = &text[..text.len() - rest.len()];
-    2 <= time.matches(':').count() && rest.starts_with('"') && rest.contains("\": ")
+    let is_json = rest == "{" || rest.starts_with('"') && rest.contains("\": ");
+    is_json && 2 <= time.matches(':').count()
 }
 
 /// What begins after other words: a Region in a message, or an object after a prompt.
@@ -148,6 +149,14 @@ fn log(text: &str) -> Option<Kind> {
     // An error further on may name the source files of another program.
     let found = source.into_iter().filter_map(|(mark, kind)| Some((text.find(mark)?, kind))).min();
     Some(found.map_or(Kind::Log, |(_, kind)| kind))
+}
+
+/// A line without the codes that colour a prompt, or a status of TiUP.
+pub(super) fn without_colours(line: &str) -> String {
+    let mut parts = line.split('\x1B');
+    let first = parts.next().unwrap_or_default().to_owned();
+    let is_end = |c: char| c.is_ascii_alphabetic();
+    parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
 }
 
 /// Tells configuration from prose.

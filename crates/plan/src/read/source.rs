@@ -137,19 +137,10 @@ impl Source<'_> {
         is_next
     }
 
-    /// Takes the rest of the line as text without colours; of one that is longer than any row, the
-    /// beginning.
+    /// Takes the rest of the line as text; of one that is longer than any row, the beginning.
     pub(super) fn take_line(&mut self) -> String {
         let mut line = Vec::new();
-        loop {
-            self.take_while(
-                |byte| byte != b'\x1B',
-                |part| line.extend_from_slice(&part[..part.len().min(LINE - line.len())]),
-            );
-            if !self.skip_colour() {
-                break;
-            }
-        }
+        self.take_while(|_| true, |part| line.extend(&part[..part.len().min(LINE - line.len())]));
         self.skip_line();
         String::from_utf8(line).unwrap_or_else(|it| String::from_utf8_lossy(it.as_bytes()).into())
     }

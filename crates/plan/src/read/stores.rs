@@ -110,7 +110,9 @@ fn inherit(store: &mut Store, older: Store) {
 
 /// Takes the stores of an unknown engine that have only learners for TiFlash.
 fn assume_engines(stores: &mut BTreeMap<StoreId, Store>, regions: &[Region]) -> Option<Problem> {
-    let open = stores.values().filter(|store| !store.has_labels && store.node.is_none());
+    // A store without an address was in no list, which is a problem of its own.
+    let is_open = |it: &&Store| !it.has_labels && it.node.is_none() && !it.meta.address.is_empty();
+    let open = stores.values().filter(is_open);
     let mut only_learners: BTreeMap<StoreId, Option<bool>> =
         open.map(|store| (store.meta.id, None)).collect();
     for peer in regions.iter().flat_map(|region| &region.peers) {

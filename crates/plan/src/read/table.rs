@@ -241,6 +241,8 @@ impl Table {
             return self.begin(form, cells, take);
         }
         let Form::Drawn { rules, .. } = &mut self.form else {
+            // What looked like a header with `|` for a separator was the rest of a drawn one.
+            self.is_cut |= self.rows == 0;
             self.end(None, take);
             return take(Event::Row(PrintedRow { columns: &[], cells: &[] }));
         };

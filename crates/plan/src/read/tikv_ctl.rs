@@ -25,13 +25,14 @@ pub(super) struct Replica {
 }
 
 /// Whether the store has no replica: it was removed, or is not there yet and knows no members.
+/// Before 7.1.6, 7.5.2 and 8.1.1, a removed replica has no `state`, only no Raft state any more.
 pub(super) fn is_empty(value: Value<'_>) -> bool {
     let region = value.get("region_local_state").and_then(|state| state.get("region"));
     let is_removed = |region: Value<'_>| {
         region.get("state").and_then(Value::text) == Some(b"Tombstone")
             || region.get("peers").is_some_and(|peers| peers.is_whole() && peers.len() == 0)
     };
-    region.is_some_and(is_removed)
+    region.is_some_and(is_removed) || value.is_whole() && value.get("raft_local_state").is_none()
 }
 
 /// Reads an element of `region_infos`.

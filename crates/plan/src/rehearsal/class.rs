@@ -89,7 +89,8 @@ impl Class {
             (Engine::TiFlash, ..) => (None, peer.id),
         });
         let members: Vec<_> = peers.iter().map(kind).collect();
-        let wanted = region.start.table().and_then(|id| snapshot.tiflash_replicas.get(&id));
+        let wanted =
+            snapshot.table_of(&region.start).and_then(|id| snapshot.tiflash_replicas.get(&id));
         let is_tiflash = |(engine, ..): &&(Engine, _, _)| *engine == Engine::TiFlash;
         let found = || members.iter().filter(is_tiflash).count() as u64;
         let tiflash_replicas = wanted.copied().unwrap_or_else(found);

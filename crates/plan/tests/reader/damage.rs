@@ -16,7 +16,7 @@ use text::Lang;
 
 use crate::shapes::{REGIONS, STORES};
 use crate::written::written;
-use crate::{read, shapes, summary};
+use crate::{read, saved, shapes, summary};
 
 /// How many seeds are tried where nothing else is asked for.
 const SEEDS: u64 = 5_000;
@@ -58,7 +58,7 @@ fn a_store_that_was_cut_off_is_missed() {
 }
 
 /// What has broken readers before, here and elsewhere.
-const HARM: [&[u8]; 28] = [
+const HARM: [&[u8]; 38] = [
     b"0",
     b"-1",
     b"18446744073709551616",
@@ -87,6 +87,16 @@ const HARM: [&[u8]; 28] = [
     b"null",
     b"\"peers\":",
     b"\"regions\":",
+    b",",
+    b";",
+    b"\xC2\xA0",
+    b"\xB6\xA9",
+    b"\xE2\x80\x9C",
+    b"99999999999999999999.9PiB",
+    b"\nEmpty set\n",
+    b"\nTABLE_ID,REPLICA_COUNT\n",
+    b"] [FATAL] [",
+    b"7800000174800000FF0000000065000000FC",
 ];
 
 /// Adds the beginning of each file in a folder, and in its folders.
@@ -168,13 +178,27 @@ fn check(snapshot: &Snapshot) {
 fn damaged_files_are_read_as_far_as_they_go() {
     let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
     let mut seeds: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
+    seeds.extend(crate::forms::samples());
+    seeds.extend(
+        shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
+    );
     for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
         add_files(&folder, &mut seeds);
     }
     let from = number("FUZZ_FROM").unwrap_or(0);
     for seed in from..from + number("FUZZ_SEEDS").unwrap_or(SEEDS) {
         let mut prng = Prng::new(seed);
-        let files = [(); 2].map(|()| damaged(&seeds, &mut prng));
+        let files = [(); 2].map(|()| {
+            let text = damaged(&seeds, &mut prng);
+            match prng.below(40) {
+                0 => damaged(&[saved::packed(&[("it", &text)], &mut prng)], &mut prng),
+                1 => damaged(
+                    &[saved::encoded(&String::from_utf8_lossy(&text), &mut prng)],
+                    &mut prng,
+                ),
+                _ => text,
+            }
+        });
         let caught =
             std::panic::catch_unwind(|| check(&read(&[("a", &files[0]), ("b", &files[1])])));
         let [a, b] = files.each_ref().map(|file| String::from_utf8_lossy(file));
@@ -217,6 +241,11 @@ fn endless_input_of_one_kind_is_read_to_its_end() {
         "> ",
         "`",
         "\"peers\":[{\"id\":1},",
+        "TABLE_ID,REPLICA_COUNT\n",
+        "TABLE_ID,TABLE_NAME\n1,\"\n\"\"\n\"\"\n",
+        "*** 1. row ***\nA: 1\n",
+        "select a\n",
+        "\u{A0}",
     ] {
         let text = pattern.repeat((1 << 18) / pattern.len());
         let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));

@@ -1,6 +1,11 @@
 //! What is read of files and pastes, and what is said about it.
 
+mod cases;
 mod damage;
+mod facts;
+mod forms;
+mod logs;
+mod saved;
 mod shapes;
 mod written;
 
@@ -55,7 +60,10 @@ fn summary(snapshot: &Snapshot) -> String {
         lines.push(format!("stage {:?} with {count} lines", stage.info));
     }
     // Most files have only one of both.
-    let is_missing = |problem: &&Problem| matches!(problem, Problem::NoStores | Problem::NoRegions);
+    // Most samples of one Region are shorter than PD's shape: `facts` tests that notice.
+    let is_missing = |problem: &&Problem| {
+        matches!(problem, Problem::NoStores | Problem::NoRegions | Problem::NoMarks { .. })
+    };
     let problems = snapshot.problems.iter().filter(|problem| !is_missing(problem));
     lines.extend(problems.map(|problem| format!("! {}", problem.text(Lang::En))));
     lines.join("\n")

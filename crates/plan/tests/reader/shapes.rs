@@ -69,7 +69,8 @@ region 12: 1! 2* 70L?";
 /// A text of each kind that is read.
 pub(crate) fn all() -> Vec<String> {
     let texts = [STORES, REGIONS, PEERS, TABLES, RULES, SHOW].map(str::to_owned);
-    texts.into_iter().chain([dump(90), lines_of_jq(), small(1, "", "05", 7)]).collect()
+    let more = crate::facts::ALL.into_iter().chain(crate::logs::ALL).map(str::to_owned);
+    texts.into_iter().chain([dump(90), lines_of_jq(), small(1, "", "05", 7)]).chain(more).collect()
 }
 
 pub(crate) const WITNESS: &str = r#""peers":[{"role_name":"Voter","id":13,"store_id":1},
@@ -430,17 +431,30 @@ fn the_stages_of_a_recovery_are_read() {
     assert_eq!(*force, expected);
 }
 
+const OLD_LOG: &str = "2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7] is stale\n";
+
 #[test]
 fn what_is_of_another_kind_is_named() {
     for (text, kind) in [
         ("", "empty"),
-        ("[2026/12/17 10:46:27.580 +00:00] [INFO] [raft.rs:7] [\"x\"]\n", "a TiKV log"),
-        ("[2026/12/17 10:46:27.580 +00:00] [INFO] [a.go:7] [\"x\"]\n", "a PD log or TiDB log"),
+        (OLD_LOG, "a TiKV log whose lines are cut, or older than the unified log format"),
+        (
+            "[2026/12/17 10:46:27.580 +00:00] [INFO] [a.cpp:7] [\"x\"]\n",
+            "a log, but not of TiKV, PD or TiDB",
+        ),
         ("global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.1\n", "YAML"),
         ("[server]\nstatus-thread-pool-size = 1\n", "a configuration file (TOML)"),
         ("{\"name\":\"pd\",\"member_id\":7}\n", "JSON of an unknown kind"),
         ("\x1F\u{8B}\u{8}\0", "not text"),
-        ("PK\x03\x04", "compressed. Decompress it first"),
+        ("BZh91AY", "compressed with another method than gzip or zip. Decompress it first"),
+        (
+            "[10:46:27] {\n[10:46:27]   \"count\": 3,\n",
+            "JSON with a time before each line, as some terminals record it. Save the output with `>`",
+        ),
+        (
+            "{\"regionscope\":{\"format\":3}}\n{\"stores\":[]}",
+            "a masked file of a later release of RegionScope. Upgrade to read it",
+        ),
         ("Failed to get store: [500] no leader\n", "text of an unknown kind"),
     ] {
         assert_eq!(understood(text), format!("! it is not used: it is {kind}"), "{text}");
@@ -486,17 +500,8 @@ fn one_command_is_named_that_would_help_most() {
 
 #[test]
 fn files_of_the_same_kind_are_named_together() {
-    let log = b"[2026/12/17 10:46:27.580 +00:00] [INFO] [raft.rs:7] [\"x\"]\n";
-    let text = summary(&read(&[("a.log", log), ("b.log", log)]));
-    assert_eq!(text, "! a.log, b.log are not used: each is a TiKV log");
-}
-
-#[test]
-fn regions_of_keyspaces_are_not_taken_for_tables() {
-    let text = small(1, "", "7800000174", 1) + &small(2, "7800000174", "", 1);
-    let snapshot = read(&[("it", text.as_bytes())]);
-    assert!(snapshot.problems.contains(&Problem::Keyspaces { count: 1 }));
-    assert_eq!(snapshot.regions[1].start.table(), None);
+    let text = summary(&read(&[("b.yaml", b"user: tidb"), ("a.yaml", b"user: tidb")]));
+    assert_eq!(text, "! a.yaml, b.yaml are not used: each is YAML");
 }
 
 #[test]

@@ -28,10 +28,11 @@ fn a_snapshot_is_read_again_as_it_was_written() {
 fn stand_ins_hide_addresses_keys_and_names_and_keep_the_rest() {
     // A key of an index has the values of its columns: here `BANK`.
     let key = "7480000000000000FF2D5F698000000000FF0000010142414E4BFF";
-    let secrets = ["10.0.1.", "z1", "shop", "orders", "carts", "bank", "42414E4B"];
+    let secrets = ["10.0.1.", "pd-host", "z1", "shop", "orders", "carts", "bank", "42414E4B"];
     let regions = REGIONS.replace("7480000000000000FF2D00000000000000F8", key);
     let show = SHOW.replace("54, 64", &format!("54, start_key:\\\"{key}\\\" on 10.0.1.2:20160"));
-    let text = [STORES, &regions, PEERS, TABLES, RULES, &show].join("\n");
+    let more = [&crate::facts::ALL[..], &crate::logs::ALL].concat().join("\n");
+    let text = [STORES, &regions, PEERS, TABLES, RULES, &show, &more].join("\n");
     let snapshot = read(&[("/home/bank/it", text.as_bytes()), ("/home/bank-log", b"what?")]);
     let masked = snapshot.clone().masked();
     let all = format!("{}{}", written(&masked), summary(&masked));
@@ -44,4 +45,30 @@ fn stand_ins_hide_addresses_keys_and_names_and_keep_the_rest() {
     assert_eq!(ranges(&masked), ranges(&snapshot));
     assert_eq!(masked.regions[0].end, masked.regions[1].start);
     assert_eq!(masked.clone().masked(), masked, "stand-ins have themselves as stand-ins");
+}
+
+#[test]
+fn a_masked_file_keeps_its_notices_and_facts() {
+    let text = shapes::all().join("\n") + "\nTABLE_ID,REPLICA_COUNT\n1E+5,1\n";
+    let files =
+        [("it", text.as_bytes()), ("cut", &REGIONS.as_bytes()[..300]), ("a.gz", b"\x1F\x8B")];
+    let masked = read(&files).masked();
+    assert!(5 < masked.problems.len() && !masked.sightings.is_empty(), "{masked:#?}");
+    let mut expected = masked.clone();
+    expected.problems.sort();
+    assert_eq!(read(&[("ticket", written(&masked).as_bytes())]), expected);
+}
+
+#[test]
+fn a_masked_file_that_is_cut_is_never_complete() {
+    let whole =
+        read(&[("it", [STORES, REGIONS, TABLES, crate::facts::CONFIG].concat().as_bytes())]);
+    assert!(whole.is_complete() && whole.has_tiflash_replicas);
+    let text = written(&whole);
+    for (at, _) in text.match_indices('\n').filter(|(at, _)| at + 1 < text.len()) {
+        for part in [&text[..at], &text[at..]] {
+            let cut = read(&[("ticket", part.as_bytes())]);
+            assert!(!cut.is_complete() && !cut.has_tiflash_replicas, "{part}");
+        }
+    }
 }
