@@ -5,3 +5,4 @@ mod incidents;
 mod properties;
 mod random;
 mod recorded;
+mod reference;

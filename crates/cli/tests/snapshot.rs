@@ -80,6 +80,19 @@ fn a_redirect_is_not_followed() {
 }
 
 #[test]
+fn a_diagnosis_only_reads_from_pd() {
+    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+    let output = regionscope(&["diagnose", "--pd", &address, "--json"]);
+    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    assert_eq!((output.status.code(), &report["verdict"]), (Some(1), &json!("unavailable")));
+    assert_eq!(report["read"]["regions"], 70);
+    let asked = asked.lock().expect("no request has failed");
+    assert!(asked.iter().all(|request| request.starts_with("GET /pd/api/v1/")), "{asked:?}");
+    let silent = regionscope(&["diagnose", "--pd", &free_address(), "--before", "stop store 1"]);
+    assert_eq!(silent.status.code(), Some(2));
+}
+
+#[test]
 fn a_masked_file_gives_the_same_plan_without_addresses() {
     let folder = Folder::new("masked");
     fs::create_dir_all(folder.path()).expect("a folder can be made");

@@ -41,6 +41,7 @@ impl Snapshot {
             knows_tiflash: self.has_tiflash_replicas || self.has_all_rules,
             rules: Cow::Owned(self.rule_set(&tables)),
             knows_rules: self.knows_rules(),
+            definitions: self.definitions(tables.iter().map(|table| table.id)),
             tables,
             max_replicas: self.config.max_replicas,
             scheduling: self.scheduling(),

@@ -26,7 +26,7 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 18] = [
+const BUDGETS: [Budget; 19] = [
     Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
     Budget {
@@ -51,8 +51,9 @@ const BUDGETS: [Budget; 18] = [
         what: "10 x the regions, the same written to",
         limit: "well below 10 x",
     },
-    Budget { row: "plan", what: "the plan for a million Regions", limit: "10 s" },
+    Budget { row: "plan", what: "diagnosis and plan of a million Regions", limit: "10 s" },
     Budget { row: "plan-memory", what: "memory: the same", limit: "1024 MB" },
+    Budget { row: "plan-growth", what: "the same against 100,000 Regions", limit: "about 10 x" },
 ];
 
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.

@@ -1,17 +1,30 @@
-//! `cargo xtask fuzz`: damages everything that can be handed in, in release, as two tests do in CI
-//! for fewer seeds: `fuzz` of the crate `tests`, and `damage` of the crate `plan`.
+//! `cargo xtask fuzz` and `judge`: seeded tests of CI, in release and with many more seeds.
 
 use anyhow::{Context, Result, bail};
 
 use crate::workspace::{self, Workspace};
 
-/// The tests that do it: the package, the test program and the module.
-const TESTS: [[&str; 3]; 2] =
-    [["tests", "native", "fuzz::"], ["regionscope-plan", "reader", "damage::"]];
+/// Tests that read `FUZZ_SEEDS` and `FUZZ_FROM`.
+pub(crate) struct Seeded {
+    /// For each: the package, the test program and the module.
+    tests: &'static [[&'static str; 3]],
+    /// How many seeds are tried by default.
+    seeds: u64,
+}
+
+/// Damages everything that can be handed in.
+pub(crate) const FUZZ: Seeded = Seeded {
+    tests: &[["tests", "native", "fuzz::"], ["regionscope-plan", "reader", "damage::"]],
+    seeds: 100_000,
+};
+
+/// Lets the simulation judge the diagnosis of random clusters.
+pub(crate) const JUDGE: Seeded =
+    Seeded { tests: &[["tests", "native", "diagnosis::random::"]], seeds: 10_000 };
 
 /// Tries as many seeds as `arguments` ask for: `--seeds N` and `--from S`.
-pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
-    let mut settings = vec![("FUZZ_SEEDS", 100_000)];
+pub(crate) fn run(workspace: &Workspace, seeded: &Seeded, arguments: &[&str]) -> Result<()> {
+    let mut settings = vec![("FUZZ_SEEDS", seeded.seeds)];
     for pair in arguments.chunks(2) {
         let [name, value] = pair else { bail!("{} wants a value", pair[0]) };
         let number: u64 = value.parse().with_context(|| format!("{value:?} is no number"))?;
@@ -21,9 +34,10 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
             _ => bail!("{name} is none of --seeds, --from"),
         });
     }
-    for [package, test, module] in TESTS {
+    for [package, test, module] in seeded.tests {
         let arguments = ["test", "--release", "--package", package, "--test", test, module];
         let mut cargo = workspace.cargo(&arguments);
+        cargo.args(["--", "--nocapture"]);
         cargo.envs(settings.iter().map(|(name, number)| (name, number.to_string())));
         workspace::run(&mut cargo)?;
     }

@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask serve`, `test`, `build`, `bench`, `sweep` and `fuzz`.
+//! The project's tasks: `cargo xtask serve`, `test`, `build`, `bench`, `sweep`, `fuzz` and `judge`.
 //!
 //! One program in Rust in place of scripts, so that each task is complete wherever rustup and a C
 //! compiler are: it adds the wasm target, binds and optimises the page, and finds the browser.
@@ -71,7 +71,9 @@ cargo xtask bench                print the budgets beside what is measured
 cargo xtask sweep [--seeds N] [--tikv 8.5.2] [--from S] [--scripts] [--table FIDELITY.md]
                                  try random clusters and faults; name and shorten what fails
 cargo xtask fuzz [--seeds N] [--from S]
-                                 damage everything that can be typed, linked or opened";
+                                 damage everything that can be typed, linked or opened
+cargo xtask judge [--seeds N] [--from S]
+                                 diagnose random clusters with faults, and try each piece of advice";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -115,7 +117,8 @@ fn run(arguments: &[String]) -> Result<()> {
         ["lighthouse"] => lighthouse::run(&workspace),
         ["screenshots"] => pictures::screenshots(&workspace),
         ["animation"] => pictures::animation(&workspace),
-        ["fuzz", arguments @ ..] => fuzz::run(&workspace, arguments),
+        ["fuzz", arguments @ ..] => fuzz::run(&workspace, &fuzz::FUZZ, arguments),
+        ["judge", arguments @ ..] => fuzz::run(&workspace, &fuzz::JUDGE, arguments),
         ["sweep", arguments @ ..] => sweep::run(&workspace, arguments),
         [] | ["help" | "--help" | "-h"] => {
             println!("{USAGE}");

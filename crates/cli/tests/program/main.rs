@@ -1,8 +1,9 @@
-//! The program as a process: scenario files, closed pipes, full disks, files that are in the way,
-//! Ctrl-C and endless filters. The tests rely on Linux's `/dev/full` and resource limits.
+//! The program as a process: diagnoses, scenario files, closed pipes, full disks, files that are in
+//! the way, Ctrl-C and endless filters. The tests rely on Linux's `/dev/full` and resource limits.
 #![cfg(target_os = "linux")]
 
 mod ctrl_c;
+mod diagnose;
 mod failed_output;
 mod jq_limits;
 mod save;

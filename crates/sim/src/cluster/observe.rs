@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::Cluster;
 use crate::base::ids::{PeerId, RegionId};
-use crate::base::region::{Peer, Region};
+use crate::base::region::{Key, Peer, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::diagnosis::{
     InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts, Scheduling,
@@ -48,6 +48,7 @@ impl Cluster {
             knows_tombstones: true,
             regions,
             knows_regions: true,
+            definitions: Vec::from_iter(tables.first().map(|_| (Key::new(b"m"), Key::new(b"n")))),
             peers,
             tables,
             knows_tiflash: true,

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::quorum::has_majority;
-use super::snapshot::{Leader, Process, Record, RecoveryFacts, Snapshot, StoreFacts};
+use super::snapshot::{Leader, Process, Record, RecoveryFacts, RegionFacts, Snapshot, StoreFacts};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Peer, Region};
 use crate::base::release::{FailedStoresFrom, OnlineRecovery};
@@ -224,8 +224,12 @@ impl Recovery {
         });
         let fates = || snapshot.regions.iter().zip(&self.actions);
         let mut without_data = fates().filter(|(it, action)| it.has_range && action.loses_all());
-        let loses_metadata = !snapshot.tables.is_empty()
-            && without_data.any(|(facts, _)| has_metadata(facts.region));
+        let loses_metadata = without_data.any(|(RegionFacts { region, .. }, _)| {
+            let mut ranges = snapshot.definitions.iter();
+            ranges.any(|(start, end)| {
+                region.start < *end && (region.end.is_empty() || *start < region.end)
+            })
+        });
         let witnessed = fates().filter(|(_, action)| **action == RecoveryAction::Fail);
         let witnessed: BTreeSet<RegionId> = witnessed.map(|(facts, _)| facts.region.id).collect();
         let is_needed = self.is_needed();
@@ -271,18 +275,6 @@ impl Recovery {
         }
         steps
     }
-}
-
-/// Whether a Region has keys of TiDB's metadata. In a keyspace, they follow `x` and the three bytes
-/// of its ID.
-fn has_metadata(region: &Region) -> bool {
-    let (start, end) = (region.start.bytes(), region.end.bytes());
-    let has_in = |prefix: &[u8]| {
-        let [from, to] = [b'm', b'n'].map(|first| [prefix, &[first]].concat());
-        start < to.as_slice() && (end.is_empty() || from.as_slice() < end)
-    };
-    let keyspaces = [start, end].into_iter().filter_map(|key| key.get(..4));
-    has_in(&[]) || keyspaces.filter(|prefix| prefix[0] == b'x').any(has_in)
 }
 
 fn some<T>(items: Vec<T>) -> Option<Vec<T>> {

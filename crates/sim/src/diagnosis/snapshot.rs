@@ -39,6 +39,8 @@ pub struct Snapshot<'a> {
     pub peers: SortedMap<PeerId, PeerFacts>,
     /// The tables and partitions in the order of their keys.
     pub tables: Vec<TableFacts>,
+    /// The ranges of keys that hold the definitions of these tables, one for each keyspace.
+    pub definitions: Vec<(Key, Key)>,
     /// Whether a table without [`TableFacts::tiflash_replicas`] wants none.
     pub knows_tiflash: bool,
     /// PD's placement rules, or the likeliest ones.

@@ -1,0 +1,141 @@
+//! `regionscope diagnose` on the files in `tests/plans`: its text, its JSON and its exit status.
+
+use serde_json::{Value, json};
+
+use crate::{outcome, regionscope};
+
+const BOTH: &str = "store.json region.json";
+
+struct Answer {
+    text: String,
+    json: Value,
+}
+
+/// Diagnoses in the folder of a case. The text and the JSON must end with the same status.
+#[track_caller]
+fn diagnose(case: &str, arguments: &str, status: i32) -> Answer {
+    let [text, json] = ["", "--json"].map(|flag| {
+        let setup = format!("cd ../../../tests/plans/{case}; export COLUMNS=1000");
+        let (code, text) =
+            outcome(&mut regionscope(&setup, &format!("diagnose {arguments} {flag}"), ""));
+        assert_eq!(code, Some(status), "{arguments}\n{text}");
+        text
+    });
+    Answer { text, json: serde_json::from_str(&json).unwrap_or_default() }
+}
+
+impl Answer {
+    #[track_caller]
+    fn says(&self, words: &str) -> &Answer {
+        assert!(self.text.contains(words), "{words:?} is not in\n{}", self.text);
+        self
+    }
+
+    #[track_caller]
+    fn omits(&self, words: &str) -> &Answer {
+        let all = format!("{}{}", self.text, self.json);
+        assert!(!all.contains(words), "{words:?} is in\n{all}");
+        self
+    }
+
+    #[track_caller]
+    fn finding(&self, code: &str) -> &Value {
+        let mut findings = self.json["findings"].as_array().expect("it is a list").iter();
+        findings.find(|it| it["code"] == code).unwrap_or_else(|| panic!("no {code}\n{}", self.text))
+    }
+}
+
+#[test]
+fn tikv_18440_is_named_and_only_its_tables_are_reset() {
+    let answer = diagnose("inside-18440", &format!("{BOTH} tiflash_replica.txt tikv.log"), 1);
+    answer.says("Every Region has its majority").says("resolve store address failed");
+    assert_eq!((&answer.json["format"], &answer.json["verdict"]), (&json!(1), &json!("degraded")));
+    let finding = answer.finding("dead-learner");
+    assert_eq!(finding["stores"], json!([503]));
+    assert_eq!(finding["tables"], json!(["tpcc.stock", "tpcc.order_line"]));
+    assert_eq!(finding["ends_by_itself"], false);
+    assert_eq!(finding["incident"], "tikv-18440");
+    let commands = finding["commands"].as_array().expect("it is a list").iter();
+    let changes: Vec<&str> =
+        commands.filter_map(Value::as_str).filter(|it| it.starts_with("ALTER")).collect();
+    let expected = [("stock", 0), ("order_line", 0), ("stock", 1), ("order_line", 1)];
+    assert_eq!(
+        changes,
+        expected
+            .map(|(table, count)| format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};"))
+    );
+    assert_eq!(answer.finding("address-lookup-fails")["stores"], json!([502]));
+}
+
+#[test]
+fn a_log_alone_is_explained_and_gets_the_next_command() {
+    let answer = diagnose("inside-18440", "tikv.log", 2);
+    answer
+        .says("PD has no record of store 502")
+        .says("pd-ctl region")
+        .omits("pd-ctl unsafe remove-failed-stores 5");
+    assert_eq!(answer.json["verdict"], "unknown");
+    assert_ne!(answer.finding("address-lookup-fails")["commands"], json!([]));
+}
+
+#[test]
+fn a_stuck_offline_store_gets_its_cause() {
+    let answer = diagnose("stuck-offline", &format!("{BOTH} rules.json"), 1);
+    answer.says("`isolation-level` zone").says("store cancel-delete");
+    assert_eq!(answer.finding("store-offline")["ends_by_itself"], false);
+    diagnose("stuck-offline", "store-4.json", 1).omits("Too few").omits("scale-out");
+}
+
+#[test]
+fn a_failed_recovery_is_not_repeated_on_the_same_release() {
+    let files = format!("{BOTH} tiflash_replica.txt show.json");
+    let answer = diagnose("repeat-failed-recovery", &files, 1);
+    answer.says("The same recovery would fail again");
+    assert_eq!(answer.finding("recovery-failed")["fixed_in"], "8.5.2");
+    let [upgrade, again] = ["tiup cluster upgrade", "--auto-detect"].map(|it| answer.text.find(it));
+    assert!(upgrade.is_some() && upgrade < again, "{}", answer.text);
+}
+
+#[test]
+fn a_recovery_adds_the_stores_that_a_placement_policy_needs() {
+    let files = format!("{BOTH} tiflash_replica.txt rules.json");
+    let answer = diagnose("policy-leaves-one-replica", &files, 1);
+    answer.says("tiup cluster scale-out").says("zone: z1");
+    assert_eq!(answer.json["verdict"], "unavailable");
+    // A script that runs `commands` must not give up a store.
+    assert!(!answer.finding("no-majority")["commands"].to_string().contains("unsafe"));
+}
+
+#[test]
+fn a_healthy_cluster_needs_its_stores_and_regions_to_be_called_so() {
+    diagnose("restart-or-scale-in", BOTH, 0).says("Healthy").says("Not checked");
+    for file in BOTH.split(' ') {
+        diagnose("restart-or-scale-in", file, 2).says("needed for a verdict");
+    }
+    diagnose("restart-or-scale-in", &format!("{BOTH} no-such-file"), 2).says("no-such-file");
+    diagnose("restart-or-scale-in", &format!("{BOTH} --lang zh"), 0).says("健康");
+}
+
+#[test]
+fn a_script_can_ask_before_a_command() {
+    let ask = |files: &str, command: &str, status| {
+        diagnose("restart-or-scale-in", &format!("{files} --before '{command}'"), status)
+    };
+    let answer = ask(BOTH, "restart host 10.0.1.1", 1);
+    assert_eq!(answer.json["before"]["answer"], "unsafe");
+    assert_eq!(answer.json["before"]["reasons"][0]["regions"].as_array().map(Vec::len), Some(5));
+    ask(BOTH, "stop store 1", 0);
+    ask(BOTH, "stop store 1,2", 1);
+    ask(BOTH, "pd-ctl store delete 1", 0);
+    ask(BOTH, "pd-ctl store remove-tombstone", 0);
+    ask(BOTH, "stop store 99", 2).says("99");
+    ask("store.json", "stop store 1", 2);
+    ask(BOTH, "DROP TABLE t", 64).says("--before");
+    diagnose("restart-or-scale-in", "", 64);
+    let files = format!("{BOTH} tiflash_replica.txt");
+    diagnose(
+        "inside-18440",
+        &format!("{files} --before 'ALTER TABLE tpcc.stock SET TIFLASH REPLICA 1'"),
+        1,
+    );
+}

@@ -1,0 +1,28 @@
+//! `docs/finding-codes.md` is written from the codes and their texts.
+
+use expect_test::expect_file;
+use sim::diagnosis::Code;
+use view::Lang;
+use view::words::findings::{meaning, name};
+
+const INTRODUCTION: &str = "\
+# Finding codes
+
+Each finding of [`diagnose`](diagnose.md) has one of these codes. A code never changes its meaning, and later
+releases may add codes. The most severe finding gives the verdict; a note leaves the cluster healthy.
+The cure depends on the cause and the release, so only the report has it.
+
+| Code | Severity | Finding | Meaning |
+|---|---|---|---|
+";
+
+#[test]
+fn the_reference_has_every_code() {
+    let row = |code: &Code| {
+        let (name, meaning) = (name(*code, Lang::En), meaning(*code, Lang::En));
+        format!("| `{}` | {} | {name} | {meaning} |\n", code.name(), code.severity().name())
+    };
+    let page: String = Code::ALL.iter().map(row).collect();
+    let path = tests::project::root().join("docs/finding-codes.md");
+    expect_file![path].assert_eq(&format!("{INTRODUCTION}{page}"));
+}
