@@ -103,7 +103,7 @@ pub fn enter(run: &mut Run, line: &str) -> Result<(), String> {
     let before = run.issued().len();
     let answer = type_line(run, line);
     let outcome = run.issued().get(before).map(|issued| &issued.outcomes[0]);
-    if matches!(outcome, None | Some(Some(Outcome::Refused(_)))) {
+    if matches!(outcome, None | Some(Some(Outcome::Refused(_)))) || answer.starts_with("Error") {
         return Err(format!("{line}: {answer}"));
     }
     if cluster(run).tiup().is_busy() && line.starts_with("tiup") {

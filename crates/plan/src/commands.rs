@@ -21,10 +21,10 @@ pub enum PlannedCommand {
         /// What starts them.
         command: String,
     },
-    /// Restarts all TiKV stores at once.
-    RestartTikv,
-    /// Restarts the TiKV stores one by one, each after its leaders have moved.
-    ReloadTikv,
+    /// Restarts these nodes of TiUP at once.
+    RestartTikv(String),
+    /// Restarts them one by one, each after its leaders have moved.
+    ReloadTikv(String),
     /// Upgrades the cluster.
     Upgrade(Release),
     /// Keeps an Offline store in the cluster.
@@ -201,8 +201,8 @@ impl PlannedCommand {
         const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
         match self {
             Self::StartStores { command, .. } | Self::Save(command) => command.clone(),
-            Self::RestartTikv => "tiup cluster restart CLUSTER_NAME -R tikv".to_owned(),
-            Self::ReloadTikv => "tiup cluster reload CLUSTER_NAME -R tikv".to_owned(),
+            Self::RestartTikv(nodes) => format!("tiup cluster restart CLUSTER_NAME -N {nodes}"),
+            Self::ReloadTikv(nodes) => format!("tiup cluster reload CLUSTER_NAME -N {nodes}"),
             Self::Upgrade(release) => format!("tiup cluster upgrade CLUSTER_NAME v{release}"),
             Self::CancelDelete { store, has_command: true } => {
                 format!("pd-ctl store cancel-delete {store}")
@@ -263,8 +263,8 @@ impl PlannedCommand {
     pub fn note(&self, lang: Lang) -> String {
         let key = match self {
             Self::StartStores { .. } => "step-start-stores",
-            Self::RestartTikv => "step-restart",
-            Self::ReloadTikv => "step-reload",
+            Self::RestartTikv(_) => "step-restart",
+            Self::ReloadTikv(_) => "step-reload",
             Self::Upgrade(_) => "step-upgrade",
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::Delete(_) => "step-delete",

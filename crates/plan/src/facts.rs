@@ -37,6 +37,7 @@ impl Snapshot {
             knows_tombstones: self.has_tombstones,
             regions: self.region_facts(),
             knows_regions: self.is_complete(),
+            has_only_gaps: !self.is_complete() && self.problems.iter().all(is_gap_or_harmless),
             peers: self.peer_facts(),
             knows_tiflash: self.has_tiflash_replicas || self.has_all_rules,
             rules: Cow::Owned(self.rule_set(&tables)),
@@ -183,4 +184,8 @@ impl Snapshot {
             evicted: self.evicted.iter().flatten().copied().collect(),
         }
     }
+}
+
+fn is_gap_or_harmless(problem: &Problem) -> bool {
+    matches!(problem, Problem::Gaps { .. }) || !problem.hides_harm()
 }

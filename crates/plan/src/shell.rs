@@ -21,6 +21,11 @@ fn address(store: StoreId, address: &str) -> String {
 /// and a TiFlash node by a port that only `tiup cluster display` shows. Where TiFlash has its default
 /// port in PD, that port is taken for the default one, too.
 pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
+    format!("tiup cluster start CLUSTER_NAME -N {}", nodes(snapshot, stores))
+}
+
+/// TiUP's node IDs of stores, with commas between them.
+pub(crate) fn nodes(snapshot: &Snapshot, stores: &[StoreId]) -> String {
     let node = |id: &StoreId| {
         let store = snapshot.stores.get(id);
         let is_usual = |it: &&StoreMeta| it.engine == Engine::TiKv || it.address.ends_with(":3930");
@@ -29,7 +34,7 @@ pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
         address(*id, &store.and_then(|store| store.node.clone()).or(usual).unwrap_or_default())
     };
     let nodes: Vec<String> = stores.iter().map(node).collect();
-    format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))
+    nodes.join(",")
 }
 
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after

@@ -10,7 +10,7 @@ use tests::operator::cluster;
 /// incident that the finding names.
 const ENDINGS: [(&str, Code, &str); 16] = [
     ("cache-masks-the-change", Code::AddressLookup, "tikv-17875"),
-    ("live-store-tombstone", Code::NoMajority, "live-store-tombstone"),
+    ("live-store-tombstone", Code::RegionUnreported, "live-store-tombstone"),
     ("pd-10350", Code::StoreOffline, "pd-10350"),
     ("pd-10924", Code::TiflashMissing, "pd-10924"),
     ("pd-5044", Code::NoMajority, "pd-5044"),
@@ -26,6 +26,10 @@ const ENDINGS: [(&str, Code, &str); 16] = [
     ("tikv-19980", Code::StoreBlacklisted, "tikv-19980"),
     ("tikv-9590", Code::AddressLookup, "tikv-9590"),
 ];
+
+/// The incidents that no advice may cure. With two replicas, a restart would interrupt service for
+/// the sake of harmless lookups. Files do not show a slow disk. Only a backup has lost metadata.
+const INCURABLE: [&str; 3] = ["cache-masks-the-change", "pd-10924", "pd-5044"];
 
 /// The incident after so many of its steps.
 pub(super) fn played(id: &str, side: usize, steps: usize) -> Run {
@@ -58,8 +62,10 @@ fn each_incident_is_named_at_its_end_and_cured() {
         if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
             wrong.push(format!("{id} is not named: {:?}", judge::codes(&findings)));
         }
-        wrong
-            .extend(judge::treat(&mut run, id, &mut score).err().map(|why| format!("{id}: {why}")));
+        let rounds = judge::treat(&mut run, id, &mut score);
+        if rounds.is_err() != INCURABLE.contains(&id) {
+            wrong.push(format!("{id}: {rounds:?}"));
+        }
     }
     assert!(wrong.is_empty() && score.violations.is_empty(), "{}\n{score}", wrong.join("\n"));
 }

@@ -213,9 +213,8 @@ impl<'a> Context<'a> {
             Code::EvictLeader => settings::evict_leader(found),
             Code::TombstoneKept => Explanation::new(Course::WithOthers),
             Code::OperatorTimeout => Explanation::new(Course::Unknown),
-            Code::RegionUnreported | Code::OperatorRunning | Code::PastErrors => {
-                Explanation::new(Course::ByItself)
-            }
+            Code::RegionUnreported => outages::unreported(self, found),
+            Code::OperatorRunning | Code::PastErrors => Explanation::new(Course::ByItself),
         }
     }
 

@@ -30,15 +30,13 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
     }
     let mistaken = tombstones_by_mistake(input, &found.stores);
     if !mistaken.is_empty() {
-        // Running stores that have seen the Tombstone do not connect to it again.
-        let mut steps = vec![PlannedCommand::RemoveTombstones];
-        steps.extend(PlannedCommand::start(input, &mistaken));
-        steps.push(PlannedCommand::RestartTikv);
+        let steps = readmit(context, &mistaken);
         let cause = text!(lang, "cause-tombstone-by-mistake", stores = list(lang, &mistaken));
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
         let is_blacklisted = bugs::BLACKLIST.if_in(input).is_some() && !plan.may_return.is_empty();
-        let restart = is_blacklisted.then_some(PlannedCommand::RestartTikv);
+        let restart =
+            context.living_tikv().filter(|_| is_blacklisted).map(PlannedCommand::RestartTikv);
         explanation = explanation
             .cured_by(PlannedCommand::start(input, &returning).into_iter().chain(restart));
     }
@@ -47,6 +45,30 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
     let recovers = context.recovery.iter().any(PlannedCommand::gives_up);
     let steps = context.recovery.iter().filter(|_| recovers).cloned();
     explanation.because(obstacles.map(|it| obstacle(it, lang))).if_lost(plan.given_up(), steps)
+}
+
+/// Leaders report within a minute, unless a store became a Tombstone with their last voters.
+pub(super) fn unreported(context: Context<'_>, found: &Finding) -> Explanation {
+    if found.stores.is_empty() {
+        return Explanation::new(Course::Unknown).cured_by([Wait::AllRegions.into()]);
+    }
+    let stores = list(context.lang, &found.stores);
+    let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
+    // Without a refused start, these may be the Tombstones of an earlier scale-in.
+    let is_confirmed = context.has(Code::StartRefused) && found.stores.len() == 1;
+    Explanation::new(if is_confirmed { Course::Stays } else { Course::Unknown })
+        .because([cause])
+        .cured_by(if is_confirmed { readmit(context, &found.stores) } else { Vec::new() })
+        .with_bug(&bugs::LIVE_TOMBSTONE)
+}
+
+/// Lets Tombstones register again. Running stores that have seen a Tombstone do not connect to it
+/// until they restart.
+fn readmit(context: Context<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
+    let mut steps = vec![PlannedCommand::RemoveTombstones];
+    steps.extend(PlannedCommand::start(context.input, stores));
+    steps.extend(context.living_tikv().map(PlannedCommand::RestartTikv));
+    steps
 }
 
 pub(super) fn no_leader(context: Context<'_>) -> Explanation {

@@ -10,9 +10,9 @@ use view::words::findings::list;
 
 use super::placement::Blockage;
 use super::{Context, Course, Explanation, bugs, replicas, settings};
-use crate::before;
 use crate::commands::PlannedCommand;
 use crate::waits::Wait;
+use crate::{before, shell};
 
 pub(super) fn disk(found: &Finding) -> Explanation {
     Explanation::new(Course::Stays).cured_by([PlannedCommand::FreeDisk(found.stores.clone())])
@@ -79,6 +79,10 @@ pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
         if !causes.is_empty() {
             return Explanation::new(Course::WithOthers).because(causes);
         }
+        if context.has(Code::OperatorTimeout) {
+            return Explanation::new(Course::Unknown)
+                .because([text!(lang, "cause-moves-time-out")]);
+        }
         let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
         return Explanation::new(replicas::course(context)).cured_by(waits);
     }
@@ -106,7 +110,9 @@ pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
     // A rolling restart would wait for leaders that cannot move.
     let is_safe = before::is_rolling_restart_safe(context.facts);
     let restart = if is_safe { PlannedCommand::ReloadTikv } else { PlannedCommand::RestartTikv };
-    Explanation::new(Course::Stays).cured_by([restart]).with_bug(&bugs::BLACKLIST)
+    Explanation::new(Course::Stays)
+        .cured_by(context.living_tikv().map(restart))
+        .with_bug(&bugs::BLACKLIST)
 }
 
 /// Only a restart ends a lookup loop, and only if no Region has a member on its target any more.
@@ -136,12 +142,20 @@ pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
         }
     }
     match before::is_rolling_restart_safe(facts) {
-        true => explanation.cured_by([PlannedCommand::ReloadTikv]),
+        true => explanation.cured_by(context.living_tikv().map(PlannedCommand::ReloadTikv)),
         false => explanation.because([text!(lang, "cause-restart-unsafe")]),
     }
 }
 
 impl<'a> Context<'a> {
+    /// TiUP's nodes of the TiKV stores that run. Its topology may still have removed stores: with
+    /// `-R tikv`, `reload` would fail at them, and `restart` would start them with their old data.
+    pub(super) fn living_tikv(self) -> Option<String> {
+        let stores = self.facts.stores.values().filter(|it| it.meta.engine == Engine::TiKv);
+        let ids = Vec::from_iter(stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id));
+        (!ids.is_empty()).then(|| shell::nodes(self.input, &ids))
+    }
+
     /// Those of these Regions that have no working leader.
     fn unled(self, regions: impl Iterator<Item = &'a RegionFacts<'a>>) -> Vec<RegionId> {
         let is_led = |region: &RegionFacts<'_>| {

@@ -23,6 +23,8 @@ const SETTLED_MS: u64 = 30 * SECOND;
 /// After so long PD does nothing more about a member: leaders report one as down after ten minutes.
 /// TiKV: `max-peer-down-duration`.
 const REPAIRED_MS: u64 = 12 * MINUTE;
+/// A recovery times out after ten minutes, but a release with pd#6107 waits for ever.
+const GIVEN_UP_MS: u64 = 11 * MINUTE;
 /// What PD wants at once is done by then.
 const CHANGED_MS: u64 = 2 * MINUTE;
 
@@ -112,7 +114,9 @@ impl Course {
                 options: RecoveryOptions::default(),
             })
             .ok()?;
-        while stage.cluster.pd().recovery().stage().is_running() {
+        while stage.cluster.pd().recovery().stage().is_running()
+            && stage.cluster.now().since(begun) < GIVEN_UP_MS
+        {
             stage.wait(SECOND);
         }
         let took_ms = stage.cluster.now().since(begun);

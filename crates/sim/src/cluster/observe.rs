@@ -48,6 +48,7 @@ impl Cluster {
             knows_tombstones: true,
             regions,
             knows_regions: true,
+            has_only_gaps: false,
             definitions: Vec::from_iter(tables.first().map(|_| (Key::new(b"m"), Key::new(b"n")))),
             peers,
             tables,

@@ -50,7 +50,7 @@ codes! {
     RowsWithoutRegion: "rows-without-region", Unavailable;
     /// PD refuses the heartbeats of a Region because of a dead one from its storage.
     RegionRefused: "region-refused", Unavailable;
-    /// Unsafe recovery has failed, and Regions still lack their majority.
+    /// Unsafe recovery has failed, and Regions still have members on the failed stores.
     RecoveryFailed: "recovery-failed", Degraded;
     /// PD does not answer.
     PdUnavailable: "pd-unavailable", Degraded;

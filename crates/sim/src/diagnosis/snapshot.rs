@@ -35,6 +35,8 @@ pub struct Snapshot<'a> {
     pub regions: Vec<RegionFacts<'a>>,
     /// Whether no Region is missing, and each comes with its down and pending peers.
     pub knows_regions: bool,
+    /// Whether PD's list of Regions was read whole, and yet leaves keys out.
+    pub has_only_gaps: bool,
     /// The peers of which there is something to say.
     pub peers: SortedMap<PeerId, PeerFacts>,
     /// The tables and partitions in the order of their keys.

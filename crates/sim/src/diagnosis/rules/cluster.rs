@@ -19,7 +19,9 @@ pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: 
     }
     match &snapshot.recovery {
         Some(recovery) if recovery.stage.is_running() => running(snapshot, recovery, sink),
-        Some(RecoveryFacts { stage: RecoveryStage::Failed, .. }) if has_lost_majority => {
+        Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
+            if has_lost_majority || has_members_left(snapshot, failed) =>
+        {
             sink(Case::new(Code::RecoveryFailed));
         }
         Some(_) | None => {}
@@ -38,6 +40,12 @@ pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: 
         sink(Case::new(Code::EvictLeader));
         scheduling.evicted.iter().for_each(|store| sink(Case::on_store(Code::EvictLeader, *store)));
     }
+}
+
+/// Whether Regions still have members on the stores that a recovery has named.
+fn has_members_left(snapshot: &Snapshot<'_>, recovery: &RecoveryFacts) -> bool {
+    let mut members = snapshot.regions.iter().flat_map(|facts| &facts.region.peers);
+    members.any(|peer| recovery.named.contains(&peer.store))
 }
 
 /// PD waits for a report of every store that it has in service and that was not named.

@@ -3,7 +3,7 @@
 use super::{Case, Sink};
 use crate::base::ids::StoreId;
 use crate::base::region::{Key, Peer, PeerRole};
-use crate::base::store::StoreStatus;
+use crate::base::store::{Engine, StoreStatus};
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::quorum::has_majority;
 use crate::diagnosis::snapshot::{InPd, Leader, Process, Record, RegionFacts, Snapshot, Space};
@@ -109,7 +109,7 @@ pub(super) fn in_pd<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
 /// Reports each table with rows that belong to no Region.
 pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
     if !snapshot.knows_regions {
-        return;
+        return unreported(snapshot, sink);
     }
     let mut report = |from: &Key, to: Option<&Key>| {
         let tables = snapshot.tables.iter();
@@ -129,4 +129,17 @@ pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
         covered = covered.max(&region.end);
     }
     report(covered, None);
+}
+
+/// Reports the keys that PD has heard nothing of since a recovery cleared its Region cache, with the
+/// Tombstones that the recovery did not name. See `docs/findings/live-store-tombstone.md`.
+fn unreported<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
+    let shown = snapshot.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
+    let Some(shown) = shown.filter(|_| snapshot.has_only_gaps) else { return };
+    sink(Case::new(Code::RegionUnreported));
+    for (id, store) in snapshot.stores.iter().filter(|(_, it)| it.meta.engine == Engine::TiKv) {
+        if store.status() == Some(StoreStatus::Tombstone) && !shown.named.contains(id) {
+            sink(Case::on_store(Code::RegionUnreported, *id));
+        }
+    }
 }
