@@ -255,7 +255,7 @@ fn a_partial_list_of_stores_is_not_enough_data() {
         plan.says("NOT ENOUGH DATA").says("help most: pd-ctl store\n");
         plan.omits("remove-failed-stores").omits("backup").omits("no label").omits("tolerance");
     }
-    assert!(case.plan(BOTH, 2).masked.to_string().contains("list of stores is not complete"));
+    assert!(case.plan(BOTH, 2).masked.to_string().contains("this list says that it has 8"));
     let case = case.edit("stores-cut.txt", "| Up ", "| Down ");
     case.plan("stores-cut.txt region.json", 1).withholds_recovery();
 }
@@ -371,7 +371,8 @@ fn wrapped_lines_are_named_and_get_no_recovery() {
 #[test]
 fn lost_definitions_are_noticed_in_a_keyspace() {
     let plan = Case::new("keyspaces").plan(BOTH, 1);
-    plan.says("table 101").withholds_recovery();
+    plan.says("table 101").says("the whole database is lost");
+    assert_eq!(plan.json["commands"], json!([]));
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! The keys of tables, with or without a keyspace.
 //!
 //! TiDB's API v2 puts `x` and the keyspace's ID, three bytes, before each key. Table IDs repeat
-//! across keyspaces. Where only one keyspace has tables, they keep their IDs, so that the results of
-//! SQL name them. Otherwise a [`TableId`] has the keyspace in its upper bits.
+//! across keyspaces. Where only one keyspace has tables, they keep their IDs, so that the results
+//! of SQL name them. Otherwise a [`TableId`] has the keyspace in its upper bits.
 
 use std::collections::BTreeSet;
 

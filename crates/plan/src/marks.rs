@@ -1,4 +1,4 @@
-//! The lines of a masked file that no tool of TiKV prints: `{"regionscope":{"format":2}}` and so on.
+//! The lines of a masked file that no tool of TiKV prints, such as `{"regionscope":…}`.
 //! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
 
 use serde::{Deserialize, Serialize};

@@ -107,8 +107,8 @@ pub enum RecoveryAction {
 }
 
 /// Prints the names of all tables.
-pub const TABLE_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID FROM information_schema.tables \
-    WHERE TABLE_TYPE = 'BASE TABLE'";
+pub const TABLE_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, TIDB_TABLE_ID \
+    FROM information_schema.tables WHERE TABLE_TYPE = 'BASE TABLE'";
 
 /// Prints the names of all partitions, whose IDs are in the keys of partitioned tables.
 pub const PARTITION_NAMES: &str = "SELECT TABLE_SCHEMA, TABLE_NAME, PARTITION_NAME, \

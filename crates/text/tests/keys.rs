@@ -74,7 +74,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 34] = [
+const NOT_OURS: [&str; 36] = [
     // What the real tools print and log.
     "view/src/tools/answer/",
     "view/src/tools/log",
@@ -87,7 +87,9 @@ const NOT_OURS: [&str; 34] = [
     "commands/src/schedulers.rs",
     "commands/src/store_config.rs",
     "commands/src/tiup.rs",
+    "plan/src/names.rs",
     "plan/src/progress.rs",
+    "plan/src/read/log.rs",
     "sim/src/cluster/tiup/steps.rs",
     "sim/src/pd/rule_commands.rs",
     "sim/src/pd/rules.rs",

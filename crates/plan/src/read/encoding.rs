@@ -57,13 +57,18 @@ pub(super) struct Decoded<'a> {
     decoder: Option<Decoder>,
     text: io::Cursor<String>,
     has_ended: bool,
+    /// Whether lines end with a carriage return alone, as Excel for Mac can write them.
+    has_bare_returns: bool,
 }
 
 impl Decoded<'_> {
     /// `head` is the beginning of `input`.
     pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> Decoded<'a> {
         let decoder = utf16(head).map(Encoding::new_decoder_with_bom_removal);
-        Decoded { input, decoder, text: io::Cursor::default(), has_ended: false }
+        // The line feed may be just beyond the head.
+        let has_bare_returns =
+            head[..head.len().saturating_sub(3)].contains(&b'\r') && !head.contains(&b'\n');
+        Decoded { input, decoder, text: io::Cursor::default(), has_ended: false, has_bare_returns }
     }
 
     /// Decodes these bytes and the next chunk.
@@ -77,6 +82,9 @@ impl Decoded<'_> {
         if !text.is_ascii() {
             text = text.replace(NO_BREAK, " ").replace(INVISIBLE, "");
         }
+        if self.has_bare_returns {
+            text = text.replace('\r', "\n");
+        }
         self.text = io::Cursor::new(text);
         Ok(())
     }
@@ -87,6 +95,9 @@ impl Read for Decoded<'_> {
         if self.decoder.is_none() {
             let length = self.input.read(buffer)?;
             if buffer[..length].is_ascii() {
+                if self.has_bare_returns {
+                    buffer.iter_mut().filter(|it| **it == b'\r').for_each(|it| *it = b'\n');
+                }
                 return Ok(length);
             }
             self.fill(buffer[..length].to_vec())?;

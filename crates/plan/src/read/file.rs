@@ -109,7 +109,17 @@ impl File<'_> {
             }
             let (line, is_at_start) = (source.line(), source.is_at_line_start());
             let is_last = is_at_start && source.is_in_last_line();
+            // The columns in a query that is spread over lines look like a header of CSV.
+            let is_query = !table.is_open()
+                && self.origin.is_in_query()
+                && source
+                    .rest_of_line()
+                    .trim_ascii_end()
+                    .split(|byte| *byte == b',')
+                    .skip(1)
+                    .any(|it| matches!(it, [] | [b' ', ..]));
             let kind = match is_at_start {
+                true if is_query => line::kind(source.rest_of_line()),
                 true if table.claims(source.rest_of_line(), is_last) => Line::Row,
                 true => line::kind(source.rest_of_line()),
                 false => line::rest(next),

@@ -140,12 +140,10 @@ fn log(text: &str) -> Option<Kind> {
         return None;
     }
     // TiKV's lines without a source file; those of TiFlash's client begin with its name.
-    let source = [
-        ("pingcap.", Kind::Log),
-        (".rs:", Kind::TikvLog),
-        (".go:", Kind::PdLog),
-        ("<unknown>", Kind::TikvLog),
-    ];
+    if text.contains("[\"pingcap.") {
+        return Some(Kind::Log);
+    }
+    let source = [(".rs:", Kind::TikvLog), (".go:", Kind::PdLog), ("<unknown>", Kind::TikvLog)];
     // An error further on may name the source files of another program.
     let found = source.into_iter().filter_map(|(mark, kind)| Some((text.find(mark)?, kind))).min();
     Some(found.map_or(Kind::Log, |(_, kind)| kind))

@@ -18,7 +18,8 @@ pub(super) struct Log {
     pub(super) is_read: bool,
     /// By the message with the subject 0, so that a flood of one kind cannot push out another.
     seen: BTreeMap<Message, BTreeMap<Message, Lines>>,
-    /// "resolve store not found", which accompanies a line with the error where that is logged.
+    /// "resolve store not found", and the failed requests of PD's client. They accompany the line
+    /// about the lookup where that is logged, and so count only without it.
     hints: BTreeMap<StoreId, Lines>,
     end_ms: Option<u64>,
 }
@@ -63,6 +64,7 @@ impl Log {
     fn of_tikv(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
         let is = |begin: &str| message.starts_with(begin);
         let store = || field(line, "store_id").map(StoreId);
+        let named = || number(line.split_once("invalid store ID ")?.1).map(StoreId);
         let region = || field(line, "region_id").map(RegionId);
         if is("resolve store address failed") {
             let kind = match () {
@@ -73,12 +75,13 @@ impl Log {
                 () => Message::ResolveFailed,
             };
             // A line that was cut before its last field still names the store in the error.
-            let named = || number(line.split_once("invalid store ID ")?.1).map(StoreId);
             self.add(kind, store().or_else(named)?, StoreId(0), at);
         } else if is("store is not found in PD, retrying resolve") {
             self.add(Message::StoreNotFound, store()?, StoreId(0), at);
-        } else if is("resolve store not found") {
-            let store = store()?;
+        } else if is("request failed") && line.contains("duplicated store address") {
+            self.add_plain(Message::DuplicateAddress, at);
+        } else if is("resolve store not found") || is("request failed") {
+            let store = if is("request failed") { named() } else { store() }?;
             if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
                 self.hints.entry(store).or_default().add(at);
             }

@@ -216,7 +216,7 @@ fn learn_roles(region: &mut Region, stores: &BTreeMap<StoreId, Store>) {
 }
 
 fn add_names(snapshot: &mut Snapshot, names: BTreeMap<TableId, Name>) {
-    for (id, Name { partition, database, table }) in names {
+    for (id, Name { partition, database, table, .. }) in names {
         let suffix = partition.as_ref().map(|it| format!(" {it}")).unwrap_or_default();
         snapshot.table_names.insert(id, format!("{database}.{table}{suffix}"));
         snapshot.partitions.extend(partition.map(|partition| (id, partition)));

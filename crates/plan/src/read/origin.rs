@@ -19,14 +19,16 @@ impl Origin {
     /// Takes in a line that is no part of an answer.
     pub(super) fn line(&mut self, line: &str) {
         let line = line.to_lowercase();
-        let is_open_query = self.command.contains("select")
-            && !self.command.contains(';')
-            && !self.command.contains("\\g");
         if is_command(&line) {
             self.command = line;
-        } else if is_open_query && self.command.len() < LONGEST {
+        } else if self.is_in_query() && self.command.len() < LONGEST {
             self.command = format!("{} {line}", self.command);
         }
+    }
+
+    /// Whether an SQL statement has begun and not ended.
+    pub(super) fn is_in_query(&self) -> bool {
+        self.command.contains("select") && !self.command_has(&[";", "\\g"])
     }
 
     /// Forgets the command, whose answer has ended.

@@ -36,6 +36,8 @@ pub(super) struct Found {
     pub(super) has_marks: bool,
     /// Whether its members are rows of a table, of which some may be missing.
     pub(super) is_from_rows: bool,
+    /// Whether it comes from a masked file, whose keys must not mix with the real ones.
+    pub(super) is_masked: bool,
 }
 
 /// A Region in `tikv_region_status`. The newer one is the greater.
@@ -59,6 +61,7 @@ impl Found {
             has_roles: true,
             has_marks: false,
             is_from_rows: false,
+            is_masked: false,
         }
     }
 
@@ -115,8 +118,10 @@ pub(super) fn join(found: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
 
 /// Keeps what is known best of each Region: the newest epoch, then PD's description.
 pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
-    let rank = |it: &Found| (it.detail, it.region.epoch, it.file_of_pd.is_some(), it.has_roles);
-    // The content breaks ties, so that the order of the files does not. No leader is the worse case.
+    let rank = |it: &Found| {
+        (it.detail, it.region.epoch, !it.is_masked, it.file_of_pd.is_some(), it.has_roles)
+    };
+    // The content breaks ties, not the order of the files. No leader is the worse case.
     let content = |it: &Found| {
         let Region { start, end, peers, .. } = it.region.clone();
         (it.has_marks, Reverse(it.leader), peers.len(), peers, start, end, !it.is_from_rows)

@@ -9,6 +9,7 @@ use super::line::Kind;
 use super::regions::{Detail, Found, Range};
 use super::source::Source;
 use super::table::{Event, PrintedRow};
+use super::values::Masked;
 use super::{keep_max, pd, units};
 use crate::problem::{Cause, ListOf};
 use crate::{LogPosition, TiflashProgress};
@@ -19,9 +20,11 @@ const FIRST_IN_MEMORY: u64 = 1 << 62;
 /// The columns with the ID that a table's keys have, the most exact first.
 const TABLE_IDS: [&str; 4] = ["TIDB_PARTITION_ID", "PARTITION_ID", "TIDB_TABLE_ID", "TABLE_ID"];
 
-/// A table's name. Of two for one ID, the greater is kept: that with a partition.
+/// A table's name. Of two for one ID, the greater is kept: a real one before that of a masked
+/// file, then that with a partition.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Name {
+    is_real: bool,
     pub(super) partition: Option<String>,
     pub(super) database: String,
     pub(super) table: String,
@@ -132,7 +135,7 @@ impl File<'_> {
         let Some(id) = TABLE_IDS.iter().find_map(|column| row.get(column)) else {
             return replicas.is_none().then_some(());
         };
-        let id = TableId(id.parse().ok()?);
+        let id = TableId(units::integer(id)?);
         let is_view = row.get("TABLE_TYPE").is_some_and(|kind| kind != "BASE TABLE");
         if is_view || FIRST_IN_MEMORY <= id.0 {
             return Some(());
@@ -142,18 +145,19 @@ impl File<'_> {
             if [&database, &table].iter().any(|it| it.contains(char::REPLACEMENT_CHARACTER)) {
                 self.note_cause(Cause::Garbled, line);
             }
-            let name = Name { partition: row.string("PARTITION_NAME"), database, table };
+            let is_real = self.masked == Masked::No;
+            let name = Name { is_real, partition: row.string("PARTITION_NAME"), database, table };
             keep_max(&mut self.all.names, id, name);
         }
         let snapshot = &mut self.all.snapshot;
         if let Some(replicas) = replicas {
-            let count = replicas.parse().ok().filter(|count| *count <= pd::MEMBERS as u64)?;
+            let count = units::integer(replicas).filter(|count| *count <= pd::MEMBERS as u64)?;
             keep_max(&mut snapshot.tiflash_replicas, id, count);
         } else if row.has("REPLICA_COUNT") && !row.has("PARTITION_NAME") {
             return None;
         }
         if let (Some(_), Some(progress)) = (row.get("AVAILABLE"), row.get("PROGRESS")) {
-            let progress_bp = units::scaled(progress, 10_000)?.min(10_000);
+            let progress_bp = units::basis_points(progress)?.min(10_000);
             let read = TiflashProgress { is_available: row.flag("AVAILABLE")?, progress_bp };
             let known = snapshot.tiflash_progress.entry(id).or_insert(read);
             *known = read.min(*known);

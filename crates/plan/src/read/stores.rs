@@ -33,7 +33,8 @@ impl FoundStores {
     pub(super) fn merge(&mut self, snapshot: &mut Snapshot) {
         // The text only breaks ties, so that the order of the files does not.
         self.described.sort_by_cached_key(|(store, local)| {
-            (store.last_heartbeat, *local, store.status, format!("{store:?}"))
+            let is_real = !store.meta.address.contains("_OF_STORE_");
+            (store.last_heartbeat, *local, store.status, is_real, format!("{store:?}"))
         });
         snapshot.now_ms = self.described.iter().filter_map(|(it, _)| it.last_heartbeat).max();
         let mut differing = BTreeSet::new();

@@ -4,6 +4,8 @@
 use csv_core::{ReadRecordResult, ReaderBuilder};
 use jiff::civil::{DateTime, date};
 
+use super::units;
+
 /// Every result of use has one of these columns.
 const KEYS: [&str; 5] = ["STORE_ID", "REGION_ID", "TABLE_ID", "TIDB_TABLE_ID", "TIDB_PARTITION_ID"];
 const SEPARATORS: [u8; 4] = *b"\t,;|";
@@ -38,7 +40,9 @@ impl<'a> PrintedRow<'a> {
     /// A cell, which is empty for NULL.
     pub(super) fn cell(self, name: &str) -> Option<&'a str> {
         let cell = *self.cells.get(self.position(name)?)?;
-        Some(if NULLS.contains(&cell) { "" } else { cell })
+        // In `LABEL`, JSON's `null` says that a store has no labels.
+        let is_null = NULLS.contains(&cell) || cell == "null" && name != "LABEL";
+        Some(if is_null { "" } else { cell })
     }
 
     /// A cell that is not NULL.
@@ -61,14 +65,14 @@ impl<'a> PrintedRow<'a> {
 
     /// A number.
     pub(super) fn number(self, name: &str) -> Option<u64> {
-        self.get(name)?.parse().ok()
+        units::integer(self.get(name)?)
     }
 
     /// A truth value, which some exporters write as a word.
     pub(super) fn flag(self, name: &str) -> Option<bool> {
         match self.get(name)? {
-            "1" | "true" | "TRUE" => Some(true),
-            "0" | "false" | "FALSE" => Some(false),
+            "1" | "1.0" | "true" | "TRUE" => Some(true),
+            "0" | "0.0" | "false" | "FALSE" => Some(false),
             _ => None,
         }
     }
@@ -94,8 +98,9 @@ enum Form {
     /// Between `|`. `rules` counts the lines of `+--` since the last row, `is_boxed` says that
     /// there was any, and `is_markdown` that there was a line of `|--`.
     Drawn { rules: u64, is_boxed: bool, is_markdown: bool },
-    /// `record` is the beginning of a row with a line break inside quotes.
-    Separated { separator: u8, csv: Box<csv_core::Reader>, record: String },
+    /// `is_spaced` says that a space follows each comma. `record` is the beginning of a row with a
+    /// line break inside quotes.
+    Separated { separator: u8, csv: Box<csv_core::Reader>, is_spaced: bool, record: String },
     /// The names and cells of the row so far.
     Stacked(Vec<(String, String)>),
 }
@@ -138,6 +143,11 @@ impl Table {
         claims
     }
 
+    /// Whether a table is being read.
+    pub(super) fn is_open(&self) -> bool {
+        !matches!(self.form, Form::None)
+    }
+
     /// Takes in a line of a table.
     pub(super) fn line(&mut self, line: &str, is_last: bool, take: Take<'_>) {
         self.is_current = true;
@@ -163,7 +173,16 @@ impl Table {
         let is_other_header = !is_last && line.contains('\t') && line.split('\t').all(is_heading);
         if let Some((separator, columns)) = separated_header(line.as_bytes()) {
             let csv = Box::new(ReaderBuilder::new().delimiter(separator).build());
-            self.begin(Form::Separated { separator, csv, record: String::new() }, columns, take);
+            self.begin(
+                Form::Separated {
+                    separator,
+                    csv,
+                    is_spaced: line.contains(", "),
+                    record: String::new(),
+                },
+                columns,
+                take,
+            );
             // More columns, and so rows, may have followed.
             self.is_cut = is_last;
         } else if is_other_header || !matches!(self.form, Form::Separated { .. }) {
@@ -252,8 +271,10 @@ impl Table {
     }
 
     fn separated(&mut self, line: &str, take: Take<'_>) {
-        let Form::Separated { csv, record, .. } = &mut self.form else { return };
+        let Form::Separated { csv, record, is_spaced, .. } = &mut self.form else { return };
         let is_continued = !record.is_empty();
+        // A space before a quote would make it part of the cell.
+        let line = &if *is_spaced { line.replace(", \"", ",\"") } else { line.to_owned() };
         record.extend([line.trim_end_matches('\r'), "\n"]);
         // Only a quote can close a cell, and parsing for each line would take quadratic time.
         if is_continued && !line.contains('"') && record.len() < RECORD {
@@ -275,7 +296,14 @@ impl Table {
             let from = at.checked_sub(1).map_or(0, |before| ends[before]);
             str::from_utf8(&text[from..ends[at]]).unwrap_or_default().trim()
         };
-        self.row(&(0..count).map(cell).collect::<Vec<_>>(), take);
+        let mut cells: Vec<&str> = (0..count).map(cell).collect();
+        // Spreadsheets add rows and columns without content.
+        if self.columns.get(count..).is_some_and(|rest| rest.iter().all(String::is_empty)) {
+            cells.resize(self.columns.len(), "");
+        }
+        if cells.iter().any(|cell| !cell.is_empty()) {
+            self.row(&cells, take);
+        }
     }
 
     /// `*** 2. row ***`.
@@ -314,15 +342,12 @@ pub(super) fn row_count(line: &str) -> Option<u64> {
 /// The separator and the columns, if the line is the header of a result that is of use.
 fn separated_header(line: &[u8]) -> Option<(u8, Vec<String>)> {
     let is_allowed = |byte: &u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
-    // Pretty JSON has colons, and a query that is spread over lines a space after each comma.
+    // Members of JSON have colons.
     if line.contains(&b':') || !line.iter().all(is_allowed) || line.starts_with(b"|") {
         return None;
     }
     let line = str::from_utf8(line).ok()?.trim_end_matches('\r');
     let separator = SEPARATORS.into_iter().find(|it| line.trim().as_bytes().contains(it))?;
-    if line.contains(", ") || line.trim_end().ends_with(',') && !line.contains(",,") {
-        return None;
-    }
     let columns = || line.split(char::from(separator)).map(|name| name.trim().trim_matches('"'));
     let is_header = columns().any(is_key)
         && columns().count() <= CELLS

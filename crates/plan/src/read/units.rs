@@ -12,6 +12,18 @@ pub(super) fn scaled(text: &str, scale: u64) -> Option<u64> {
     (units.checked_mul(scale.into())?.checked_add(one / 2)? / one).try_into().ok()
 }
 
+/// An integer. A data frame writes `45.0` in a column that also has NULL.
+pub(super) fn integer(text: &str) -> Option<u64> {
+    text.strip_suffix(".0").unwrap_or(text).parse().ok()
+}
+
+/// A fraction such as `0.25` or `2.5e-05` in ten-thousandths. Unlike an ID, it may be rounded.
+pub(super) fn basis_points(text: &str) -> Option<u64> {
+    let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let places = u32::try_from(-exponent.parse::<i16>().map(i32::from).ok()?).ok()?;
+    scaled(number, 10_000).map(|it| it / 10_u64.saturating_pow(places))
+}
+
 /// A size such as `499.4GiB` in MiB. PD 3.0 has a space before the unit.
 pub(super) fn mib(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| c.is_ascii_alphabetic())?);
@@ -44,7 +56,7 @@ pub(super) fn has_exponent(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{has_exponent, mib, millis, scaled};
+    use super::{basis_points, has_exponent, mib, millis, scaled};
 
     #[test]
     fn units_are_converted_exactly() {
@@ -55,6 +67,8 @@ mod tests {
         assert_eq!(sizes[5..], [None, None]);
         let times = ["30m0s", "1h0m1.5s", "10ms", "30", ""].map(millis);
         assert_eq!(times, [Some(1_800_000), Some(3_601_500), Some(10), None, None]);
+        let shares = ["0.25", "2.5E-01", "1e-30", "1e2"].map(basis_points);
+        assert_eq!(shares, [Some(2_500), Some(2_500), Some(0), None]);
         let cells = ["7.48E+35", "1e3", "7480000000E8", "end"].map(has_exponent);
         assert_eq!(cells, [true, true, false, false]);
     }

@@ -106,7 +106,8 @@ impl File<'_> {
         match pd::region(value) {
             Some(mut found) => {
                 // A masked file has a notice for the Regions that came without roles or marks.
-                found.has_marks |= self.masked == Masked::Open;
+                found.is_masked = self.masked == Masked::Open;
+                found.has_marks |= found.is_masked;
                 found.file_of_pd = u32::try_from(self.all.files.len() - 1).ok();
                 self.all.regions.push(found);
             }
@@ -251,10 +252,7 @@ impl File<'_> {
     fn json_row(&mut self, value: Value<'_>) -> bool {
         let name = |member: Value<'_>| String::from_utf8_lossy(member.name()).into_owned();
         let cell = |member: Value<'_>| match member.string() {
-            // TiDB's own `null` says that a store has no labels.
-            Some(text) if text == "null" && !member.name().eq_ignore_ascii_case(b"label") => {
-                String::new()
-            }
+            // This text is JSON itself, whose line breaks are no control characters in a name.
             Some(_) if member.name().eq_ignore_ascii_case(b"label") => {
                 String::from_utf8_lossy(member.text().unwrap_or_default()).into_owned()
             }

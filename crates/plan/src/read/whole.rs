@@ -85,18 +85,21 @@ fn reported_down(snapshot: &Snapshot) -> Option<Problem> {
     if down.is_empty() {
         return None;
     }
-    // A Region that has lost its majority has no leader to report anything.
+    // A Region that has lost its majority has no leader to report anything, so its silence says
+    // nothing. Each store's voters: all of them, and those that a leader can vouch for.
     let is_suspect = |peer: &&Peer| down.contains_key(&peer.store) || !is_up(snapshot, peer.store);
-    let mut working: BTreeMap<StoreId, u64> = BTreeMap::new();
+    let mut counts: BTreeMap<StoreId, (u64, u64)> = BTreeMap::new();
     for region in &snapshot.regions {
         let voters = || region.peers.iter().filter(votes);
-        if 2 * voters().filter(is_suspect).count() < voters().count() {
-            for peer in voters().filter(is_suspect).filter(|peer| !is_down(peer)) {
-                *working.entry(peer.store).or_default() += 1;
-            }
+        let reports = voters().any(|peer| is_down(&peer))
+            || 2 * voters().filter(is_suspect).count() < voters().count();
+        for peer in voters().filter(is_suspect) {
+            let (all, working) = counts.entry(peer.store).or_default();
+            *all += 1;
+            *working += u64::from(reports && !is_down(&peer));
         }
     }
-    down.retain(|store, down| 4 * working.get(store).copied().unwrap_or(0) <= *down);
+    down.retain(|store, down| 4 * counts[store].1 <= *down && counts[store].0 <= 3 * *down);
     (!down.is_empty()).then(|| Problem::ReportedDown { stores: down.into_keys().collect() })
 }
 

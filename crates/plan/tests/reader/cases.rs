@@ -168,3 +168,20 @@ fn a_masked_file_of_format_2_keeps_opening() {
     assert!(matches!(unused, Problem::NotUsed { .. }));
     assert!(!snapshot.is_complete());
 }
+
+#[test]
+fn csv_from_spreadsheets_and_editors_is_read() {
+    let clean = "TABLE_SCHEMA,TABLE_NAME,TABLE_ID,REPLICA_COUNT,AVAILABLE,PROGRESS\n\
+        shop,\"a,b\",45,2,0,0.25\n";
+    let expected = read(&[("it", clean.as_bytes())]);
+    assert!(expected.has_tiflash_replicas && expected.table_names[&TableId(45)] == "shop.a,b");
+    for text in [
+        clean.replace('\n', "\r"),
+        clean.replace('\n', ",\n"),
+        clean.replace(',', ", ").replace("a, b", "a,b"),
+        clean.replace("45,2,0,0.25", "45.0,2.0,0.0,2.5E-01"),
+        format!("sep=,\nExported on Monday\n\n{clean},,,,,\n"),
+    ] {
+        assert_eq!(read(&[("it", text.as_bytes())]), expected, "{text}");
+    }
+}

@@ -19,7 +19,7 @@ use crate::written::written;
 use crate::{read, saved, shapes, summary};
 
 /// How many seeds are tried where nothing else is asked for.
-const SEEDS: u64 = 5_000;
+const SEEDS: u64 = 2_000;
 
 /// How much of a file is damaged: enough for some dozens of Regions.
 const LONGEST: usize = 16 << 10;

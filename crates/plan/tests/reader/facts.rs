@@ -63,7 +63,7 @@ Cluster name:       bank
 ID              Role     Host      Ports                       OS/Arch       Status  Data Dir
 --              ----     ----      -----                       -------       ------  --------
 10.0.1.9:2379   pd       10.0.1.9  2379/2380                   linux/x86_64  Up|L    /bank/pd
-10.0.1.7:9010   tiflash  10.0.1.7  9010/3930/20170/20292/8234  linux/x86_64  \x1B[32mUp\x1B[0m  /bank
+10.0.1.7:9010   tiflash  10.0.1.7  9010/3930/20170/20292/8234  linux/x86_64  \x1B[32mUp\x1B[0m  /b
 10.0.1.2:20160  tikv (patched)  10.0.1.2  20160/20180          linux/x86_64  Up      /bank/tikv
 Total nodes: 3
 ";
@@ -220,7 +220,8 @@ fn tables_have_progress_and_names_for_sql() {
     assert_eq!(snapshot.table_named(Some("other"), "orders"), []);
     assert_eq!(snapshot.sql_name(TableId(46)).as_deref(), Some("shop.orders"));
     // `partitions` has a row without any number for a table that has none.
-    let rows = "TABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME\tTIDB_PARTITION_ID\na\tb\tNULL\tNULL\na\tc\tp\t7\n";
+    let rows = "TABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME\tTIDB_PARTITION_ID\n\
+        a\tb\tNULL\tNULL\na\tc\tp\t7\n";
     assert_eq!(crate::summary(&of(rows)), "table 7 a.c p");
 }
 

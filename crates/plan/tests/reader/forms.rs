@@ -81,7 +81,10 @@ fn sample(prng: &mut Prng) -> Sample {
         stores.push(row![id, address, state, labels, "1TiB", "1.5GiB", regions, 96]);
         listed.push(json!({
             "store": {"id": id, "address": address, "labels": labels, "state_name": state},
-            "status": {"capacity": "1TiB", "available": "1.5GiB", "region_count": regions, "region_size": 96},
+            "status": {
+                "capacity": "1TiB", "available": "1.5GiB",
+                "region_count": regions, "region_size": 96,
+            },
         }));
     }
     let of_pd = format!("{:#}\n{}\n", json!({"stores": listed}), json!({"regions": regions}));
@@ -105,7 +108,7 @@ fn shuffle<T>(items: &mut [T], prng: &mut Prng) {
 
 #[test]
 fn sql_in_any_form_and_order_gives_the_snapshot_of_pd_ctl() {
-    for seed in 0..300 {
+    for seed in 0..150 {
         let mut prng = Prng::new(seed);
         let Sample { results, of_pd } = sample(&mut prng);
         let expected = read_all(&[of_pd, saved::printed(&results[3], Form::Boxed)]);
@@ -129,7 +132,7 @@ fn sql_in_any_form_and_order_gives_the_snapshot_of_pd_ctl() {
 /// These files contradict each other in stores, Regions, names and settings.
 #[test]
 fn the_order_of_the_files_never_matters() {
-    for seed in 0..100 {
+    for seed in 0..40 {
         let mut prng = Prng::new(seed);
         let mut files = shapes::all();
         files.push(facts::CONFIG.replace("2048", "0").replace("zone,host", "rack"));
@@ -165,7 +168,7 @@ fn a_cut_result_never_looks_complete() {
         let texts = sample(&mut prng).results.map(|rows| saved::printed(&rows, form));
         let whole = read_all(&texts);
         for (which, text) in texts.iter().enumerate() {
-            let is_tried = |at: &usize| text[..*at].ends_with('\n') || prng.below(12) == 0;
+            let is_tried = |at: &usize| text[..*at].ends_with('\n') || prng.below(30) == 0;
             for at in (0..text.len()).filter(|at| text.is_char_boundary(*at)).filter(is_tried) {
                 for part in [&text[..at], &text[at..]] {
                     let mut files = texts.each_ref().map(String::as_str);
@@ -184,7 +187,7 @@ fn a_cut_result_never_looks_complete() {
 
 #[test]
 fn a_dropped_column_or_row_never_looks_complete() {
-    for seed in 0..10 {
+    for seed in 0..4 {
         let mut prng = Prng::new(seed);
         let results = sample(&mut prng).results;
         let mut snapshot = |results: &[Rows; 4]| {

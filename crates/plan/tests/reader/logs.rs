@@ -70,7 +70,17 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
     };
     let others = [ready, welcome, resolved, connected];
     let lookup = &[ready, welcome, resolved][..];
-    let cases: [(&str, Message, &[&str]); 18] = [
+    let cases: [(&str, Message, &[&str]); 20] = [
+        (
+            r#"ERROR a.rs ["request failed"] [err="invalid store ID 5, not found"]"#,
+            Message::StoreNotFound(store),
+            lookup,
+        ),
+        (
+            r#"ERROR a.rs ["request failed"] [err="duplicated store address: id:7"]"#,
+            Message::DuplicateAddress,
+            &[ready],
+        ),
         (&failed("StoreTombstone(5)"), Message::StoreTombstone(store), lookup),
         (&failed("\"store 5 has been removed\""), Message::StoreTombstone(store), lookup),
         (&failed("Grpc(RpcFailure)"), Message::ResolveFailed(store), lookup),

@@ -449,7 +449,8 @@ fn what_is_of_another_kind_is_named() {
         ("BZh91AY", "compressed with another method than gzip or zip. Decompress it first"),
         (
             "[10:46:27] {\n[10:46:27]   \"count\": 3,\n",
-            "JSON with a time before each line, as some terminals record it. Save the output with `>`",
+            "JSON with a time before each line, as some terminals record it. \
+            Save the output with `>`",
         ),
         (
             "{\"regionscope\":{\"format\":3}}\n{\"stores\":[]}",

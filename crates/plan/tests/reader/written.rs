@@ -72,3 +72,16 @@ fn a_masked_file_that_is_cut_is_never_complete() {
         }
     }
 }
+
+/// As when it was saved into the folder that is read.
+#[test]
+fn the_originals_outrank_their_masked_file() {
+    let row_key = "7480000000000000FF2D5F728000000000FF0000000000000000FA";
+    let regions = REGIONS.replace("7480000000000000FF2D00000000000000F8", row_key);
+    let text = [STORES, &regions, TABLES].concat();
+    let alone = read(&[("it", text.as_bytes())]);
+    let masked = written(&alone.clone().masked());
+    let both = read(&[("it", text.as_bytes()), ("ticket", masked.as_bytes())]);
+    assert_eq!((both.stores, both.regions), (alone.stores, alone.regions));
+    assert_eq!(both.table_names, alone.table_names);
+}
