@@ -66,6 +66,9 @@ pub enum Finding {
     OrphanCountsAsFailed,
     /// A peer that missed its removal, and whom nobody left can tell, keeps a new one away.
     LeftoverUntold,
+    /// A recovery took a Region back to an epoch before a store's tombstone of it, so that store
+    /// refuses a new peer.
+    NewerTombstone,
     /// `tikv-ctl` took a peer that was still a member, or recreated a Region that had replicas.
     TikvCtlMisused,
     /// A recovery never came to its end.
@@ -109,6 +112,7 @@ impl Finding {
             Finding::JointUndetected => "joint state not detected",
             Finding::OrphanCountsAsFailed => "running store counted as failed",
             Finding::LeftoverUntold => "stale peer not removed",
+            Finding::NewerTombstone => "recovered Region older than a tombstone",
             Finding::TikvCtlMisused => "tikv-ctl used on a live Region",
             Finding::RecoveryStuck => "recovery stuck",
             Finding::TableUnavailable => "table unavailable",
@@ -195,6 +199,9 @@ fn finding_of(broken: &Broken, cluster: &Cluster) -> Finding {
             Finding::DeadSurplusVoter
         }
         Invariant::NoDeadPeers if is_kept_away(cluster, broken) => Finding::LeftoverUntold,
+        Invariant::NoDeadPeers if meets_newer_tombstone(cluster, broken.region) => {
+            Finding::NewerTombstone
+        }
         Invariant::NoDeadPeers if is_tiflash(cluster, broken.store) => {
             match a_recovery_failed(cluster) {
                 true => Finding::DeadAfterFailedRecovery,
@@ -315,6 +322,25 @@ fn is_kept_away(cluster: &Cluster, dead: &Broken) -> bool {
             && other.overlaps(region)
             && cluster.leader_of(other.id).is_none()
             && !cluster.would_learn_of_removal(other.id, store.id())
+    })
+}
+
+/// Whether a member cannot be created, because its store has destroyed an earlier peer at a later
+/// epoch than the Region has now. PD keeps the other dead members while it waits for that one.
+fn meets_newer_tombstone(cluster: &Cluster, region: Option<RegionId>) -> bool {
+    let Some(now) = region.and_then(|id| cluster.newest_region(id)) else { return false };
+    let was_member_later = |destroyed| {
+        cluster.events().iter().any(|event| {
+            matches!(&event.kind, EventKind::MembershipChanged { region, .. }
+                if region.id == now.id && now.epoch <= region.epoch
+                    && region.peer(destroyed).is_some())
+        })
+    };
+    now.peers.iter().any(|member| {
+        let store = cluster.store(member.store).filter(|store| store.is_running());
+        let store = store.filter(|store| store.peer(now.id).is_none());
+        let destroyed = store.and_then(|store| store.tombstone_of(now.id));
+        destroyed.is_some_and(|destroyed| destroyed != member.id && was_member_later(destroyed))
     })
 }
 

@@ -46,7 +46,7 @@ impl Evidence {
 }
 
 /// Every finding that is no defect of this program.
-pub const KNOWN_LIMITS: [KnownLimit; 20] = [
+pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     KnownLimit {
         finding: Finding::TikvCtlMisused,
         applies: |_| true,
@@ -168,6 +168,15 @@ pub const KNOWN_LIMITS: [KnownLimit; 20] = [
                    region has merged into another, PD cannot tell, and if the stores that could \
                    are Tombstones nobody can: it stays, and no peer of the other region is made \
                    there.",
+    },
+    KnownLimit {
+        finding: Finding::NewerTombstone,
+        applies: |_| true,
+        evidence: Evidence::Predicted,
+        source: "tikv: fsm/store.rs:check_msg; pd: rule_checker.go:{fixRulePeer, fixOrphanPeers}",
+        sentence: "A recovery goes on from the epoch of the survivor, which may have missed many \
+                   changes of members. A store that has destroyed a peer at a later epoch drops \
+                   the Region's messages as stale, so a peer that PD adds there is never created.",
     },
     KnownLimit {
         finding: Finding::RecoveryNeededRestart,

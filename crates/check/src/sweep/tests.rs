@@ -84,6 +84,17 @@ fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
     assert!(times_out.all(|found| found.what.starts_with("Exceeds timeout")), "{joint:?}");
 }
 
+/// In this seed the survivor has a full disk, and has missed a dozen changes of members.
+#[test]
+fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
+    for release in [Release::V8_5_2, Release::V8_5_8] {
+        let found = SweepRun::of(&Plan::under(1938, release)).found;
+        assert!(found.iter().any(|found| found.finding == Finding::NewerTombstone), "{found:?}");
+        let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
+        assert!(found.iter().all(is_known), "{found:?}");
+    }
+}
+
 /// The first seed that comes to a finding, which has to be one of the first few hundred.
 fn first(finding: Finding, release: Release) -> u64 {
     let finds = |seed: &u64| {
