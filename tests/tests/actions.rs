@@ -1,7 +1,7 @@
 //! What menus and the palette offer is what the grammar has: each line can be read, each verb of
 //! the grammar is offered on some thing, and what is said to make no sense is not done.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use commands::{Names, Query, Request, complete, parse, syntaxes};
 use scenario::{Outcome, Run, Target, library};
@@ -48,6 +48,8 @@ fn all_of(view: &ClusterView) -> Vec<Action> {
 
 #[test]
 fn every_line_can_be_read_and_is_named_in_both_languages() {
+    // Most lines are offered in many menus.
+    let mut parsed = BTreeMap::new();
     for id in library::ids() {
         at_moments(id, |_, view| {
             for thing in things(&view) {
@@ -55,7 +57,8 @@ fn every_line_can_be_read_and_is_named_in_both_languages() {
                 assert!(!en.is_empty(), "{id}: nothing can be done to {thing:?}");
                 for (en, zh) in en.iter().zip(&zh) {
                     let line = en.request.to_string();
-                    assert_eq!(parse(&line).as_ref(), Ok(&en.request), "{id}: {line}");
+                    let read = parsed.entry(line.clone()).or_insert_with(|| parse(&line));
+                    assert_eq!(read.as_ref(), Ok(&en.request), "{id}: {line}");
                     assert_eq!(en.request, zh.request);
                     assert_ne!(en.label, zh.label, "{line} has one name");
                     assert!(!en.label.contains('{'), "{line}: {}", en.label);
@@ -206,16 +209,16 @@ fn completion_follows_every_line_that_is_offered_to_its_end() {
     at_moments("tikv-18440", |_, view| {
         lines.extend(all_of(&view).into_iter().map(|action| action.request.to_string()));
     });
-    let mut lost = Vec::new();
-    for line in lines {
+    let (mut lost, mut tried) = (Vec::new(), BTreeSet::new());
+    for line in &lines {
         let bare = line.trim_end_matches(';');
         for (at, _) in bare.match_indices(' ') {
             let begun = &bare[..=at];
-            if complete(begun, &names).next.is_empty() {
+            if tried.insert(begun) && complete(begun, &names).next.is_empty() {
                 lost.push(format!("nothing is known to follow `{begun}` of `{line}`"));
             }
         }
-        if complete(&line, &names).syntax.is_none() {
+        if complete(line, &names).syntax.is_none() {
             lost.push(format!("no command is known to be `{line}`"));
         }
     }

@@ -129,9 +129,8 @@ pub fn all_syntaxes() -> impl Iterator<Item = &'static Syntax> {
 /// The commands that a line can mean. Those of `tikv-test` serve tests and old saved runs, so they
 /// are only suggested once that word is typed.
 fn syntaxes_for(line: &str) -> impl Iterator<Item = &'static Syntax> + use<> {
-    let is_test = |text: &str| text.split_whitespace().next() == Some("tikv-test");
-    let wants_test = is_test(line);
-    all_syntaxes().filter(move |syntax| wants_test || !is_test(syntax.words))
+    let wants_test = line.split_whitespace().next() == Some("tikv-test");
+    all_syntaxes().filter(move |syntax| wants_test || !syntax.words.starts_with("tikv-test"))
 }
 
 /// What `help` prints: a line a command.

@@ -90,9 +90,8 @@ pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
         expected == "…" || expected.split('|').any(|choice| choice == typed)
     };
     let begins = |beginning: &str| {
-        let count = beginning.split(' ').count();
-        let is_begun = beginning.split(' ').zip(&typed).all(is_meant) && count <= typed.len();
-        is_begun.then_some(count)
+        let is_begun = beginning.split(' ').zip(&typed).all(is_meant);
+        is_begun.then(|| beginning.split(' ').count()).filter(|count| *count <= typed.len())
     };
     let found =
         NEAREST.iter().filter_map(|(beginning, nearest)| Some((begins(beginning)?, nearest)));

@@ -119,7 +119,9 @@ pub(crate) fn longest<'a>(
     words: &Words<'_>,
     known: impl Iterator<Item = &'a Syntax>,
 ) -> Option<(usize, &'a Syntax)> {
-    let begun = known.filter_map(|syntax| Some((syntax.begins(words)?, syntax)));
+    let first = words.peek()?.text;
+    let candidates = known.filter(|syntax| syntax.words.starts_with(first));
+    let begun = candidates.filter_map(|syntax| Some((syntax.begins(words)?, syntax)));
     begun.max_by_key(|(length, _)| *length)
 }
 
