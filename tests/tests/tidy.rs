@@ -83,6 +83,23 @@ fn each_module_says_first_what_it_is() -> Result<()> {
     Ok(())
 }
 
+/// CI runs clippy only for the host, so it would not see such code.
+#[test]
+fn only_imports_are_compiled_for_wasm_alone() -> Result<()> {
+    let mut faults = Vec::new();
+    for File { path, text } in sources()? {
+        let lines: Vec<&str> = text.lines().map(str::trim).collect();
+        for (index, pair) in lines.windows(2).enumerate() {
+            let is_for_wasm = pair[0].starts_with("#[cfg(target_") && pair[0].contains("wasm");
+            if is_for_wasm && !pair[1].starts_with("use ") {
+                faults.push(format!("{path}:{}", index + 1));
+            }
+        }
+    }
+    none_of("code is hidden from clippy; use cfg! or cfg_attr", &faults);
+    Ok(())
+}
+
 #[test]
 fn nothing_is_marked_as_unfinished() -> Result<()> {
     let mut faults = Vec::new();

@@ -41,8 +41,7 @@ pub fn refusal(limit: Limit) -> String {
 }
 
 /// [`MAX_SECONDS`] for JavaScript.
-#[cfg(target_arch = "wasm32")]
-#[wasm_bindgen]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 pub fn max_seconds() -> u32 {
     MAX_SECONDS
 }

@@ -1,8 +1,10 @@
 //! `cargo xtask test`: everything that CI runs, in order of speed, up to the first failure.
 
 use std::{
+    num::NonZero,
     path::{self, PathBuf},
     process::Command,
+    thread,
 };
 
 use anyhow::{Context, Result, bail};
@@ -56,9 +58,12 @@ const CHECKS: [Check; 13] = [
     Check { name: "webkit", claim: "the page works in WebKit", run: webkit },
 ];
 
-/// What runs only when it is named: axe in the other languages, sizes and contrasts, and all tests
-/// again in other browsers. WebKit's is Debian's, and needs a display.
-const ON_REQUEST: [&str; 3] = ["access", "firefox", "webkit"];
+/// The checks that run only when they are named. They repeat others: `lint` for wasm32, which has
+/// no code of its own; axe in more looks; the tests in more browsers.
+const ON_REQUEST: [&str; 4] = ["lint-wasm", "access", "firefox", "webkit"];
+
+/// These checks mostly wait for downloads, so they run beside the next one.
+const IN_BACKGROUND: [&str; 2] = ["js", "licences"];
 
 /// All packages but this one. Every test and the site generator are built with this selection, so
 /// that Cargo compiles each dependency with one set of features.
@@ -79,9 +84,15 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
         names.contains(&check.name) || names.is_empty() && !ON_REQUEST.contains(&check.name)
     };
     let mut times = Vec::new();
-    for check in CHECKS.iter().filter(chosen) {
-        println!("\n== {}: {}", check.name, check.claim);
-        times.push((check.name, timed(|| (check.run)(workspace, &options), check.name)?));
+    let checks: Vec<&Check> = CHECKS.iter().filter(chosen).collect();
+    for together in checks.split_inclusive(|check| !IN_BACKGROUND.contains(&check.name)) {
+        thread::scope(|scope| {
+            let start = |check| scope.spawn(|| timed(check, workspace, &options));
+            for running in together.iter().copied().map(start).collect::<Vec<_>>() {
+                times.push(running.join().expect("a check does not panic")?);
+            }
+            anyhow::Ok(())
+        })?;
     }
     println!();
     for (name, seconds) in &times {
@@ -91,15 +102,17 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Does `work` and returns how long it took, in seconds.
+/// Runs a check, and returns its name and how long it took, in seconds.
 #[expect(clippy::disallowed_types, reason = "how long a check takes is told, never decided upon")]
-fn timed(work: impl FnOnce() -> Result<()>, name: &str) -> Result<f64> {
+fn timed(check: &Check, workspace: &Workspace, options: &Options) -> Result<(&'static str, f64)> {
+    let Check { name, claim, run } = *check;
+    println!("\n== {name}: {claim}");
     let start = std::time::Instant::now();
-    let outcome = work();
+    let outcome = run(workspace, options);
     let seconds = start.elapsed().as_secs_f64();
     outcome.with_context(|| format!("check {name} failed after {seconds:.1} s"))?;
     println!("== {name}: {seconds:.1} s");
-    Ok(seconds)
+    Ok((name, seconds))
 }
 
 fn format(workspace: &Workspace, _: &Options) -> Result<()> {
@@ -108,7 +121,8 @@ fn format(workspace: &Workspace, _: &Options) -> Result<()> {
 }
 
 fn lint(workspace: &Workspace, _: &Options) -> Result<()> {
-    let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", "tests/browser"]);
+    let features = "tests/browser,modules/site,modules/probes";
+    let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", features]);
     workspace::run(clippy.args(TESTED).args(["--", "-D", "warnings"]))?;
     let xtask = ["clippy", "--package", "xtask", "--all-targets", "--all-features", "--locked"];
     workspace::run(workspace.cargo(&xtask).args(["--", "-D", "warnings"]))
@@ -120,11 +134,15 @@ fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
     workspace::run(clippy.args(["--examples", "--locked", "--", "-D", "warnings"]))
 }
 
-/// In two goes: among the others, Cargo would build xtask's large dependencies a second time.
+/// Two packages are tested apart. The unit tests of `sim` run for seconds, but take over a minute
+/// to optimise. Among the others, Cargo would build xtask's large dependencies a second time.
 fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
-    workspace::run(
-        workspace.cargo(&["test", "--no-fail-fast"]).args(TESTED).arg("--").args(options.filters),
-    )?;
+    let sim = "regionscope-sim";
+    let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
+    workspace::run(others.args(TESTED).arg("--").args(options.filters))?;
+    let mut quickly = workspace.cargo(&["test", "--package", sim, "--lib", "--locked", "--config"]);
+    quickly.arg(format!("profile.dev.package.{sim}.opt-level=0"));
+    workspace::run(quickly.arg("--").args(options.filters))?;
     workspace::run(&mut workspace.cargo(&["test", "--package", "xtask", "--locked"]))
 }
 
@@ -197,6 +215,11 @@ fn visit(
     let server = page::serve(&page::with_probes(workspace, options.profile)?, 0)?;
     let mut tests = browser_test(workspace, "browser", &page::lab(&server));
     tests.arg("--").args(options.filters);
+    if browser == "chromium" && std::env::var_os("RUST_TEST_THREADS").is_none() {
+        // A test often waits for the page's clock or for a frame, and leaves its core idle.
+        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        tests.env("RUST_TEST_THREADS", (cores + 2).to_string());
+    }
     if browser == "webkit" {
         let mut on_display = workspace.command("xvfb-run");
         // The window of the tests is larger than the display that one gets unasked.

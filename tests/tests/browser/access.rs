@@ -23,7 +23,7 @@ impl Axe {
 
     /// The same, of contrast alone.
     pub(crate) fn look_at_contrast(&self, browser: &Browser, view: &str) -> Result<()> {
-        self.look_for("{ runOnly: ['color-contrast'] }", browser, view)
+        self.look_for("{ resultTypes: ['violations'], runOnly: ['color-contrast'] }", browser, view)
     }
 
     fn look_for(&self, what: &str, browser: &Browser, view: &str) -> Result<()> {
