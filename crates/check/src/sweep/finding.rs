@@ -199,14 +199,14 @@ fn finding_of(broken: &Broken, cluster: &Cluster) -> Finding {
             Finding::DeadSurplusVoter
         }
         Invariant::NoDeadPeers if is_kept_away(cluster, broken) => Finding::LeftoverUntold,
-        Invariant::NoDeadPeers if meets_newer_tombstone(cluster, broken.region) => {
-            Finding::NewerTombstone
-        }
         Invariant::NoDeadPeers if is_tiflash(cluster, broken.store) => {
             match a_recovery_failed(cluster) {
                 true => Finding::DeadAfterFailedRecovery,
                 false => Finding::DeadLearner,
             }
+        }
+        Invariant::NoDeadPeers if meets_newer_tombstone(cluster, broken.region) => {
+            Finding::NewerTombstone
         }
         Invariant::NoDeadPeers => Finding::DeadPeer,
         Invariant::TablesAvailable => Finding::TableUnavailable,
