@@ -218,7 +218,7 @@ fn visit(
     if browser == "chromium" && std::env::var_os("RUST_TEST_THREADS").is_none() {
         // A test often waits for the page's clock or for a frame, and leaves its core idle.
         let cores = thread::available_parallelism().map_or(1, NonZero::get);
-        tests.env("RUST_TEST_THREADS", (cores + 2).to_string());
+        tests.env("RUST_TEST_THREADS", (cores + 1).to_string());
     }
     if browser == "webkit" {
         let mut on_display = workspace.command("xvfb-run");

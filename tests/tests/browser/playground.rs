@@ -135,7 +135,10 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
     }
     shows_the_bug(&browser)?;
     shows_the_fix(&browser)?;
-    // Both releases are degraded, so only the finding tells them apart.
+    // Both releases are degraded, so only the finding tells them apart. It is read out in a pause,
+    // which may have begun by itself.
+    browser
+        .execute("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])?;
     wait_for_text(&browser, ANNOUNCEMENT, "TiFlash")?;
     let is_read = "return window.region.checkVisibility() && !region.closest('[aria-hidden]')";
     ensure!(browser.execute(is_read, &[])? == true, "the live region was replaced or hidden");
