@@ -87,7 +87,8 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let checks: Vec<&Check> = CHECKS.iter().filter(chosen).collect();
     for together in checks.split_inclusive(|check| !IN_BACKGROUND.contains(&check.name)) {
         thread::scope(|scope| {
-            let start = |check| scope.spawn(|| timed(check, workspace, &options));
+            let options = &options;
+            let start = |check| scope.spawn(move || timed(check, workspace, options));
             for running in together.iter().copied().map(start).collect::<Vec<_>>() {
                 times.push(running.join().expect("a check does not panic")?);
             }
