@@ -5,9 +5,8 @@ use std::path::PathBuf;
 
 use anyhow::Result;
 use clap::Args;
-use plan::commands;
 use plan::plan_json::PlanJson;
-use plan::sheet::Section;
+use plan::sheet::Printed;
 use plan::{Report, Sheet, Snapshot, Verdict};
 use sim::{Release, StoreId};
 use textwrap::core::display_width;
@@ -73,41 +72,29 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
 }
 
 /// Prints the plan as a page. Commands are not broken into lines: they are there to be copied.
-fn print(out: &mut impl Write, report: &Sheet, lang: Lang) -> io::Result<()> {
-    let widest = report.facts.iter().map(|fact| display_width(&fact.heading)).max();
-    let column = widest.unwrap_or(0) + 2;
-    for Section { heading, lines } in &report.facts {
-        for (at, line) in lines.iter().enumerate() {
-            let heading = if at == 0 { heading } else { "" };
-            let gap = " ".repeat(column - display_width(heading));
-            write!(out, "{BOLD}{heading}{BOLD:#}{gap}")?;
-            print_wrapped(out, &line.folded(lang), column)?;
+fn print(out: &mut impl Write, sheet: &Sheet, lang: Lang) -> io::Result<()> {
+    for line in sheet.printed(lang) {
+        match line {
+            Printed::Fact { heading, column, text } => {
+                let gap = " ".repeat(column - display_width(&heading));
+                write!(out, "{BOLD}{heading}{BOLD:#}{gap}")?;
+                print_wrapped(out, &text, column)?;
+            }
+            Printed::Blank => writeln!(out)?,
+            Printed::Heading(heading) => {
+                write!(out, "{BOLD}")?;
+                print_wrapped(out, &heading, 0)?;
+                write!(out, "{BOLD:#}")?;
+            }
+            Printed::Text(text) => {
+                write!(out, "  ")?;
+                print_wrapped(out, &text, 2)?;
+            }
+            Printed::Comment(note) => writeln!(out, "  {DIM}# {note}{DIM:#}")?,
+            Printed::Command { command, note } => {
+                writeln!(out, "  {command}  {DIM}# {note}{DIM:#}")?;
+            }
         }
-    }
-    // What makes it worse has to be known before the commands are typed.
-    for section in report.sections.iter().chain(&report.afterwards) {
-        print_section(out, section, lang)?;
-    }
-    if !report.commands.is_empty() {
-        writeln!(out, "\n{BOLD}{}{BOLD:#}", report.commands_heading)?;
-    }
-    if let Some(note) = commands::on_comments(&report.commands, lang) {
-        writeln!(out, "  {DIM}# {note}{DIM:#}")?;
-    }
-    for (command, note) in &report.commands {
-        writeln!(out, "  {command}  {DIM}# {note}{DIM:#}")?;
-    }
-    Ok(())
-}
-
-fn print_section(out: &mut impl Write, section: &Section, lang: Lang) -> io::Result<()> {
-    write!(out, "\n{BOLD}")?;
-    print_wrapped(out, &section.heading, 0)?;
-    write!(out, "{BOLD:#}")?;
-    for line in &section.lines {
-        let indent = if line.text.is_empty() { "" } else { "  " };
-        write!(out, "{indent}")?;
-        print_wrapped(out, &line.folded(lang), 2)?;
     }
     Ok(())
 }

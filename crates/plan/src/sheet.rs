@@ -1,8 +1,10 @@
 //! The recovery plan as a page of text, in the order in which an operator has to know it.
 
+pub mod advice;
+mod printed;
+
 use std::collections::BTreeSet;
 
-use sim::diagnosis::recovery::Obstacle;
 use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
@@ -12,13 +14,16 @@ use view::words::findings::list;
 
 use crate::bring_back::BringBack;
 use crate::commands::{self, PlannedCommand};
+use crate::findings::bugs;
 use crate::forecast::{Forecast, Frequency};
 use crate::rehearsal::{Chance, Condition, TiflashRepair};
+use crate::stores::LATEST;
 use crate::tables::TableLoss;
 use crate::tiflash::Resets;
 use crate::tolerance::{self, Level, Loss, Mislabeled};
 use crate::warning::Warning;
 use crate::{Plan, Problem, Progress, Report, Snapshot, Verdict, shell};
+pub use printed::Printed;
 
 /// How many rows of a list are shown at once.
 const ROWS: usize = 20;
@@ -105,11 +110,13 @@ impl Sheet {
         }
         let progress = Progress::of(snapshot).filter(|shown| shown.stage != RecoveryStage::Idle);
         let progress = progress.map(|shown| page.section("report-progress", shown.lines(lang)));
+        let what_if = what_if(report);
         let (follows, afterwards) = match plan.regions.lost() {
             0 => (page.healthy(), None),
+            _ if advice::is_only_what_if(report) => (vec![page.recovered()], None),
             _ => (page.recovery(), Some(page.afterwards())),
         };
-        let sections = progress.into_iter().chain(follows).collect();
+        let sections = progress.into_iter().chain(what_if).chain(follows).collect();
         let commands = commands::lines(steps, lang);
         let gives_up = steps.iter().any(PlannedCommand::gives_up);
         let commands_heading =
@@ -133,33 +140,30 @@ pub fn read(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
     found.into_iter().flatten().collect()
 }
 
-/// What there is to say beside the losses: about TiFlash replicas, and what to do afterwards; or,
-/// where no Region has lost its majority, what else could fail. What the table's words mean,
-/// [`repairs`] says.
-pub fn remarks(
-    snapshot: &Snapshot,
-    plan: &Plan,
-    forecasts: &[Forecast],
-    lang: Lang,
-) -> Vec<Section> {
-    let page = Page { snapshot, plan, forecasts, lang };
-    match plan.regions.lost() {
-        0 => page.healthy(),
+/// The remarks on a recovery, beside its losses: TiFlash replicas, and what to do afterwards. Where
+/// no Region has lost its majority, the cost of further failures.
+pub fn remarks(report: &Report<'_>) -> Vec<Section> {
+    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
+    let page = Page { snapshot, plan, forecasts, lang: *lang };
+    let rest = match plan.regions.lost() {
+        0 => page.finished().map(|_| page.afterwards()).into_iter().chain(page.risks()).collect(),
+        _ if advice::is_only_what_if(report) => Vec::new(),
         _ => page.tiflash(Vec::new()).into_iter().chain([page.afterwards()]).collect(),
-    }
+    };
+    what_if(report).into_iter().chain(rest).collect()
 }
 
-/// What the loss of the failed stores would cost, in one sentence; `None` if no Region needs them.
-pub fn cost(plan: &Plan, lang: Lang) -> Option<String> {
-    if plan.loses_metadata {
-        return Some(Warning::Obstacle(Obstacle::MetadataLost).text(lang));
-    }
-    let emptied = plan.emptied.len() + plan.only_witnesses.len();
-    let forced = plan.regions.lost() - emptied;
-    let emptied = (0 < emptied).then(|| text!(lang, "report-cost-all", count = emptied));
-    let forced = (0 < forced).then(|| text!(lang, "report-cost-last", count = forced));
-    let losses: Vec<String> = emptied.into_iter().chain(forced).collect();
-    (!losses.is_empty()).then(|| text!(lang, "report-cost", losses = list(lang, &losses)))
+/// Says that living stores were named as failed, so that the plan does not read as an outage.
+fn what_if(report: &Report<'_>) -> Option<Section> {
+    let (lang, living) = (report.lang, advice::living(report));
+    let count = report.plan.regions.lost();
+    let is_known = 0 < count || report.plan_verdict() == Verdict::NoMajorityLost;
+    let cost = is_known.then(|| text!(lang, "report-what-if-alive", count));
+    let lines = cost.into_iter().chain([text!(lang, "report-what-if-scope")]);
+    (!living.is_empty()).then(|| Section {
+        heading: text!(lang, "report-what-if", stores = list(lang, &living)),
+        lines: lines.map(Line::from).collect(),
+    })
 }
 
 /// How the recovery as a whole goes on each release, and what decides that.
@@ -185,7 +189,10 @@ pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<S
         let command = shell::dump_logs(snapshot, &first.meta);
         text!(lang, "report-tiflash-depends", stores = list(lang, &stores), command)
     });
-    meanings.map(|key| lang.text(key).to_owned()).chain(depends).collect()
+    let mut lines: Vec<String> = meanings.map(|key| lang.text(key).to_owned()).collect();
+    // The sentence on logs chooses among these repairs.
+    lines.extend(depends.filter(|_| !lines.is_empty()));
+    lines
 }
 
 /// All ways in which TiFlash replicas come back.
@@ -265,6 +272,10 @@ impl Page<'_> {
             if !affected.is_empty() {
                 lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
             }
+        }
+        let lost = plan.given_up();
+        if 0 < plan.regions.lost() && !lost.is_empty() {
+            lines.push(text!(lang, "report-scale-in", command = shell::scale_in(snapshot, &lost)));
         }
         // Where the names are known, the commands check the tables.
         let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
@@ -369,7 +380,13 @@ impl Page<'_> {
         let mut lines = vec![match fails {
             Chance::Never => text!(lang, "report-finishes", release, seconds = takes_s),
             Chance::Sometimes(Condition::TiflashAhead(stores)) => {
-                text!(lang, "report-may-fail-by-tiflash", release, stores = list(lang, stores))
+                let is_own = self.snapshot.release() == Some(forecast.release);
+                let fixed = match bugs::FORCED_COMMIT.upgrade(self.snapshot) {
+                    Some(PlannedCommand::Upgrade(fixed)) if is_own => fixed,
+                    Some(_) | None => LATEST,
+                };
+                let stores = list(lang, stores);
+                text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
             }
             Chance::Sometimes(_) => text!(lang, "report-may-fail", release),
             Chance::Always => text!(lang, "report-fails", release, seconds = takes_s),
@@ -495,6 +512,14 @@ impl Page<'_> {
         let mut sections = vec![self.section(heading, lines)];
         sections.extend(is_afterwards.then(|| self.afterwards()));
         sections.extend(self.tiflash(Vec::new()));
+        sections.extend(self.risks());
+        sections
+    }
+
+    /// The cost of further failures, and the labels that do not fit.
+    fn risks(&self) -> Vec<Section> {
+        let Page { snapshot, plan, lang, .. } = *self;
+        let mut sections = Vec::new();
         let levels = plan.tolerance(snapshot);
         if !levels.is_empty() {
             let (down, pending) = (&plan.with_down_voter, &plan.with_pending_voter);
@@ -516,7 +541,11 @@ impl Page<'_> {
 
     fn level(&self, level: &Level) -> Vec<Line> {
         let lang = self.lang;
-        let label = level.label.as_deref().unwrap_or_else(|| lang.text("report-one-store"));
+        let label = match level.label.as_deref() {
+            None => lang.text("report-one-store"),
+            Some(tolerance::MACHINE) => lang.text("report-machine"),
+            Some(label) => label,
+        };
         let loss = |Loss { groups, regions, tables }: &Loss| {
             let tables = match tables.is_empty() {
                 true => String::new(),

@@ -17,10 +17,20 @@ fn address(store: StoreId, address: &str) -> String {
     if is_plain(address) { address.to_owned() } else { mask::address(store) }
 }
 
-/// TiUP's command to start these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`),
-/// and a TiFlash node by a port that only `tiup cluster display` shows. Where TiFlash has its default
-/// port in PD, that port is taken for the default one, too.
+/// TiUP's command to start these stores.
 pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
+    format!("tiup cluster start CLUSTER_NAME -N {}", nodes(snapshot, stores))
+}
+
+/// TiUP's command to forget these stores without reaching their machines.
+pub(crate) fn scale_in(snapshot: &Snapshot, stores: &[StoreId]) -> String {
+    format!("tiup cluster scale-in CLUSTER_NAME -N {} --force", nodes(snapshot, stores))
+}
+
+/// TiUP's IDs of these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a
+/// TiFlash node by a port that only `tiup cluster display` shows. Where TiFlash has its default
+/// port in PD, that port is taken for the default one, too.
+fn nodes(snapshot: &Snapshot, stores: &[StoreId]) -> String {
     let node = |id: &StoreId| {
         let store = snapshot.stores.get(id);
         let is_usual = |it: &&StoreMeta| it.engine == Engine::TiKv || it.address.ends_with(":3930");
@@ -28,8 +38,7 @@ pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
         let usual = usual.map(|meta| node_id(meta.engine, &meta.address));
         address(*id, &store.and_then(|store| store.node.clone()).or(usual).unwrap_or_default())
     };
-    let nodes: Vec<String> = stores.iter().map(node).collect();
-    format!("tiup cluster start CLUSTER_NAME -N {}", nodes.join(","))
+    stores.iter().map(node).collect::<Vec<_>>().join(",")
 }
 
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after

@@ -15,6 +15,9 @@ use crate::{Snapshot, Store};
 /// documentation, the widest first.
 const LOCATION_LABELS: [&str; 6] = ["region", "zone", "dc", "idc", "rack", "host"];
 
+/// The [`Level::label`] of stores that are grouped by the host in their address.
+pub const MACHINE: &str = "machine";
+
 /// Stores that can fail together, and what two groups of them would cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Level {
@@ -95,16 +98,37 @@ pub fn levels(snapshot: &Snapshot, stores: &Recovery) -> Vec<Level> {
     }
     let patterns: Vec<Pattern<'_>> = patterns.into_values().collect();
     let labels = location_labels(snapshot);
-    let paths = (1..=labels.len()).map(|count| &labels[..count]).chain([&[][..]]);
-    let levels = paths.filter_map(|path| {
-        let label = path.last().cloned();
-        let groups = groups(snapshot, stores, path);
-        let count = groups.values().collect::<BTreeSet<_>>().len();
+    let paths = (1..=labels.len()).map(|count| &labels[..count]);
+    let mut groupings: Vec<(Option<String>, BTreeMap<StoreId, String>)> =
+        paths.map(|path| (path.last().cloned(), groups(snapshot, stores, path))).collect();
+    let singles = groups(snapshot, stores, &[]);
+    let machine = |id: &StoreId| Some((*id, machine(&snapshot.stores[id])?.to_owned()));
+    let machines: BTreeMap<StoreId, String> = singles.keys().filter_map(machine).collect();
+    if groupings.iter().all(|(_, groups)| members(groups) != members(&machines)) {
+        groupings.push((Some(MACHINE.to_owned()), machines));
+    }
+    groupings.push((None, singles));
+    let levels = groupings.into_iter().filter_map(|(label, groups)| {
+        let count = members(&groups).len();
         // A label that is another on each store says what the stores say themselves.
         let is_told = label.is_none() || count < groups.len();
         is_told.then(|| level(label, count, &groups, stores, &patterns))
     });
     levels.collect()
+}
+
+/// The host in a store's address.
+fn machine(store: &Store) -> Option<&str> {
+    store.meta.address.rsplit_once(':').map(|(host, _)| host)
+}
+
+/// The stores of each group, whatever it is called.
+fn members(groups: &BTreeMap<StoreId, String>) -> BTreeSet<Vec<StoreId>> {
+    let mut members: BTreeMap<&str, Vec<StoreId>> = BTreeMap::new();
+    for (store, group) in groups {
+        members.entry(group).or_default().push(*store);
+    }
+    members.into_values().collect()
 }
 
 /// The group of each living TiKV store: only they have voters. Stores are in one group if they have
@@ -211,7 +235,7 @@ pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let stores = || snapshot.stores.values().filter(is_tikv);
     let mut machines: BTreeMap<&str, Vec<&Store>> = BTreeMap::new();
     for store in stores() {
-        if let Some((machine, _)) = store.meta.address.rsplit_once(':') {
+        if let Some(machine) = machine(store) {
             machines.entry(machine).or_default().push(store);
         }
     }

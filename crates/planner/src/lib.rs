@@ -1,14 +1,14 @@
-//! The plan of a recovery in a browser: files go in, the page comes out as HTML.
+//! The page "Check your cluster" in a browser: files go in, and HTML comes out.
 
+pub mod live;
 pub mod page;
 
 use std::collections::BTreeSet;
 
-use page::{Page, live};
-use plan::commands;
-use plan::sheet::{self as report, Section};
-use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot};
-use sim::{Release, StoreId};
+use page::Page;
+use plan::lines::Line;
+use plan::{Options, Reader, Report, Sheet, Snapshot};
+use sim::StoreId;
 use text::Lang;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -51,65 +51,48 @@ impl Planner {
         self.failed = Some(ids.map(StoreId).collect());
     }
 
-    /// The plan in HTML.
+    /// The report in HTML.
     pub async fn html(&self) -> String {
-        let plan = self.plan();
-        let forecasts = self.forecasts(&plan);
-        let page = Page::of(&self.snapshot, &plan, &forecasts, self.lang).html();
+        let page = Page::of(&self.report(&self.snapshot)).html();
         figure::render(page).await
     }
 
-    /// A scenario file with this cluster; empty if the lab cannot show it.
+    /// A run file with this cluster; empty if the lab cannot show it.
     pub fn live(&self) -> String {
-        live::live(&self.snapshot, &self.plan(), self.compared(), self.lang).unwrap_or_default()
+        live::cluster(&self.report(&self.masked())).unwrap_or_default()
     }
 
-    /// The plan as text for a ticket, the decision first: what names people and machines is masked.
+    /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it
+    /// cannot be played.
+    pub fn cure(&self, id: &str) -> String {
+        live::cure(&self.report(&self.masked()), id).unwrap_or_default()
+    }
+
+    /// What `regionscope diagnose` and `regionscope plan` print, with names and addresses masked.
     pub fn ticket(&self) -> String {
-        let masked = self.snapshot.clone().masked();
-        let plan = self.plan();
-        let forecasts = self.forecasts(&plan);
-        let options =
-            Options { failed: self.failed.clone(), lang: self.lang, ..Options::default() };
-        let report = Sheet::of(&Report::of(&masked, &options));
-        let mut lines = vec![Page::of(&masked, &plan, &forecasts, self.lang).headline()];
-        lines.extend(report::cost(&plan, self.lang));
-        let section = |Section { heading, lines }: Section| {
-            let lines = lines.into_iter().map(|line| format!("  {}", line.text));
-            ["".to_owned(), heading].into_iter().chain(lines).collect::<Vec<String>>()
-        };
-        let sections = report.facts.into_iter().chain(report.sections).chain(report.afterwards);
-        lines.extend(sections.flat_map(section));
-        if !report.commands.is_empty() {
-            lines.extend(["".to_owned(), report.commands_heading.to_owned()]);
+        let masked = self.masked();
+        let report = self.report(&masked);
+        let indented = |Line { indent, text, .. }| " ".repeat(indent) + text.as_str();
+        let mut lines: Vec<String> =
+            plan::lines::diagnosis(&report).into_iter().map(indented).collect();
+        if !masked.stores.is_empty() && !masked.regions.is_empty() {
+            lines.push(String::new());
+            lines.extend(Sheet::of(&report).printed(self.lang).iter().map(ToString::to_string));
         }
-        let note = commands::on_comments(&report.commands, self.lang);
-        lines.extend(note.map(|note| format!("  # {note}")));
-        let commands = report.commands.into_iter();
-        lines.extend(commands.map(|(command, note)| format!("  {command}  # {note}")));
-        lines.extend(["".to_owned(), self.lang.text("plan-masked").to_owned()]);
+        lines.extend([String::new(), self.lang.text("plan-masked").to_owned()]);
         lines.join("\n") + "\n"
     }
 }
 
 impl Planner {
-    fn plan(&self) -> Plan {
-        Plan::of(&self.snapshot, self.failed.as_ref())
+    fn report<'a>(&self, snapshot: &'a Snapshot) -> Report<'a> {
+        let failed = self.failed.clone();
+        Report::of(snapshot, &Options { failed, lang: self.lang, ..Options::default() })
     }
 
-    /// The recovery, simulated on both releases.
-    fn forecasts(&self, plan: &Plan) -> Vec<Forecast> {
-        let forecast = |release| Forecast::of(&self.snapshot, plan, release);
-        plan::releases(&self.snapshot).into_iter().filter_map(forecast).collect()
-    }
-
-    /// What the lab compares: the cluster's release and the latest.
-    fn compared(&self) -> [Release; 2] {
-        match plan::releases(&self.snapshot)[..] {
-            [own, latest, ..] => [own, latest],
-            [only] => [Release::V8_5_2, only],
-            [] => [Release::V8_5_2, Release::V8_5_8],
-        }
+    /// The cluster for tickets and runs, which can leave the machine.
+    fn masked(&self) -> Snapshot {
+        self.snapshot.clone().masked()
     }
 }
 
@@ -118,14 +101,14 @@ mod tests {
     use super::Planner;
 
     #[test]
-    fn ticket_begins_with_the_decision_and_ends_with_what_is_masked() {
+    fn ticket_begins_with_the_verdict_and_ends_with_what_is_masked() {
         let mut planner = Planner::default();
         let store = br#"{"store":{"id":1,"address":"10.0.0.9:20160","state_name":"Down"}}"#;
         assert!(!planner.read("paste", b"Is this of any use?"));
         assert!(planner.read("paste", store), "what was pasted before says nothing of this");
         planner.finish();
         let ticket = planner.ticket();
-        assert!(ticket.starts_with("These files are not enough to say"), "{ticket}");
+        assert!(ticket.starts_with("Degraded: "), "{ticket}");
         let last = ticket.lines().last().expect("it has lines");
         assert!(last.starts_with("Addresses, names and keys are masked"), "{ticket}");
         assert!(!ticket.contains("10.0.0.9"), "{ticket}");
@@ -143,6 +126,6 @@ mod tests {
         planner.read("region.json", region);
         planner.finish();
         planner.set_failed("1");
-        assert!(planner.ticket().contains("remove-failed-stores"), "{}", planner.ticket());
+        assert!(planner.ticket().contains("WHAT IF THESE STORES STOPPED: 1"), "{}", planner.ticket());
     }
 }

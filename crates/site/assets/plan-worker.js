@@ -9,7 +9,7 @@ let turn = Promise.resolve();
 const loaded = init({ module_or_path: new URL("./planner_bg.wasm", import.meta.url) });
 loaded.then(() => "ready", () => "notLoaded").then((task) => self.postMessage({ task }));
 
-// Of a file that says nothing of the cluster, such as a log, this much is kept: it names its kind.
+// Of a file that says nothing of the cluster, this much is kept: it names its kind.
 const HEAD = 65536;
 
 const take = async (added, again, lang) => {
@@ -28,10 +28,11 @@ const take = async (added, again, lang) => {
   [planner, files] = [next, kept];
 };
 
-const carryOut = async ({ task, lang, added, again, failed }) => {
+const carryOut = async ({ task, lang, added, again, failed, cure }) => {
   await loaded;
   if (added) await take(added, again, lang);
   if (failed !== undefined) planner.set_failed(failed);
+  if (task === "cure") return planner.cure(cure);
   return { html: () => planner.html(), live: () => planner.live(), ticket: () => planner.ticket() }[task]();
 };
 

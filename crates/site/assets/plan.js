@@ -1,4 +1,4 @@
-// The page of the plan: takes files, and shows what the worker makes of them.
+// The page "Check your cluster": takes files, and shows what the worker makes of them.
 import { keepOffline } from "./offline.js";
 
 const page = document.querySelector(".plan");
@@ -39,6 +39,35 @@ const copy = async (text) => {
     said.textContent = page.dataset.notCopied;
   }
 };
+/**
+ * Opens a run in another page, which finds it in the storage of its tab. That of a new tab is a copy of this one's.
+ * @param {string} text The run file; empty if there is none.
+ * @param {URL} address
+ * @returns {void}
+ */
+const openRun = (text, address) => {
+  if (!text) return answer.error(page.dataset.live);
+  try {
+    sessionStorage.setItem("regionscope.open", text);
+  } catch (error) {
+    return answer.error(error);
+  }
+  if (open(address)) sessionStorage.removeItem("regionscope.open");
+  else location.assign(address);
+};
+/**
+ * Reads the files of an example in place of all others.
+ * @param {Record<string, URL>} files Their addresses by name.
+ * @returns {Promise<void>}
+ */
+const showExample = async (files) => {
+  const fetched = Object.entries(files).map(async ([name, address]) => {
+    const response = await fetch(address);
+    if (!response.ok) throw new Error(response.statusText);
+    return new File([await response.blob()], name);
+  });
+  await Promise.all(fetched).then((all) => add(all, true), () => answer.error(page.dataset.notLoaded));
+};
 const answer = {
   ready() {
     keepOffline([location.href]).catch(() => {});
@@ -58,18 +87,8 @@ const answer = {
     status.textContent = "";
     if (focused) document.getElementById(focused)?.focus();
   },
-  // The lab finds the file in the storage of its tab. That of a new tab is a copy of this one's.
-  live(text) {
-    if (!text) return (said.textContent = page.dataset.live);
-    const lab = new URL("lab/", root);
-    try {
-      sessionStorage.setItem("regionscope.open", text);
-    } catch (error) {
-      return answer.error(error);
-    }
-    if (open(lab)) sessionStorage.removeItem("regionscope.open");
-    else location.assign(lab);
-  },
+  live: (text) => openRun(text, new URL("lab/", root)),
+  cure: (text) => openRun(text, new URL("playground.html", location)),
   ticket: copy,
   error(error) {
     said.textContent = String(error);
@@ -97,19 +116,23 @@ page.addEventListener("change", ({ target }) => {
   else failed.delete(target.value);
   send("html", { failed: [...failed].join() });
 });
-page.addEventListener("click", async ({ target }) => {
-  const task = target.closest("[data-do]")?.dataset.do;
-  if (!task) return;
-  said = target.parentElement.querySelector("output") ?? status;
+page.addEventListener("click", ({ target }) => {
+  // A link may lead into a finding that is folded.
+  const linked = target.closest(".result a[href^='#']")?.hash.slice(1);
+  document.getElementById(linked ?? "")?.closest("details")?.setAttribute("open", "");
+  const button = target.closest("[data-do]");
+  if (!button) return;
+  const { do: task, cure } = button.dataset;
   said.textContent = "";
-  if (task === "live" || task === "ticket") send(task);
-  if (task === "copy") copy(target.closest("[data-do]").dataset.script);
-  if (task === "example") {
-    const example = await fetch(new URL("./plan-example.txt", import.meta.url))
-      .then((response) => (response.ok ? response.blob() : null))
-      .catch(() => null);
-    if (example) add([new File([example], "example.txt")], true);
-    else answer.error(page.dataset.notLoaded);
+  said = button.parentElement.querySelector("output") ?? status;
+  if (task === "live" || task === "ticket" || task === "cure") send(task, { cure });
+  if (task === "copy") copy(button.parentElement.querySelector("pre").textContent);
+  if (task === "example") showExample({ "example.txt": new URL("./plan-example.txt", import.meta.url) });
+  if (task === "inside") {
+    showExample({
+      "example.txt": new URL("./plan-18440.txt", import.meta.url),
+      "tikv.log": new URL("./plan-18440-log.txt", import.meta.url),
+    });
   }
 });
 // Two tables side by side name the same tables: each row is as high as the one beside it.

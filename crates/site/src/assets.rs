@@ -78,6 +78,9 @@ impl Assets {
         let mut sources = bundle.0.clone();
         sources.extend(OWN.iter().map(|&(name, text)| (name.to_owned(), text.into())));
         sources.insert(PLAN_EXAMPLE.to_owned(), plan_page::example().into());
+        let [inside, log] = plan_page::inside_18440();
+        sources.insert("plan-18440.txt".to_owned(), inside.into());
+        sources.insert("plan-18440-log.txt".to_owned(), log.into());
         let mut assets = Assets(BTreeMap::new());
         for name in sources.keys().map(String::as_str).chain([LAB_PAGE]) {
             assets.link(name, &sources, 0)?;

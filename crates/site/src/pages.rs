@@ -132,7 +132,7 @@ fn add_live_pages(files: &mut Files, poster: &Poster, story: Option<&str>, place
 }
 
 fn plan(place: Place<'_>) -> String {
-    let about = [place.lang.text("plan-page-title"), place.lang.text("plan-page-description")];
+    let about = [place.lang.text("site-plan"), place.lang.text("plan-page-description")];
     let body = [layout::header(Section::Plan, PLAN, place), plan_page::start(place)];
     page(place, about, PLAN, None, Html::from_iter(body))
 }

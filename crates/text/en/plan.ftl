@@ -40,6 +40,13 @@ report-alone = Each alone gives a majority to:
 report-bring-back-some = DO NOT RECOVER YET. Bring back what you can, the first store first
 report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data, but none that an earlier recovery has removed
 report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
+report-what-if = WHAT IF THESE STORES STOPPED: { $stores }
+report-what-if-alive = PD hears from them now. { $count ->
+    [0] Every Region would keep its majority
+    [one] One Region would lose its majority
+   *[other] { $count } Regions would lose their majority
+}
+report-what-if-scope = This is about stopping them, not about scaling in. To ask whether a restart or a scale-in is safe now, run `regionscope diagnose FILE… --before 'COMMAND'`
 report-regained = { $count } of { $all } Regions
 report-recovery = ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD: { $command }
 report-recovery-withheld = NO RECOVERY COMMAND IS GIVEN: see PROBLEMS. If the data of the failed stores is lost for good:
@@ -81,7 +88,7 @@ report-tiflash-rules-means = not simulated: these tables have placement rules of
 report-tiflash-add-rules = Placement rules of single tables can keep TiFlash replicas from coming back. To have them taken into account, add what `pd-ctl config placement-rules show` prints
 report-finishes = Simulated on TiKV { $release }: the recovery finishes after { $seconds } s
 report-may-fail = Simulated on TiKV { $release }: the recovery fails or finishes, which depends on the logs
-report-may-fail-by-tiflash = Simulated on TiKV { $release }: the recovery fails if the log on one of these TiFlash stores is ahead: { $stores }. Then upgrade to 8.5.2 or later, and run it again
+report-may-fail-by-tiflash = Simulated on TiKV { $release }: the recovery fails if the log on one of these TiFlash stores is ahead: { $stores }. Then upgrade to { $fixed }, and run it again
 report-fails = Simulated on TiKV { $release }: the recovery fails after { $seconds } s. Regions can stay without a leader
 report-of = { $count } of { $all } Regions
 report-more = … and { $more } more
@@ -95,19 +102,11 @@ report-tiflash-left = { $left ->
 report-afterwards = AFTER A RECOVERY
 report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
 report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
+report-scale-in = If TiUP has deployed the cluster, its scale-out and upgrade fail on machines that it cannot reach. After the recovery and before either of them, remove the lost stores from its topology. This deletes their data wherever TiUP can still reach it: `{ $command }`
 report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
 report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it
 report-delete-from-storage = From PD 7.3 on, this deletes it: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
 report-delete-from-cache = Before 7.3, PD can delete it only from its cache. Repeat this after each restart of PD: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/cache/region/REGION_ID`
-report-cost = If the data of the failed stores is lost for good: { $losses }
-report-cost-all = { $count ->
-    [one] { $count } Region loses all its data
-   *[other] { $count } Regions lose all their data
-}
-report-cost-last = { $count ->
-    [one] { $count } Region can lose its last writes
-   *[other] { $count } Regions can lose their last writes
-}
 report-commands = COMMANDS
 report-commands-if-lost = COMMANDS, ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD
 report-no-loss = EVERY REGION HAS ITS MAJORITY. Do not run `unsafe remove-failed-stores`
@@ -130,6 +129,7 @@ report-tolerance = IF MORE FAILS
 report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. It counts as dead here
 report-pending-voters = These Regions have a pending voter: { $regions }. It counts as alive here, but if another voter fails, writes may have to wait until it has caught up
 report-one-store = store
+report-machine = machine
 report-any-one = { $label }: any one of { $count } can fail, and every Region keeps its majority
 report-would-lose = { $label } { $groups }: { $regions ->
     [one] one Region would lose its majority
@@ -259,13 +259,14 @@ progress-not-led = These Regions have no majority and did not get a leader: { $r
 
 ## The plan's page
 
-site-plan = Plan a recovery
-plan-page-title = What would `unsafe remove-failed-stores` do to your cluster?
-plan-page-description = Reads what pd-ctl prints, and says which store to bring back first, what is lost otherwise, and what to type.
-plan-page-what-it-does = Give this page what `pd-ctl` prints. It tells you which store to start first, what would be lost otherwise, table by table, and which commands to type.
+site-plan = Check your cluster
+plan-page-description = Reads the output of pd-ctl and SQL, and logs. Says what is wrong with a TiKV cluster, why, and what to type.
+plan-page-what-it-does = Give this page what `pd-ctl` prints. It says what is wrong, why, and what to type. Where Regions have lost their majority, it says which store to start first, and what `unsafe remove-failed-stores` would lose.
 plan-page-choose = Choose files
-plan-page-or-drop = or drop files or folders here, or paste the text
-plan-page-example = Show an example
+plan-page-or-drop = or drop files, folders, logs or archives here, or paste the text
+plan-page-example = Example: three stores fail
+plan-page-example-inside = Example: inside tikv#18440
+plan-page-more-files = More files show more: `pd-ctl config show`, `pd-ctl config placement-rules show`, `pd-ctl scheduler show`, `SELECT * FROM information_schema.tiflash_replica` and `tikv.log`.
 plan-page-private = Nothing leaves this page. The files are read in your browser.
 plan-page-working = Reading …
 plan-page-copied = Copied
@@ -282,9 +283,25 @@ plan-page-no-leader = { $count ->
 } no known leader, and may be unavailable
 plan-page-may-return = Do not recover yet. Check first whether { $stores } can come back
 plan-page-healthy = Every Region has its majority
-plan-page-no-recovery = No Region has lost its majority. Do not recover
 plan-page-partly = { $advice }, as far as these incomplete files show
 plan-page-with = With { $stores } back: { $advice }
+plan-page-what-if = { $count ->
+    [0] Without { $stores }, every Region would keep its majority
+    [one] Without { $stores }, one Region would lose its majority
+   *[other] Without { $stores }, { $count } Regions would lose their majority
+}
+plan-page-next-step = Next step
+plan-page-see-steps = See the steps
+plan-page-add-output = Add what this prints: `{ $command }`
+plan-page-findings = Findings
+plan-page-recovery-plan = Recovery plan
+plan-page-see-recovery = If their data is lost for good, follow the recovery plan
+plan-page-incident = Read the story of { $incident }
+plan-page-shell = shell
+plan-page-try = Try it
+plan-page-try-means = in a simulation of this cluster
+plan-page-copy-step = Copy step { $number }
+plan-page-one-of = One of these is enough
 plan-page-lost = { $count ->
     [one] { $count } Region cannot get its majority back
    *[other] { $count } Regions cannot get their majority back
@@ -308,7 +325,7 @@ plan-page-unavailable = { $count ->
     [one] { $count } Region is unavailable
    *[other] { $count } Regions are unavailable
 }
-plan-page-available = every Region is available
+plan-page-available = every Region has its majority
 plan-page-unavailable-of = { $hit } of { $all } unavailable
 plan-page-failed = failed stores
 plan-page-failed-list = Failed stores:
@@ -347,26 +364,29 @@ plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
 plan-page-each = { $number } each
 plan-page-in-total = { $number } in total
-plan-page-live = Show it live
-plan-page-mark-replica = replica
+plan-page-live = Open in the lab
+plan-page-mark-replica = TiKV replica
 plan-page-mark-tiflash = TiFlash replica
-plan-page-mark-dead = does not answer, but is still a member
+plan-page-mark-dead = dead: still a member, but it will never answer
+plan-page-good-to-know = Good to know
 plan-page-ticket = Copy for a ticket
 plan-page-cannot-tell = A recovery loses the writes that only failed stores have. These files cannot tell how many
 plan-page-only-if = Only if the data of the failed stores is lost for good
 plan-page-to-check = To check after the recovery
-plan-page-tick = Click the number of a store to say whether it has failed
+plan-page-tick = Click the number of a store to see what its failure or return would change
 plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` in place of `pd-ctl`.
 plan-page-start-again = To start a store again
 plan-page-copy = Copy
-plan-page-region-ids = IDs of the unavailable Regions
 
 ## A real cluster in the lab
 
 live-title = Your cluster
 live-title-part = Your cluster: affected Regions only
-live-opening = Your cluster as in your files: { $shown } of { $count } Regions, in two releases
+live-opening = Your cluster as in your files: { $shown } of { $count } Regions, simulated
 live-failure = Failure of store { $stores }
+live-state = The state in your files
+live-cure = Play the cure
+live-cure-text = The commands of the page “Check your cluster” run one after the other, each wait until its condition holds.
 live-red = A Region is red if one of its replicas does not answer.
 live-no-leader = { $count } have no leader: select “no leader” to see only these.
 live-no-replica = { $count } of them have lost every replica.
@@ -377,9 +397,9 @@ live-recover = Recover without them
 
 ask-heading = Questions before a recovery
 ask-other-tools = Can I use `tikv-ctl` or `store delete` instead?
-answer-other-tools = No. `tikv-ctl tombstone` deletes replicas on a stopped store, and `tikv-ctl unsafe-recover` edits each store for itself, so that their lists of members can differ. `store delete` never ends: PD cannot move a Region without a leader.
+answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store for itself, so that their lists of members can differ. It is the way before 6.1, and where the online recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never ends: PD cannot move a Region without a leader.
 ask-living-stores = Can it give up a store that is alive?
-answer-living-stores = PD refuses to give up a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, start each working store first.
+answer-living-stores = Yes. PD refuses only a store that is Up. It accepts one that it has not heard from for 20 seconds, even if only the network failed, and an Offline store even while it runs and is connected. `--auto-detect` gives up every store without a record in PD: after `pd-recover`, start each working store first.
 ask-fewer-stores = Do I lose less if I name fewer stores?
 answer-fewer-stores = No. Start each store that can still start, and name all others. PD waits for a report from each store that you do not name, so the recovery cannot finish.
 ask-hangs = The recovery does not finish. Can I stop it?
@@ -395,7 +415,7 @@ answer-scale-in-tiflash = A table wants more TiFlash replicas than stores would 
 ask-kubernetes = How do I do this on Kubernetes?
 answer-kubernetes = `kubectl exec -n NAMESPACE CLUSTER-pd-0 -- /pd-ctl store` runs pd-ctl in a Pod of PD. If a node is gone for good, recover first. Delete the PVC and the Pod of its TiKV once the old store is Tombstone: before, PD refuses the new one as a “duplicated store address”.
 ask-two-zones = What if a zone fails with DR Auto-Sync?
-answer-two-zones = If it is the primary zone, Regions lose their majority, and need a recovery. If it is the other one, writes wait for about a minute, until PD switches to asynchronous replication.
+answer-two-zones = If it is the primary zone, Regions lose their majority. They need a recovery only if that zone cannot return, and it loses no write only if the replication state was `sync`. If it is the other zone, writes wait for about a minute, until PD switches to asynchronous replication. PD does so only if the voters that are left are a majority, which three of six are not.
 answer-docs = TiDB documentation
 
 name-tiflash = TiFlash replica

@@ -15,6 +15,11 @@ pub(super) fn marks_in(pictures: &[&Picture]) -> SortedSet<Mark> {
     rows.flat_map(|row| &row.members).map(|member| member.mark).collect()
 }
 
+/// The name of a mark, and its meaning.
+pub fn mark_words(mark: Mark, lang: Lang) -> [&'static str; 2] {
+    words::mark(mark).map(|key| lang.text(key))
+}
+
 /// Explains the pictures. Where space is short, a page can hide the `small` elements.
 pub fn legend(pictures: &[&Picture], lang: Lang) -> Html {
     let item = |icon: Html, [name, meaning]: [&'static str; 2]| {

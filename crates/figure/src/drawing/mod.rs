@@ -23,7 +23,7 @@ use view::picture::{Dot, Picture};
 use yew::{Component, Context, Html, Properties, html};
 
 pub use file::{Panel, export, svg_file};
-pub use legend::legend;
+pub use legend::{legend, mark_words};
 pub use marks::icon;
 use pen::Pen;
 

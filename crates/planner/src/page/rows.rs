@@ -1,15 +1,17 @@
 //! The tables and stores of a real cluster in a picture that fits the page, however many there are.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use plan::rehearsal::TiflashRepair;
 use plan::tables::TableIds;
-use plan::{Forecast, Plan, Snapshot};
-use sim::region::PeerRole;
-use sim::{StoreId, TableId};
-
-use super::is_tiflash;
-use super::marks::Members;
+use plan::{Forecast, Plan, Report, Snapshot};
+use sim::diagnosis::{Code, Severity};
+use sim::region::{Peer, PeerRole};
+use sim::sorted::SortedSet;
+use sim::store::Engine;
+use sim::{PeerId, RegionId, StoreId, TableId};
+use view::picture::Mark;
 
 /// How many stores get a column of their own.
 const MOST_COLUMNS: usize = 14;
@@ -34,8 +36,10 @@ pub(super) struct Column {
 /// Tables of which there is the same to say; or, without any, the Regions that belong to none.
 pub(super) struct TableGroup {
     pub(super) tables: Vec<TableId>,
-    /// What they have in each column.
-    pub(super) marks: Vec<Members>,
+    /// The worst of their members in each column.
+    pub(super) marks: Vec<Option<Mark>>,
+    /// The most important finding about them, unless a majority is lost.
+    pub(super) finding: Option<Code>,
     /// How many Regions each has, how many of them cannot elect a leader, and how many a recovery
     /// replaces by empty ones.
     pub(super) regions: usize,
@@ -75,7 +79,8 @@ impl TableGroup {
 }
 
 impl Rows {
-    pub(super) fn of(snapshot: &Snapshot, plan: &Plan, forecasts: &[Forecast]) -> Rows {
+    pub(super) fn of(report: &Report<'_>) -> Rows {
+        let Report { input: snapshot, plan, .. } = report;
         let columns = columns(snapshot, plan);
         let mut column_of = BTreeMap::new();
         for (at, column) in columns.iter().enumerate() {
@@ -83,37 +88,73 @@ impl Rows {
         }
         let ids = TableIds::of(snapshot);
         // Those of Regions that belong to no table are under `None`.
-        let mut marks: BTreeMap<Option<TableId>, Vec<Members>> = BTreeMap::new();
+        let mut marks: BTreeMap<Option<TableId>, Vec<Option<Mark>>> = BTreeMap::new();
         for region in snapshot.with_ranges() {
             let tables = ids.of_region(region);
             let outside = tables.is_empty().then_some(None);
             for table in tables.iter().copied().map(Some).chain(outside) {
                 let marks =
-                    marks.entry(table).or_insert_with(|| vec![Members::None; columns.len()]);
+                    marks.entry(table).or_insert_with(|| vec![None; columns.len()]);
                 for peer in &region.peers {
                     let Some(at) = column_of.get(&peer.store) else { continue };
-                    let mark = match (columns[*at].is_failed, peer.role) {
-                        (true, _) => Members::Dead,
-                        (false, PeerRole::Learner) if columns[*at].is_tiflash => Members::TiFlash,
-                        (false, _) => Members::Replica,
-                    };
-                    marks[*at] = marks[*at].max(mark);
+                    let mark = mark(report, region.id, *peer, &columns[*at]);
+                    marks[*at] = marks[*at].max(Some(mark));
                 }
             }
         }
-        Rows { rows: rows(snapshot, plan, forecasts, marks), columns }
+        Rows { rows: rows(report, marks), columns }
     }
 }
 
-/// Tables that lose something come first. Of the others those with the same TiFlash replicas share
-/// a row.
+/// Whether a finding says that this member will never answer although its store runs.
+pub(crate) fn is_dead_on_living_store(report: &Report<'_>, region: RegionId, peer: Peer) -> bool {
+    let Report { input, plan, findings, .. } = report;
+    let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
+    let mut dead = findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
+    is_late
+        && !plan.gone.contains(&peer.store)
+        && dead.any(|it| it.stores.contains(&peer.store) && it.regions.binary_search(&region).is_ok())
+}
+
+/// The mark of a member in its store's column.
+fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> Mark {
+    let Report { input, plan, .. } = report;
+    let is_learner = peer.role == PeerRole::Learner;
+    // A store that is assumed to return brings its peers back.
+    let is_in = |marked: &SortedSet<PeerId>| {
+        marked.contains(&peer.id) && !plan.assumed_to_return.contains(&peer.store)
+    };
+    if plan.gone.contains(&peer.store) || is_dead_on_living_store(report, region, peer) {
+        Mark::Dead
+    } else if column.is_failed {
+        Mark::Stopped
+    } else if is_in(&input.down_peers) {
+        Mark::Down
+    } else if is_in(&input.pending_peers) {
+        if is_learner { Mark::Empty } else { Mark::Behind }
+    } else if is_learner && column.is_tiflash {
+        Mark::Learner
+    } else if !is_learner && plan.without_leader.binary_search(&region).is_ok() {
+        Mark::Leaderless
+    } else {
+        Mark::Follower
+    }
+}
+
+/// Tables that lose something come first, then those with a finding. Of the others, those with the
+/// same TiFlash repair share a row.
 fn rows(
-    snapshot: &Snapshot,
-    plan: &Plan,
-    forecasts: &[Forecast],
-    mut marks: BTreeMap<Option<TableId>, Vec<Members>>,
+    report: &Report<'_>,
+    mut marks: BTreeMap<Option<TableId>, Vec<Option<Mark>>>,
 ) -> Vec<TableGroup> {
+    let Report { input: snapshot, plan, forecasts, .. } = report;
     let forecasts = || forecasts.iter().filter(|forecast| forecast.has_tiflash());
+    // Beside a lost majority, other findings would only multiply the rows.
+    let mut findings: BTreeMap<TableId, Code> = BTreeMap::new();
+    let faults = report.findings.iter().filter(|it| Severity::Note < it.code.severity());
+    for finding in faults.filter(|_| plan.regions.lost() == 0).rev() {
+        findings.extend(finding.table_ids.iter().map(|table| (*table, finding.code)));
+    }
     let names = &snapshot.table_names;
     let mut rows: BTreeMap<_, TableGroup> = BTreeMap::new();
     for table in &plan.tables {
@@ -126,9 +167,11 @@ fn rows(
         let tiflash: Vec<Option<TiflashRepair>> = forecasts().map(repair).collect();
         let loss =
             (0 < table.hit).then(|| (table.emptied, table.hit, table.regions, marks.clone()));
-        let row = rows.entry((loss, tiflash.clone())).or_insert_with(|| TableGroup {
+        let finding = findings.get(&table.id).copied();
+        let row = rows.entry((loss, finding.map(Reverse), tiflash.clone())).or_insert_with(|| TableGroup {
             tables: Vec::new(),
             marks: marks.clone(),
+            finding,
             regions: table.regions,
             hit: table.hit,
             emptied: table.emptied,
@@ -141,9 +184,13 @@ fn rows(
         }
     }
     let outside = plan.outside_tables;
-    let outside = (0 < outside.hit).then(|| TableGroup {
+    let marks = marks.remove(&None).unwrap_or_default();
+    let has_fault = plan.regions.lost() == 0 && marks.iter().any(|it| Some(Mark::Learner) < *it);
+    let is_shown = 0 < outside.hit || has_fault || rows.is_empty() && 0 < outside.regions;
+    let outside = is_shown.then(|| TableGroup {
         tables: Vec::new(),
-        marks: marks.remove(&None).unwrap_or_default(),
+        marks,
+        finding: None,
         regions: outside.regions,
         hit: outside.hit,
         emptied: outside.emptied,
@@ -174,7 +221,7 @@ fn columns(snapshot: &Snapshot, plan: &Plan) -> Vec<Column> {
             stores: vec![id],
             zone: store.map(|store| store.meta.label("zone").to_owned()).unwrap_or_default(),
             is_failed: plan.failed.contains(&id) || plan.gone.contains(&id),
-            is_tiflash: is_tiflash(snapshot, id),
+            is_tiflash: store.is_some_and(|store| store.meta.engine == Engine::TiFlash),
         };
         // A dead store that is said to come back can be ticked again.
         let can_share =

@@ -1,0 +1,115 @@
+//! The table beside the picture: the cost of a recovery, on the same rows.
+
+use figure::{drawing, terms};
+use plan::Forecast;
+use plan::rehearsal::TiflashRepair;
+use text::text;
+use view::picture::Mark;
+use yew::{Html, classes, html};
+
+use super::Page;
+use super::rows::TableGroup;
+
+impl Page<'_> {
+    /// What a recovery would cost the tables.
+    pub(super) fn losses(&self) -> Html {
+        let Page { plan, rows, lang, .. } = self;
+        let hit = plan.tables.iter().filter(|table| 0 < table.hit).count();
+        let forecasts = || self.report.forecasts.iter().filter(|forecast| forecast.has_tiflash());
+        let release = |one: &Forecast| {
+            text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
+        };
+        html! {
+            <div class="summary losses">
+                <table>
+                    <caption>
+                        <span>{ lang.text("plan-page-if-gone") }</span>{ " " }
+                        <b>{ match self.snapshot.table_names.is_empty() {
+                            _ if plan.loses_metadata => lang.text("plan-page-all-lost").to_owned(),
+                            _ if hit == 0 => {
+                                text!(*lang, "plan-page-regions-hit", count = plan.regions.lost())
+                            }
+                            // A Region may have several tables, of which its borders show one.
+                            true => text!(*lang, "plan-page-tables-hit-at-least", count = hit),
+                            false => text!(*lang, "plan-page-tables-hit", count = hit),
+                        } }</b>
+                    </caption>
+                    <thead>
+                        // As high as the zones beside it.
+                        <tr class="zones">
+                            <td></td>
+                            <th scope="colgroup" colspan={(1 + forecasts().count()).to_string()}>
+                                { lang.text("plan-page-afterwards") }
+                            </th>
+                        </tr>
+                        <tr class="ids">
+                            <td></td>
+                            <th scope="col">{ lang.text("plan-page-column-writes") }</th>
+                            { for forecasts().map(|one| html! {
+                                <th scope="col">
+                                    { release(one) }
+                                </th>
+                            }) }
+                        </tr>
+                    </thead>
+                    <tbody>
+                        { for rows.rows.iter().map(|row| html! {
+                            <tr class={classes!((0 < row.hit).then_some("meant"))}>
+                                { self.name(row) }
+                                { self.data(row) }
+                                { for row.tiflash.iter().map(|repair| {
+                                    self.tiflash(*repair, row.emptied == row.regions)
+                                }) }
+                            </tr>
+                        }) }
+                    </tbody>
+                </table>
+                <div class="meanings">
+                    { for plan::sheet::repairs(self.snapshot, &self.report.forecasts, *lang).iter().map(
+                        |meaning| html! { <p>{ terms::with_code(meaning) }</p> }
+                    ) }
+                </div>
+            </div>
+        }
+    }
+
+    fn tiflash(&self, repair: Option<TiflashRepair>, is_emptied: bool) -> Html {
+        let Some(repair) = repair else { return html! { <td></td> } };
+        if is_emptied {
+            return html! { <td>{ self.lang.text("plan-page-tiflash-empty") }</td> };
+        }
+        let mark = match repair {
+            TiflashRepair::Nothing | TiflashRepair::Reset => Some(Mark::Learner),
+            TiflashRepair::ResetAndWait | TiflashRepair::Unknown => Some(Mark::Dead),
+            TiflashRepair::NotSimulated => None,
+        };
+        html! {
+            <td class="tiflash-after">
+                { for mark.map(drawing::icon) }
+                { plan::sheet::repair(repair, self.lang) }
+            </td>
+        }
+    }
+
+    /// What a recovery does to the data of a row's tables.
+    fn data(&self, row: &TableGroup) -> Html {
+        let TableGroup { hit, emptied, regions, .. } = row;
+        if self.plan.loses_metadata && !row.tables.is_empty() {
+            return html! { <td>{ self.lang.text("plan-page-definition-lost") }</td> };
+        }
+        let all_lost = text!(self.lang, "plan-page-rows-are-lost", emptied, all = regions);
+        html! {
+            <td>
+                if *hit == 0 {
+                    { self.lang.text("plan-page-writes-safe") }
+                }
+                if 0 < *emptied {
+                    <div>{ self.per_table(row, all_lost) }</div>
+                }
+                if emptied < hit {
+                    <div>{ self.lang.text("plan-page-writes-may-be-lost") }</div>
+                }
+            </td>
+        }
+    }
+}

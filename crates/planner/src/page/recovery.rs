@@ -1,0 +1,81 @@
+//! The recovery plan: the stores to start instead, the remarks, and the steps of the recovery.
+
+use figure::terms;
+use plan::commands::{PlannedCommand, Tool};
+use plan::sheet::{self, advice};
+use yew::{Html, html};
+
+use super::steps::block;
+use super::{Page, notices, section};
+use crate::live::CureId;
+
+impl Page<'_> {
+    /// The plan where a majority is lost. The risks come before the commands.
+    pub(super) fn recovery_plan(&self) -> Html {
+        let Page { report, snapshot, plan, lang, .. } = *self;
+        let course = sheet::course(snapshot, plan, &report.forecasts, lang);
+        html! {
+            <section class="part" id="recovery-plan">
+                <h2>{ lang.text("plan-page-recovery-plan") }</h2>
+                { self.starts() }
+                { for sheet::remarks(report).iter().map(section) }
+                if let Some(cure) = advice::recovery(report) {
+                    if cure.gives_up.is_empty() {
+                        { self.cure(&cure, CureId::Recovery, lang.text("plan-page-to-check").into()) }
+                    } else {
+                        { notices([vec![lang.text("plan-page-cannot-tell").into()], course].concat()) }
+                        { self.cure(&cure, CureId::Recovery, lang.text("plan-page-only-if").into()) }
+                    }
+                    { self.tiup_ctl() }
+                } else {
+                    { notices(course) }
+                }
+            </section>
+        }
+    }
+
+    /// The rest of the plan where no majority is lost: the checks after a recovery, and the cost of
+    /// further failures.
+    pub(super) fn without_recovery(&self) -> Html {
+        let Page { report, lang, .. } = *self;
+        let (remarks, checks) = (sheet::remarks(report), advice::recovery(report));
+        let starts = advice::starts(report);
+        html! {
+            if !remarks.is_empty() || checks.is_some() || !starts.is_empty() {
+                <section class="part">
+                    <h2>{ lang.text("plan-page-good-to-know") }</h2>
+                    { self.starts() }
+                    { for remarks.iter().map(section) }
+                    if let Some(cure) = checks {
+                        <section class="more">
+                            <h3>{ lang.text("report-commands") }</h3>
+                            { self.cure(&cure, CureId::Recovery, lang.text("plan-page-to-check").into()) }
+                        </section>
+                    }
+                </section>
+            }
+        }
+    }
+
+    /// The commands that start a smallest set of stores, each of which is enough.
+    fn starts(&self) -> Html {
+        let lang = self.lang;
+        let starts = advice::starts(self.report);
+        let heading = match starts.len() {
+            0 => return Html::default(),
+            1 => lang.text("cure-first"),
+            _ => lang.text("plan-page-one-of"),
+        };
+        let commands = starts.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
+        html! {
+            <section class="more">
+                <h3>{ lang.text("plan-page-start-again") }</h3>
+                <div class="cure">
+                    { self.cure_head(CureId::Start(0), heading.to_owned()) }
+                    { for commands.map(|command| block(&[command], Tool::Shell, None, lang)) }
+                    <p class="aside">{ terms::with_code(lang.text("plan-start-again")) }</p>
+                </div>
+            </section>
+        }
+    }
+}
