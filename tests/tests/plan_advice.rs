@@ -3,11 +3,10 @@
 
 use std::fs;
 
-use plan::{Forecast, Plan, Reader};
+use plan::{Options, Reader, Report};
 use planner::Planner;
 use planner::page::Page;
 use tests::project;
-use view::Lang;
 
 /// The page and the ticket for a case's `region.json` and these files, each after an edit.
 fn outputs(case: &str, files: &str, edit: fn(String) -> String) -> [String; 2] {
@@ -20,27 +19,25 @@ fn outputs(case: &str, files: &str, edit: fn(String) -> String) -> [String; 2] {
     }
     planner.finish();
     let snapshot = reader.finish();
-    let plan = Plan::of(&snapshot, None);
-    let forecast = Forecast::of(&snapshot, &plan, plan::releases(&snapshot)[0]);
-    let page = Page::of(&snapshot, &plan, forecast.as_slice(), Lang::En);
-    [site::rendered(page.html()), planner.ticket()]
+    let report = Report::of(&snapshot, &Options::default());
+    [site::rendered(Page::of(&report).html()), planner.ticket()]
 }
 
 #[test]
 fn page_and_ticket_give_no_harmful_advice() {
     let after = "store.json tiflash_replica.txt show.json";
-    let (available, recover) = ("every Region is available", "pd-ctl unsafe");
+    let (available, recover) = ("every region has its majority", "pd-ctl unsafe");
     for (case, files, said, omitted) in [
         ("after-pd-recover", "store.json tiflash_replica.txt", "REPLICA 0;", "even if every"),
         ("no-record", "store.json", "Check first whether stores 1, 2", recover),
-        ("healthy-tiflash", after, "Every Region has its majority", "lack TiFlash"),
-        ("dead-tiflash", after, "lack TiFlash", available),
+        ("healthy-tiflash", after, "Healthy. No fault", "REPLICA 0"),
+        ("dead-tiflash", after, "dead learners block", "Healthy"),
         ("last-replica-on-tiflash", "stores-jq.json", "taken for TiFlash", "writes may be lost"),
-        ("dead-offline-stores", "sql_store.txt", "Start store 1 or store 2", available),
+        ("dead-offline-stores", "sql_store.txt", "tiup cluster start", available),
         ("dead-offline-stores", "stores-jq.json", "If they are dead, 4 Regions", "can fail"),
         ("down-peer", "store.json", "store 2: one Region would lose", "any one of"),
-        ("no-leaders", "store.json", "8 Regions have no known leader", available),
-        ("cut-store-list", "store.json", "These files are not enough", recover),
+        ("no-leaders", "store.json", "no leader for 8 Regions", available),
+        ("cut-store-list", "store.json", "is not complete", recover),
         ("witness", "store.json store-3.json", "Only witnesses", recover),
         ("short-dump", "store.json 3.json", "only 16 of its 41", "never come back"),
         ("hanging-recovery", "store.json show.json", "never times out", "admin/storage"),
@@ -50,7 +47,8 @@ fn page_and_ticket_give_no_harmful_advice() {
     ] {
         for output in outputs(case, files, |text| text) {
             assert!(output.contains(said), "{case} lacks {said:?}:\n{output}");
-            assert!(!output.contains(omitted), "{case} has {omitted:?}:\n{output}");
+            let is_said = output.contains(omitted) || output.to_lowercase().contains(omitted);
+            assert!(!is_said, "{case} has {omitted:?}:\n{output}");
         }
     }
 }

@@ -1,11 +1,13 @@
-//! The page of the plan, from the files to its HTML and to the lab.
+//! The page "Check your cluster", from the files to its HTML, the lab and the playground.
 
 use std::collections::BTreeSet;
 use std::fs;
 
-use plan::{Plan, Reader, RecoveryStage, Snapshot};
-use planner::page::{Page, live};
-use scenario::{Run, Saved};
+use plan::{Options, Plan, Reader, RecoveryStage, Report, Snapshot};
+use planner::live::{self, CureId};
+use planner::page::Page;
+use scenario::{Outcome, Run, Saved};
+use sim::diagnosis::{Code, Diagnosis};
 use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
 use tests::console::type_line;
@@ -23,9 +25,141 @@ fn cluster(name: &str) -> Snapshot {
     reader.finish()
 }
 
+/// All files of a folder of `tests/plans`, and these texts.
+fn case(name: &str, texts: &[&str]) -> Snapshot {
+    let mut reader = Reader::default();
+    let files = fs::read_dir(project::root().join("tests/plans").join(name));
+    for path in files.expect("the case exists").map(|file| file.expect("it is listed").path()) {
+        let name = path.file_name().expect("a file has a name").to_string_lossy();
+        if !["cluster.scn", "commands.txt", "README.md"].contains(&&*name) {
+            let content = fs::read(&path).expect("it can be read");
+            reader.read(&name, content.as_slice()).expect("memory can be read");
+        }
+    }
+    for text in texts {
+        reader.read("paste", text.as_bytes()).expect("memory can be read");
+    }
+    reader.finish()
+}
+
+fn report<'a>(snapshot: &'a Snapshot, failed: Option<&BTreeSet<StoreId>>) -> Report<'a> {
+    Report::of(snapshot, &Options { failed: failed.cloned(), ..Options::default() })
+}
+
 fn html(snapshot: &Snapshot, failed: Option<&BTreeSet<StoreId>>) -> String {
-    let plan = Plan::of(snapshot, failed);
-    site::rendered(Page::of(snapshot, &plan, &[], Lang::En).html())
+    site::rendered(Page::of(&report(snapshot, failed)).html())
+}
+
+/// Plays each cure that the page offers to try. Returns their IDs.
+fn try_all(name: &str, snapshot: &Snapshot) -> Vec<String> {
+    let (own, masked) = (report(snapshot, None), snapshot.clone().masked());
+    let page = site::rendered(Page::of(&own).html());
+    let masked = report(&masked, None);
+    let has_button = |id: &CureId| page.contains(&format!("data-cure=\"{id}\""));
+    let offered: Vec<CureId> = CureId::all(&own).into_iter().filter(has_button).collect();
+    for id in &offered {
+        let code = if let CureId::Of(code, _) = id { *code } else { Code::NoMajority };
+        let file = live::cure(&masked, &id.to_string());
+        let file = file.unwrap_or_else(|| panic!("{name}: {id} has a button and no run"));
+        let Saved { scenario, record, .. } = Saved::from_file(name, &file).expect("it is a run");
+        let mut run = Run::replay(scenario, &record).expect("its cluster is right");
+        let has_fault =
+            |run: &Run| Diagnosis::of(&run.worlds()[0].cluster.snapshot()).get(code).is_some();
+        assert!(has_fault(&run), "{name}: {code:?} is not there before {id}:\n{file}");
+        assert_eq!(run.start_next_step(), Some(1), "{name}: the cure is the next step");
+        run.finish_script();
+        for issued in run.issued() {
+            let outcome = &issued.outcomes[0];
+            let fails = matches!(outcome, Some(Outcome::Refused(_) | Outcome::NotReached(_)));
+            assert!(!fails, "{name}, {id}: {}: {outcome:?}", issued.request);
+        }
+        assert!(!has_fault(&run), "{name}: {code:?} is still there after {id}:\n{file}");
+    }
+    offered.iter().map(CureId::to_string).collect()
+}
+
+#[test]
+fn each_offered_cure_finds_its_fault_in_the_playground_and_ends_it() {
+    let settings = r#"{"schedule":{"leader-schedule-limit":0,"region-schedule-limit":2048,
+        "replica-schedule-limit":64,"halt-scheduling":"true"},"replication":{"max-replicas":3}}"#;
+    let evicted = r#"{"store-id-ranges":{"2":[{"start-key":"","end-key":""}]}}"#;
+    let mut full = case("restart-or-scale-in", &[]);
+    let disk = full.stores.get_mut(&StoreId(1)).and_then(|store| store.space.as_mut());
+    disk.expect("the files have its disk").available_mib = 0;
+    for (name, snapshot, cures) in [
+        ("inside-18440", case("inside-18440", &[]), "dead-learner/0 dead-learner/1"),
+        ("stuck-offline", case("stuck-offline", &[]), "store-offline/0 store-offline/1"),
+        ("lost majority", case("partitioned-table", &[]), "no-majority/0 start/0 recovery"),
+        (
+            "settings",
+            case("restart-or-scale-in", &[settings, evicted]),
+            "scheduling-halted/0 schedule-limit-zero/0 evict-leader/0",
+        ),
+        ("full disk", full, "disk-full/0"),
+    ] {
+        let tried = try_all(name, &snapshot);
+        let is_tried = |cure: &str| tried.iter().any(|id| id == cure);
+        assert!(cures.split(' ').all(is_tried), "{name}: only {tried:?}");
+    }
+}
+
+#[test]
+fn no_cure_is_offered_whose_fault_the_playground_would_lack() {
+    for name in ["down-peer", "hanging-recovery", "no-record", "witness", "cut-store-list"] {
+        assert_eq!(try_all(name, &case(name, &[])), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn dead_learners_on_a_living_store_are_drawn_dead_and_apart() {
+    let page = html(&case("inside-18440", &[]), None);
+    assert!(page.contains("<strong>Degraded: dead learners block TiFlash"), "{page}");
+    assert!(
+        page.contains("incidents/tikv-18440.html") && !page.contains("Recovery plan"),
+        "{page}"
+    );
+    let (_, rows) = page.split_once("<tbody>").expect("there is a picture");
+    let (rows, _) = rows.split_once("</tbody>").expect("it ends");
+    let row = |table| rows.split("<tr").find(|row| row.contains(table)).expect("it has a row");
+    let (broken, healthy) = (row("stock"), row("item"));
+    assert!(broken.contains("order_line") && !broken.contains("item"), "{broken}");
+    assert!(broken.contains("data-mark=\"dead\"") && !broken.contains("\"learner\""), "{broken}");
+    assert!(healthy.contains("data-mark=\"learner\"") && !healthy.contains("dead"), "{healthy}");
+}
+
+#[test]
+fn steps_keep_sql_apart_from_the_shell_and_set_apart_what_gives_up_stores() {
+    let page = html(&case("partitioned-table", &[]), None);
+    let blocks: Vec<&str> = page.split("data-tool=").skip(1).collect();
+    for block in &blocks {
+        let (block, _) = block.split_once("</pre>").expect("it has commands");
+        assert_eq!(block.starts_with("\"sql\""), block.ends_with(';'), "{block}");
+    }
+    assert_eq!(blocks.len(), page.matches("data-do=\"copy\"").count());
+    let (safe, rest) = page.split_once("gives-up").expect("the recovery is offered");
+    assert!(!safe.contains("remove-failed-stores 1") && rest.contains("remove-failed-stores 1"));
+    assert!(safe.contains("scale-in CLUSTER_NAME -N tikv-1:20160,tikv-2:20160,"), "{safe}");
+}
+
+#[test]
+fn living_stores_get_a_what_if_and_machines_are_told_apart() {
+    let snapshot = case("restart-or-scale-in", &[]);
+    let page = html(&snapshot, None);
+    assert!(page.contains("machine 10.0.1.1: 5 Regions would lose their majority"), "{page}");
+    let page = html(&snapshot, Some(&BTreeSet::from([1, 2].map(StoreId))));
+    assert!(page.contains("5 Regions would lose their majority</h1>"), "{page}");
+    assert!(page.contains("--before") && !page.contains("tiup cluster start"), "{page}");
+}
+
+#[test]
+fn log_alone_gets_an_explanation_and_the_next_command() {
+    let mut reader = Reader::default();
+    let log = fs::read(project::root().join("tests/plans/inside-18440/tikv.log"));
+    reader.read("tikv.log", log.expect("the case has it").as_slice()).expect("memory can be read");
+    let page = html(&reader.finish(), None);
+    for said in ["data-verdict=\"unknown\"", "PD has no record of store 502", "Next step"] {
+        assert!(page.contains(said), "{said}: {page}");
+    }
 }
 
 #[test]
@@ -37,7 +171,7 @@ fn headline_says_what_to_do_first() {
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
     let text = html(&snapshot, Some(&without_4));
     assert!(text.contains("<h1>With store 4 back: Every Region has its majority</h1>"), "{text}");
-    assert!(!text.contains("remove-failed-stores"), "nobody has to recover then");
+    assert!(!text.contains("remove-failed-stores 1"), "nobody has to recover then");
     assert!(text.contains("tiup cluster start CLUSTER_NAME -N 10.0.1.4:20160"), "{text}");
 }
 
@@ -126,9 +260,12 @@ fn running_recovery_is_shown_once_and_beside_it_what_comes_afterwards() {
     snapshot.recovery.push(RecoveryStage { info, details, ..RecoveryStage::default() });
     let text = html(&snapshot, None);
     assert_eq!(text.matches("PD is collecting a report").count(), 1, "{text}");
-    assert!(text.contains("AFTER A RECOVERY") && !text.contains("ONLY IF THE DATA"), "{text}");
+    assert!(
+        text.contains("AFTER A RECOVERY") && !text.contains("Only if the data of the failed"),
+        "{text}"
+    );
     // PD has given up the stores: it is too late to start one.
-    assert!(!text.contains("Start store") && !text.contains("tiup cluster start"), "{text}");
+    assert!(!text.contains("Start store") && !text.contains("To start a store"), "{text}");
 }
 
 #[test]
@@ -136,7 +273,7 @@ fn lab_loses_the_regions_that_the_plan_names() {
     for name in ["01-8.5.7", "02-8.5.7", "04-8.5.7", "14-8.5.2"] {
         let snapshot = cluster(name);
         let plan = Plan::of(&snapshot, None);
-        let file = live::live(&snapshot, &plan, [Release::V8_5_2, Release::V8_5_8], Lang::En);
+        let file = live::cluster(&report(&snapshot.clone().masked(), None));
         let saved = Saved::from_file(name, &file.expect("the lab can show it"));
         let scenario = saved.expect("it is a run").scenario;
         let run = Run::of_releases(scenario, &[Release::V8_5_8], None);
@@ -167,16 +304,14 @@ fn names_from_files_are_text_and_never_html() {
 
 #[test]
 fn lab_can_open_each_cluster_before_its_recovery_and_a_healthy_one() {
-    let releases = [Release::V8_5_2, Release::V8_5_8];
     for name in ["01-8.5.7", "06-8.5.7", "09-6.5.12", "14-8.5.2"] {
         let snapshot = cluster(name);
         for failed in [None, Some(BTreeSet::new())] {
-            let plan = Plan::of(&snapshot, failed.as_ref());
-            let file =
-                live::live(&snapshot, &plan, releases, Lang::En).expect("the lab can show it");
+            let file = live::cluster(&report(&snapshot.clone().masked(), failed.as_ref()));
+            let file = file.expect("the lab can show it");
             let saved = Saved::from_file(name, &file).expect("it is a run");
             assert_eq!(saved.scenario.setup.regions.len(), snapshot.regions.len(), "{name}");
-            assert_eq!(saved.record.inputs.is_empty(), plan.failed.is_empty(), "{name}");
+            assert_eq!(file.contains("stop store"), failed.is_none(), "{name}");
             assert!(saved.scenario.opening.get(Lang::En).contains("Regions"), "{name}");
         }
     }

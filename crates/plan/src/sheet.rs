@@ -145,7 +145,7 @@ pub fn read(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
 pub fn remarks(report: &Report<'_>) -> Vec<Section> {
     let Report { input: snapshot, plan, forecasts, lang, .. } = report;
     let page = Page { snapshot, plan, forecasts, lang: *lang };
-    let rest = match plan.regions.lost() {
+    let rest: Vec<Section> = match plan.regions.lost() {
         0 => page.finished().map(|_| page.afterwards()).into_iter().chain(page.risks()).collect(),
         _ if advice::is_only_what_if(report) => Vec::new(),
         _ => page.tiflash(Vec::new()).into_iter().chain([page.afterwards()]).collect(),

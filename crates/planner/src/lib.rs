@@ -126,6 +126,10 @@ mod tests {
         planner.read("region.json", region);
         planner.finish();
         planner.set_failed("1");
-        assert!(planner.ticket().contains("WHAT IF THESE STORES STOPPED: 1"), "{}", planner.ticket());
+        assert!(
+            planner.ticket().contains("WHAT IF THESE STORES STOPPED: 1"),
+            "{}",
+            planner.ticket()
+        );
     }
 }

@@ -104,7 +104,8 @@ fn printed(run: &Run, commands: &[&str]) -> String {
 /// The last lines of a store's log.
 fn tail(cluster: &Cluster, store: StoreId) -> String {
     let knobs = Release::V8_5_2.knobs();
-    let lines = cluster.events().iter().rev().flat_map(|it| log::lines(it, &knobs).into_iter().rev());
+    let lines =
+        cluster.events().iter().rev().flat_map(|it| log::lines(it, &knobs).into_iter().rev());
     let lines = lines.filter(|line| line.file == LogFile::Store(store)).take(LOG_LINES);
     let lines: Vec<String> = lines.map(|line| format!("{line}\n")).collect();
     lines.into_iter().rev().collect()

@@ -1,4 +1,4 @@
-//! The plan of a recovery: from files to a decision, and on to the lab.
+//! "Check your cluster": from files to a verdict, and on to the lab and the playground.
 
 use std::time::Duration;
 
@@ -39,7 +39,7 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
     }
     browser.resize(1280, 800)?;
     browser.find(".summary summary")?.click()?;
-    let tops = "return [...document.querySelectorAll('.half')].map((half) =>
+    let tops = "return [...document.querySelectorAll('.summary')].map((half) =>
         [...half.querySelectorAll('tbody tr')].map((row) => row.getBoundingClientRect().top))";
     browser.wait_until("rows side by side", || {
         let tops = browser.execute(tops, &[])?;
@@ -63,7 +63,7 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
     browser.execute("document.getElementById('failed-4').click()", &[])?;
     wait_for(&browser, "With store 4 back: Every Region has its majority")?;
     let text = browser.execute("return document.querySelector('.result').textContent", &[])?;
-    let gives_up = text.as_str().is_some_and(|text| text.contains("remove-failed-stores"));
+    let gives_up = text.as_str().is_some_and(|text| text.contains("remove-failed-stores 8"));
     ensure!(!gives_up, "no command is advised that nobody needs");
     let errors = browser.console_errors()?;
     ensure!(errors.is_empty(), "on the console: {errors:#?}");
@@ -99,6 +99,33 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
         // A newer release need not fix anything here.
         Ok(is_shown && browser.execute(head, &[])? == false)
     })
+}
+
+#[test]
+fn cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it() -> Result<()> {
+    let browser = Browser::blank("plan-cure")?;
+    browser.visit(PAGE)?;
+    browser.find("[data-do=inside]")?.click()?;
+    wait_for(&browser, "Degraded: dead learners block TiFlash replicas")?;
+    let cure = browser.execute("return document.querySelector('.cure').innerText", &[])?;
+    let reset = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
+    ensure!(cure.as_str().is_some_and(|cure| cure.contains(reset)), "{cure}");
+    Axe::load()?.look(&browser, "the findings")?;
+    // Where no new tab may open, this one goes to the playground.
+    let try_it = "window.open = () => null; document.querySelector('[data-do=cure]').click()";
+    browser.execute(try_it, &[])?;
+    let verdict = |health: &str| {
+        let shown = format!(
+            "return document.body.innerText.includes('db.table_106')
+                && Boolean(document.querySelector('.world-verdict [data-verdict={health}]'))"
+        );
+        browser.wait_longer(Duration::from_secs(60), health, || {
+            Ok(browser.execute(&shown, &[])? == json!(true))
+        })
+    };
+    verdict("degraded")?;
+    browser.find("[data-testid=next-step]")?.click()?;
+    verdict("healthy")
 }
 
 #[test]

@@ -115,13 +115,30 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
         Await(wait) => conditions(report, wait)?.iter().map(|it| until(it)).collect(),
         // The simulation has no indexes to compare.
         CheckTable(_) => Vec::new(),
-        CancelDelete { .. } | Delete(_) | ShowOperators | RemoveFailedStores(_) | AutoDetect
-        | DescribeStores(_) | RemovePeer(..) | AddLearner(..) | Set(..) | RemoveEvictLeader(_) => {
+        CancelDelete { .. }
+        | Delete(_)
+        | ShowOperators
+        | RemoveFailedStores(_)
+        | AutoDetect
+        | DescribeStores(_)
+        | RemovePeer(..)
+        | AddLearner(..)
+        | Set(..)
+        | RemoveEvictLeader(_) => {
             vec![step.command()]
         }
         // These undo what an earlier event has left, or are done outside the cluster.
-        StartStores { .. } | RestartTikv | ReloadTikv | Upgrade(_) | RemoveTombstones
-        | ResignLeader | Forget { .. } | Save(_) | Display | CheckNetwork(_) | PauseWrites => {
+        StartStores { .. }
+        | RestartTikv
+        | ReloadTikv
+        | Upgrade(_)
+        | RemoveTombstones
+        | ResignLeader
+        | Forget { .. }
+        | Save(_)
+        | Display
+        | CheckNetwork(_)
+        | PauseWrites => {
             return None;
         }
     })

@@ -93,7 +93,10 @@ fn run(
     let names: Vec<&str> = releases.iter().map(|release| release.name()).collect();
     let head = [
         "scenario my-cluster".to_owned(),
-        format!("title {tag} {}", lang.text(if is_part { "live-title-part" } else { "live-title" })),
+        format!(
+            "title {tag} {}",
+            lang.text(if is_part { "live-title-part" } else { "live-title" })
+        ),
         format!("opening {tag} {}", text!(lang, "live-opening", shown, count)),
         "end 24h".to_owned(),
         format!("releases {}", names.join(" ")),
@@ -129,7 +132,8 @@ fn first_step(report: &Report<'_>, stopped: &[StoreId]) -> String {
 /// The text of the first step.
 fn explained(report: &Report<'_>) -> String {
     let Report { input, plan, lang, .. } = report;
-    let is_gone = |region: &&Region| region.peers.iter().all(|it| !plan.recovery.is_alive(it.store));
+    let is_gone =
+        |region: &&Region| region.peers.iter().all(|it| !plan.recovery.is_alive(it.store));
     let gone = input.with_ranges().iter().filter(is_gone).count();
     let lost = plan.regions.lost();
     let changes =

@@ -61,8 +61,10 @@ pub(super) fn commands(report: &Report<'_>) -> Vec<String> {
         config.low_space_ratio.map(Setting::LowSpaceRatio),
         config.max_store_down_ms.map(Setting::MaxStoreDownTime),
     ];
-    let halt = (config.is_halted == Some(true)).then_some(PdCommand::SetHaltScheduling(Halt::Halted));
-    let of_pd = bundles(input).into_iter().chain(settings.into_iter().flatten().map(PdCommand::Set));
+    let halt =
+        (config.is_halted == Some(true)).then_some(PdCommand::SetHaltScheduling(Halt::Halted));
+    let of_pd =
+        bundles(input).into_iter().chain(settings.into_iter().flatten().map(PdCommand::Set));
     let typed = |command| Request::Command(Command::from(command)).to_string();
     let mut lines: Vec<String> = of_pd.chain(halt).map(typed).collect();
     let evicted = input.evicted.iter().flatten();
@@ -110,7 +112,7 @@ fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::
     let findings = report.findings.iter();
     let full = findings.filter(|finding| matches!(finding.code, Code::DiskFull | Code::LowSpace));
     let stores = full.flat_map(|finding| &finding.stores);
-    stores.filter_map(|id| Some((*id, report.input.stores.get(id)?.space?)))
+    stores.filter_map(move |id| Some((*id, report.input.stores.get(id)?.space?)))
 }
 
 fn store(store: &plan::Store) -> StoreSetup {

@@ -122,7 +122,7 @@ impl<'a> Page<'a> {
             <>
                 <h1 class="verdict" data-verdict={health}><strong>{ verdict }</strong></h1>
                 if let Some(step) = advice::next_step(report) {
-                    <p class="next-step">
+                    <p class="first-step">
                         <b>{ lang.text("plan-page-next-step") }</b>{ " " }
                         { terms::with_code(&step.text) }{ " " }
                         if let Some(code) = step.finding {

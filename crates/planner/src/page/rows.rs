@@ -93,8 +93,7 @@ impl Rows {
             let tables = ids.of_region(region);
             let outside = tables.is_empty().then_some(None);
             for table in tables.iter().copied().map(Some).chain(outside) {
-                let marks =
-                    marks.entry(table).or_insert_with(|| vec![None; columns.len()]);
+                let marks = marks.entry(table).or_insert_with(|| vec![None; columns.len()]);
                 for peer in &region.peers {
                     let Some(at) = column_of.get(&peer.store) else { continue };
                     let mark = mark(report, region.id, *peer, &columns[*at]);
@@ -110,10 +109,12 @@ impl Rows {
 pub(crate) fn is_dead_on_living_store(report: &Report<'_>, region: RegionId, peer: Peer) -> bool {
     let Report { input, plan, findings, .. } = report;
     let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
-    let mut dead = findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
+    let mut dead =
+        findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
     is_late
         && !plan.gone.contains(&peer.store)
-        && dead.any(|it| it.stores.contains(&peer.store) && it.regions.binary_search(&region).is_ok())
+        && dead
+            .any(|it| it.stores.contains(&peer.store) && it.regions.binary_search(&region).is_ok())
 }
 
 /// The mark of a member in its store's column.
@@ -168,15 +169,17 @@ fn rows(
         let loss =
             (0 < table.hit).then(|| (table.emptied, table.hit, table.regions, marks.clone()));
         let finding = findings.get(&table.id).copied();
-        let row = rows.entry((loss, finding.map(Reverse), tiflash.clone())).or_insert_with(|| TableGroup {
-            tables: Vec::new(),
-            marks: marks.clone(),
-            finding,
-            regions: table.regions,
-            hit: table.hit,
-            emptied: table.emptied,
-            is_sum: false,
-            tiflash,
+        let row = rows.entry((loss, finding.map(Reverse), tiflash.clone())).or_insert_with(|| {
+            TableGroup {
+                tables: Vec::new(),
+                marks: marks.clone(),
+                finding,
+                regions: table.regions,
+                hit: table.hit,
+                emptied: table.emptied,
+                is_sum: false,
+                tiflash,
+            }
         });
         row.tables.push(table.id);
         for (sum, mark) in row.marks.iter_mut().zip(marks) {

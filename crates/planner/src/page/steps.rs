@@ -59,7 +59,8 @@ impl Page<'_> {
 /// Commands of one kind under one number.
 fn step(steps: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     let first = &steps[0];
-    let lines: Vec<String> = steps.iter().take(MOST_COMMANDS).map(PlannedCommand::command).collect();
+    let lines: Vec<String> =
+        steps.iter().take(MOST_COMMANDS).map(PlannedCommand::command).collect();
     let more = steps.len() - lines.len();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
