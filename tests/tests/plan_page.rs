@@ -25,13 +25,13 @@ fn cluster(name: &str) -> Snapshot {
     reader.finish()
 }
 
-/// All files of a folder of `tests/plans`, and these texts.
+/// The files of the cluster in a folder of `tests/plans`, and these texts.
 fn case(name: &str, texts: &[&str]) -> Snapshot {
     let mut reader = Reader::default();
     let files = fs::read_dir(project::root().join("tests/plans").join(name));
     for path in files.expect("the case exists").map(|file| file.expect("it is listed").path()) {
         let name = path.file_name().expect("a file has a name").to_string_lossy();
-        if !["cluster.scn", "commands.txt", "README.md"].contains(&&*name) {
+        if !["cluster.scn", "commands.txt", "store-4.json"].contains(&&*name) {
             let content = fs::read(&path).expect("it can be read");
             reader.read(&name, content.as_slice()).expect("memory can be read");
         }
