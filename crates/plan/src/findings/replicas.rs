@@ -62,8 +62,16 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
     }
     let named = NamedTable::all(input, found.tables.iter().copied());
     let stores = tiflash_stores(context);
-    let blockage = Blockage::of(facts, context.regions(found))
+    // TiDB does not count a learner on an Offline store, so a Region may lack none and yet be late.
+    let is_of_table = |it: &&RegionFacts<'_>| {
+        facts.tiflash_tables_of(it).any(|table| found.tables.binary_search(&table.id).is_ok())
+    };
+    let blockage = Blockage::of(facts, facts.regions.iter().filter(is_of_table))
         .only(|it| it.rule.engine() == Engine::TiFlash && !is_only_silent(context, it));
+    let is_leaving = |it: &Shortfall| it.leaving.iter().any(|id| facts.runs(*id) == Some(true));
+    if !blockage.shortfalls.is_empty() && blockage.shortfalls.iter().all(is_leaving) {
+        return Explanation::new(Course::WithOthers).because(blockage.causes(facts, lang));
+    }
     if !blockage.shortfalls.is_empty() {
         let too_many = named.iter().filter(|table| table.tiflash_replicas(input) > Some(stores));
         let fewer: Vec<_> = too_many.map(|table| table.set_tiflash(input, stores)).collect();
