@@ -86,8 +86,8 @@ fn an_earlier_revision_is_announced_and_survives_sharing() -> Result<()> {
 fn only_rewording_keeps_a_scenario_in_the_library() -> Result<()> {
     let mut scenario = library::load("pd-10350").context("it is in the library")?;
     scenario.title.en.push_str(", reworded");
-    assert!(revision::is_in_library(&scenario));
+    assert!(revision::original(&scenario).is_some());
     scenario.exercise.as_mut().context("it has an exercise")?.goals.pop();
-    assert!(!revision::is_in_library(&scenario));
+    assert_eq!(revision::original(&scenario), None);
     Ok(())
 }

@@ -22,6 +22,16 @@ pub enum Measure {
     FailedWrites,
     /// Writes that were acknowledged and then lost.
     LostWrites,
+    /// The fewest running voters that a Region of a table has.
+    Replicas(String),
+    /// The fewest zones that the running voters of a table's Region are in.
+    Zones(String),
+    /// How often a store's process was started after the run began.
+    Starts(StoreId),
+    /// The operators that PD is running.
+    Operators,
+    /// The stores from which `evict-leader-scheduler` keeps leaders away.
+    EvictedStores,
 }
 
 /// The values that a condition accepts.
@@ -70,6 +80,11 @@ impl fmt::Display for Measure {
             Measure::Disk(store) => write!(f, "disk of {store}"),
             Measure::FailedWrites => f.write_str("failed writes"),
             Measure::LostWrites => f.write_str("lost writes"),
+            Measure::Replicas(table) => write!(f, "replicas {table}"),
+            Measure::Zones(table) => write!(f, "zones {table}"),
+            Measure::Starts(store) => write!(f, "starts of {store}"),
+            Measure::Operators => f.write_str("operators"),
+            Measure::EvictedStores => f.write_str("evicted stores"),
         }
     }
 }

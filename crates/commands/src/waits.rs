@@ -42,6 +42,11 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "until failed writes at least|most N [for at most SPAN]",
         "wait-failed-writes", read),
     other("wait", "until lost writes at least|most N [for at most SPAN]", "wait-lost-writes", read),
+    other("wait", "until replicas TABLE at least|most N [for at most SPAN]", "wait-replicas", read),
+    other("wait", "until zones TABLE at least|most N [for at most SPAN]", "wait-zones", read),
+    other("wait", "until starts of STORE at least|most N [for at most SPAN]", "wait-starts", read),
+    other("wait", "until operators at least|most N [for at most SPAN]", "wait-operators", read),
+    other("wait", "until evicted stores at least|most N [for at most SPAN]", "wait-evicted", read),
 ];
 
 #[rustfmt::skip]
@@ -217,6 +222,17 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "writable" => Ok(Condition::Writable(table_name(words.word(TABLE)?)?)),
         "split" => words.keyword("brain", "split brain").map(|()| Condition::SplitBrain),
         "tiup" => words.keyword("finished", "tiup finished").map(|()| Condition::TiupFinished),
+        "replicas" => within(Measure::Replicas(table_name(words.word(TABLE)?)?), words),
+        "zones" => within(Measure::Zones(table_name(words.word(TABLE)?)?), words),
+        "starts" => {
+            words.keyword("of", "starts of 1 at least 1")?;
+            within(Measure::Starts(words.store()?), words)
+        }
+        "operators" => within(Measure::Operators, words),
+        "evicted" => {
+            words.keyword("stores", "evicted stores at most 0")?;
+            within(Measure::EvictedStores, words)
+        }
         "leaders" => {
             words.keyword("on", "leaders on 1 at most 0")?;
             within(Measure::Leaders(words.store()?), words)

@@ -25,11 +25,17 @@ pub use commands::{
 };
 pub use divergence::{Comparison, Divergence};
 pub mod story {
-    //! What a scenario's figure says: see `docs/scenario-format.md`.
+    //! The parts of a scenario that tell a story or teach: see `docs/scenario-format.md`.
+    pub use crate::file::{Ban, Choice, Criterion, InputMode, Prediction, Response, Role, Rules};
     pub use crate::file::{Cause, Exercise, Health, Look, Subject};
+}
+pub mod variant {
+    //! The variants of a scenario file that has `vary` lines.
+    pub use crate::file::variant::{mix, varies, with_variant};
 }
 pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
 pub use file::{Claim, LineCheck};
+pub use link::{HandIn, file_in_link, learner_name, link_of_file};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,
@@ -37,4 +43,4 @@ pub use link::{
 pub use release_note::{release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
-pub use run::{holds, measured};
+pub use run::{Foul, Harm, holds, measured};

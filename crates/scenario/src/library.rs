@@ -1,9 +1,10 @@
-//! The incidents that come with the program, and the clusters in which nothing has happened. Their
-//! files are in `incidents/` and `clusters/`, one a scenario.
+//! The scenarios that come with the program: incidents, clusters in which nothing has happened,
+//! lessons and drills. Their files are in `incidents/`, `clusters/` and `course/`.
 
 use commands::{Request, Wait};
 use sim::Millis;
 
+use crate::file::variant::with_variant;
 use crate::file::{Scenario, Text};
 
 /// The ID of the cluster on the front page.
@@ -45,6 +46,15 @@ const INCIDENTS: &[Incident] = scenarios![
 /// Clusters to begin with: nothing is done in them but what somebody does.
 const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster", "playground"];
 
+/// The ID and file of each lesson, sorted by ID.
+pub const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+/// The ID and file of each kind of drill, sorted by ID.
+pub const DRILLS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
+
+/// The file that lists the parts of the course, and their lessons in order.
+pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
+
 impl Scenario {
     /// When the playground's warm-up ends; `None` for other scenarios. The warm-up is its only
     /// step, and is played before the cluster is shown.
@@ -63,14 +73,19 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().map(|incident| incident.id)
 }
 
-/// The incident or cluster of this id.
+/// The scenario of this ID.
 pub fn load(id: &str) -> Option<Scenario> {
     Some(Scenario::parse(id, text(id)?).expect("the tests parse every file of the library"))
 }
 
+/// The scenario of this ID in one of its variants.
+pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
+    Scenario::parse(id, &with_variant(text(id)?, variant)).ok()
+}
+
 /// Whether a scenario is the one of its id in the library: then the id says it all.
 pub fn has(scenario: &Scenario) -> bool {
-    load(&scenario.id).as_ref() == Some(scenario)
+    load_variant(&scenario.id, scenario.variant).as_ref() == Some(scenario)
 }
 
 /// The id and title of every incident, in the order in which they are listed.
@@ -94,8 +109,9 @@ fn titles_of(scenarios: &'static [Incident]) -> impl Iterator<Item = (&'static s
 
 /// The text of the scenario's file, as it can be saved and changed.
 pub fn text(id: &str) -> Option<&'static str> {
-    let incident = INCIDENTS.iter().chain(CLUSTERS).find(|incident| incident.id == id)?;
-    Some(incident.text)
+    let incidents = INCIDENTS.iter().chain(CLUSTERS).map(|incident| (incident.id, incident.text));
+    let mut all = incidents.chain(LESSONS.iter().chain(DRILLS).copied());
+    all.find(|(known, _)| *known == id).map(|(_, text)| text)
 }
 
 #[cfg(test)]

@@ -6,36 +6,21 @@
 
 use text::text;
 
-use crate::file::{Scenario, Text};
+use crate::file::variant::with_variant;
+use crate::file::{Role, Rules, Scenario, Text};
 use crate::library;
 
 /// The revision of a run that names none: that of commit c5760fc, whose links had no revision. A
 /// new scenario starts at this number too.
 pub const UNMARKED: u64 = 2;
 
-macro_rules! revisions {
-    ($($id:literal $number:literal,)*) => {
-        &[$(($id, $number, include_str!(concat!("../revisions/", $id, ".", $number, ".scn"))),)*]
-    };
-}
-
-/// ID, number and file of each revision that was replaced.
-const EARLIER: &[(&str, u64, &str)] = revisions![
-    "cache-masks-the-change" 1,
-    "pd-10350" 1,
-    "pd-5044" 1,
-    "pd-9624" 1,
-    "tikv-12644" 1,
-    "tikv-17875" 1,
-    "tikv-18197" 1,
-    "tikv-18440" 1,
-    "tikv-18458" 1,
-    "tikv-19980" 1,
-    "tikv-9590" 1,
-];
+/// The files of `revisions/`, each with its name `ID.NUMBER`.
+const EARLIER: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/revisions.rs"));
 
 fn earlier(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
-    EARLIER.iter().filter(move |(of, ..)| *of == id).map(|(_, number, file)| (*number, *file))
+    EARLIER.iter().filter_map(move |(name, file)| {
+        Some((name.strip_prefix(id)?.strip_prefix('.')?.parse().ok()?, *file))
+    })
 }
 
 /// The file of a revision that is not the current one. A number without a file of its own, such as
@@ -51,37 +36,44 @@ pub fn current(id: &str) -> u64 {
 
 /// A revision of a library scenario, if this version has it.
 pub fn load(id: &str, revision: u64) -> Option<Scenario> {
+    load_variant(id, revision, 0)
+}
+
+/// The same in one of its variants.
+pub(crate) fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     if !(1..=current(id)).contains(&revision) {
         return None;
     }
-    let Some(file) = earlier_file(id, revision) else { return library::load(id) };
-    let parse = |text: &str| Scenario::parse(id, text).expect("a test reads every revision");
+    let Some(file) = earlier_file(id, revision) else { return library::load_variant(id, variant) };
+    let scenario = Scenario::parse(id, &with_variant(file, variant)).ok()?;
     // Scenarios compare by line numbers too, so give it those that it has in a saved run.
-    Some(parse(&parse(file).to_string()))
+    Scenario::parse(id, &scenario.to_string()).ok()
 }
 
 /// The revision that a scenario is. `None` for a scenario of the user's own.
 pub fn of(scenario: &Scenario) -> Option<u64> {
-    let id = &scenario.id;
+    let Scenario { id, variant, .. } = scenario;
     let mut numbers = [current(id)].into_iter().chain(earlier(id).map(|(number, _)| number));
-    numbers.find(|number| load(id, *number).as_ref() == Some(scenario))
+    numbers.find(|number| load_variant(id, *number, *variant).as_ref() == Some(scenario))
 }
 
-/// Whether a scenario is a revision of the library apart from its wording. A run file has the texts
-/// of the version that saved it.
-pub fn is_in_library(scenario: &Scenario) -> bool {
+/// The latest revision of the library that has the [`script`] of this scenario. A run file has the
+/// texts of the version that saved it.
+pub fn original(scenario: &Scenario) -> Option<Scenario> {
     let (id, own) = (&scenario.id, script(scenario.clone()));
-    (1..=current(id)).filter_map(|number| load(id, number)).any(|known| script(known) == own)
+    let known = (1..=current(id)).rev();
+    let mut known = known.filter_map(|number| load_variant(id, number, scenario.variant));
+    known.find(|known| script(known.clone()) == own)
 }
 
-/// The lines of a scenario that decide how a saved run replays and whether it is solved.
-pub fn script(mut scenario: Scenario) -> String {
-    const PROSE: [&str; 8] = ["title", "opening", "text", "look", "say", "broken", "whole", "hint"];
-    scenario.causes.clear();
-    scenario.expectations.clear();
-    scenario.steps.iter_mut().flat_map(|step| &mut step.lines).for_each(|line| line.checks.clear());
-    let is_prose = |line: &&str| line.split(' ').next().is_some_and(|word| PROSE.contains(&word));
-    scenario.to_string().lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
+/// The lines of a scenario that an answer depends on: the cluster, the commands and the goals.
+/// Rules and mistakes are left out. An answer is judged by those of the original, so that closing a
+/// loophole needs no revision.
+pub fn script(scenario: Scenario) -> String {
+    let mut scenario = scenario.without_prose();
+    scenario.steps.retain(|step| step.role != Role::Mistake);
+    scenario.exercise.iter_mut().for_each(|exercise| exercise.rules = Rules::default());
+    scenario.to_string().lines().collect::<Vec<_>>().join("\n")
 }
 
 /// The notice for a run that uses an earlier revision.

@@ -74,6 +74,7 @@ impl Lang {
             ($folder:literal) => {
                 concat!(
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/course.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),
                     include_str!(concat!("../", $folder, "/guide.ftl")),
                     include_str!(concat!("../", $folder, "/health.ftl")),

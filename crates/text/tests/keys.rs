@@ -124,6 +124,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/sim",
         "crates/commands",
         "crates/scenario",
+        "crates/course",
         "crates/view",
         "crates/figure",
         "crates/site",

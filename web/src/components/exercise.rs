@@ -113,14 +113,9 @@ fn items(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
         }
         add(class, sign, word, shown);
     }
-    for store in &attempt.stopped {
-        add("bad", "✗", "goal-harm", text!(lang, "exercise-stopped", store));
-    }
-    if attempt.has_lost_writes {
-        add("bad", "✗", "goal-harm", lang.text("exercise-lost-writes").to_owned());
-    }
-    if attempt.has_stopped_writes {
-        add("bad", "✗", "goal-harm", lang.text("exercise-stopped-writes").to_owned());
+    let harms = attempt.harms.iter().map(|harm| harm.text(lang));
+    for harm in attempt.foul.iter().map(|foul| foul.text(lang)).chain(harms) {
+        add("bad", "✗", "goal-harm", harm);
     }
     items.into_iter().collect()
 }

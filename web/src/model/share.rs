@@ -378,7 +378,11 @@ impl Model {
     }
 
     /// Replays a run that was opened, then shows the moment that was looked at.
-    fn open_saved(&mut self, Opened { saved, notices, outcome }: Opened, kind: RunKind) -> Update {
+    fn open_saved(
+        &mut self,
+        Opened { saved, notices, outcome, .. }: Opened,
+        kind: RunKind,
+    ) -> Update {
         self.share.notice = None;
         let scenario = self.runs.shared(Rc::new(saved.scenario));
         let on_ready = OnReady { inputs: Vec::new(), look_at: saved.looked_at };

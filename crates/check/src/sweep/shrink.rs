@@ -229,6 +229,9 @@ pub fn as_scenario(plan: &Plan, finding: Finding) -> Scenario {
         title: both(&format!("Seed {}: {name}", plan.seed), &format!("种子 {}：{name}", plan.seed)),
         opening: both(&format!("In the end {what}."), &format!("最终：{what}。")),
         seed: plan.seed,
+        variant: 0,
+        minutes: None,
+        input: Default::default(),
         setup: plan.setup.clone(),
         steps: vec![
             step(

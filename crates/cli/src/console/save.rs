@@ -26,7 +26,7 @@ fn is_saved_run(text: &str) -> bool {
     let Some((head, _)) = text.split_once("\nrun\n") else { return false };
     Saved::from_file("", text).is_ok_and(|Saved { scenario, .. }| {
         // A library scenario is saved in full, in the wording of the version that saved it.
-        let is_from_library = revision::is_in_library(&scenario) && head.contains("\ntitle");
+        let is_from_library = revision::original(&scenario).is_some() && head.contains("\ntitle");
         is_from_library || head == scenario.to_string()
     })
 }

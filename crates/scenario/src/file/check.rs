@@ -67,10 +67,7 @@ fn releases(word: Word<'_>) -> Result<Vec<Release>, ParseError> {
 }
 
 fn claim(line: &str, mut words: Words<'_>) -> Result<Claim, ParseError> {
-    let rest = |from: Word<'_>| {
-        let rest: String = line.chars().skip(from.column - 1).collect();
-        rest.split_whitespace().collect::<Vec<_>>().join(" ")
-    };
+    let rest = |from: Word<'_>| super::lesson::rest(line, from);
     if words.skip("refused") {
         return Ok(Claim::Refused(words.peek().map(rest).unwrap_or_default()));
     }

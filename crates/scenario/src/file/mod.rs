@@ -42,15 +42,19 @@
 //!
 //! (The comments beside the lines are for this page; in a file they stand on lines of their own.)
 //! A definition of the cluster goes on over the indented lines that follow it; `cluster` has its
-//! words, and `story` those of the figure. Commands are those of [`parse`](crate::parse), one a
-//! line. A file is read whole or refused: nothing is half-applied.
+//! words, `story` those of the figure, and `lesson`, `exercise` and `variant` those of a lesson.
+//! Commands are those of [`parse`](crate::parse), one a line.
+//! A file is read whole or refused: nothing is half-applied.
 
 mod check;
 mod cluster;
+mod exercise;
 mod layout;
+pub(crate) mod lesson;
 pub(crate) mod reader;
 mod releases;
 mod story;
+pub(crate) mod variant;
 mod writer;
 
 use std::fmt;
@@ -59,13 +63,16 @@ use sim::{Millis, Release, Setup};
 use text::Lang;
 
 use commands::ParseError;
+use commands::words::Words;
 use commands::{Condition, Request};
 
 use crate::migration;
 pub use check::{Claim, LineCheck};
+pub use exercise::{Ban, Exercise, Response, Rules};
+pub use lesson::{Choice, Criterion, InputMode, Prediction, Role};
 pub use reader::MAX_FILE_BYTES;
 pub use releases::Releases;
-pub use story::{Cause, Exercise, Health, Look, Subject};
+pub use story::{Cause, Health, Look, Subject};
 
 /// A cluster, and what is done to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,6 +85,12 @@ pub struct Scenario {
     pub opening: Text,
     /// The seed a run has where none is given.
     pub seed: u64,
+    /// The variant of its file that it is; 0 for the file's first values.
+    pub variant: u32,
+    /// The minutes that a learner needs for it.
+    pub minutes: Option<u64>,
+    /// How a learner is expected to act.
+    pub input: InputMode,
     /// The cluster at the start.
     pub setup: Setup,
     /// What is done, in order.
@@ -114,6 +127,36 @@ impl Scenario {
     pub fn exercise_step(&self) -> usize {
         let before = self.exercise.as_ref().and_then(|exercise| exercise.before);
         before.unwrap_or(self.steps.len())
+    }
+
+    /// The first step that solves the exercise.
+    pub fn solution(&self) -> Option<usize> {
+        self.steps.iter().position(Step::is_solution)
+    }
+
+    /// The scenario without anything that only explains or checks it.
+    pub(crate) fn without_prose(self) -> Scenario {
+        let bare = |Step { optional, role, lines, .. }| {
+            let lines = lines.into_iter().map(|line| Line { checks: Vec::new(), ..line });
+            Step { optional, role, lines: lines.collect(), ..Step::default() }
+        };
+        let exercise = self.exercise.map(|Exercise { before, goals, rules, .. }| Exercise {
+            before,
+            goals,
+            rules,
+            ..Exercise::default()
+        });
+        Scenario {
+            title: Text::default(),
+            opening: Text::default(),
+            minutes: None,
+            input: InputMode::default(),
+            steps: self.steps.into_iter().map(bare).collect(),
+            causes: Vec::new(),
+            exercise,
+            expectations: Vec::new(),
+            ..self
+        }
     }
 }
 
@@ -159,6 +202,16 @@ pub struct Step {
     pub lines: Vec<Line>,
     /// What the figure points at once it is done: one for both releases, or one for each.
     pub looks: Vec<Look>,
+    /// Whether it is a solution or a mistake of the exercise. Those are optional.
+    pub role: Role,
+    /// The IDs of the glossary's terms that it introduces.
+    pub terms: Vec<String>,
+    /// The question that is asked before it plays.
+    pub prediction: Option<Prediction>,
+    /// The instruction to give its first line, if the learner does that.
+    pub act: Option<Text>,
+    /// The explanation after it has played.
+    pub result: Text,
 }
 
 /// One line of a step.
@@ -196,10 +249,31 @@ impl Text {
         if own.is_empty() { other } else { own }
     }
 
+    /// Whether it has no text in any language.
+    pub fn is_empty(&self) -> bool {
+        self.en.is_empty() && self.zh.is_empty()
+    }
+
+    /// Reads `en …` or `zh …`.
+    fn read(line: &str, words: Words<'_>) -> Result<Text, ParseError> {
+        let mut text = Text::default();
+        reader::append(&mut text, line, words).map(|()| text)
+    }
+
+    /// Takes a text in one language as the translation, if that is missing. Returns whether it was.
+    fn translate(&mut self, other: &Text) -> bool {
+        let (own, given) =
+            if other.en.is_empty() { (&mut self.zh, &other.zh) } else { (&mut self.en, &other.en) };
+        let is_missing = own.is_empty();
+        if is_missing {
+            own.clone_from(given);
+        }
+        is_missing
+    }
+
     /// The text, or this one in English if it says nothing.
     fn or(self, otherwise: impl FnOnce() -> String) -> Text {
-        let says_something = !self.en.is_empty() || !self.zh.is_empty();
-        if says_something { self } else { Text { en: otherwise(), ..self } }
+        if self.is_empty() { Text { en: otherwise(), ..self } } else { self }
     }
 }
 

@@ -5,8 +5,9 @@ use sim::{Millis, Release};
 
 use super::cluster::Cluster;
 use super::releases::{RELEASE, Releases};
-use super::story::{self, Cause, Exercise, Look};
+use super::story::{self, Cause, Look};
 use super::{Check, Expectation, Line, Scenario, Step, Text};
+use super::{InputMode, Role, exercise, lesson, variant};
 use commands::condition;
 use commands::parse_line;
 use commands::words::{Word, Words, number};
@@ -27,8 +28,9 @@ pub(crate) fn check_size(text: &str) -> Result<(), ParseError> {
 /// Reads a whole file of the current format.
 pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
     check_size(text)?;
-    let mut reader = Reader::default();
-    let mut lines = content(text).peekable();
+    let (expanded, variant) = variant::expand(text)?;
+    let mut reader = Reader { variant, ..Reader::default() };
+    let mut lines = content(&expanded).peekable();
     while let Some((number, line)) = lines.next() {
         Words::check(number, line)?;
         let mut words = Words::of(number, line);
@@ -69,12 +71,15 @@ struct Reader {
     opening: Text,
     seed: Option<u64>,
     end: Option<Millis>,
+    variant: u32,
+    minutes: Option<u64>,
+    input: Option<InputMode>,
     cluster: Cluster,
     releases: Option<Releases>,
     /// Each with the line it begins on.
     steps: Vec<(usize, Step)>,
     causes: Vec<Cause>,
-    exercise: Option<Exercise>,
+    exercise: Option<exercise::Reader>,
     expectations: Vec<(usize, Expectation)>,
 }
 
@@ -104,23 +109,12 @@ impl Reader {
             }
             "expect" => self.expect(number, words),
             "title" | "text" | "opening" => self.text(first, line, words),
-            _ => match self.steps.last_mut() {
-                Some((_, step)) => match first.text {
-                    "look" => {
-                        step.looks.push(Look::read(words)?);
-                        Ok(())
-                    }
-                    "say" | "broken" | "whole" => story::text_of_look(step, first, line, words),
-                    "check" => super::check::read(step, first, line, words),
-                    "cause" => self.cause(words),
-                    "exercise" => self.begin_exercise(first, words),
-                    _ => {
-                        let request = parse_line(number, line)?;
-                        step.lines.push(Line { number, request, checks: Vec::new() });
-                        Ok(())
-                    }
-                },
-                None => self.header(first, words),
+            _ => match (first.text, self.steps.last_mut()) {
+                ("exercise", _) => self.begin_exercise(first, words),
+                (_, None) => self.header(first, words),
+                ("cause", _) => self.cause(words),
+                ("solution" | "mistake", _) => Err(first.expected("expect-exercise-first")),
+                (_, Some((_, step))) => line_of_step(step, first, line, words),
             },
         }
     }
@@ -167,33 +161,40 @@ impl Reader {
             return self.expect(number, words);
         }
         let expectation = self.expectations.last_mut().map(|(_, expectation)| expectation);
-        match (first.text, expectation, &mut self.exercise) {
-            ("text", Some(expectation), _) => append(&mut expectation.text, line, words),
-            ("cause", None, None) => self.cause(words),
-            ("exercise", None, None) => self.begin_exercise(first, words),
-            ("text", None, None) => {
+        let step = self.steps.last_mut().map(|(_, step)| step);
+        let answer = step.filter(|step| step.role != Role::Plain);
+        match (first.text, expectation, &mut self.exercise, answer) {
+            ("text", Some(expectation), ..) => append(&mut expectation.text, line, words),
+            ("cause", None, None, _) => self.cause(words),
+            ("exercise", None, None, _) => self.begin_exercise(first, words),
+            ("text", None, None, _) => {
                 let cause = self.causes.last_mut().expect("one has begun: what else had ended?");
                 append(&mut cause.text, line, words)
             }
-            ("title", None, Some(exercise)) => append(&mut exercise.title, line, words),
-            ("hint", None, Some(exercise)) => exercise.hint(line, words),
-            ("step" | "optional" | "title" | "opening" | "cause" | "exercise" | "hint", ..)
-            | (_, None, None) => Err(first.expected("expect-after-steps")),
-            (_, Some(expectation), _) => {
+            ("solution" | "mistake", None, Some(_), _) => {
+                words.finish()?;
+                let role = if first.text == "solution" { Role::Solution } else { Role::Mistake };
+                self.steps.push((number, Step { optional: true, role, ..Step::default() }));
+                Ok(())
+            }
+            ("step" | "optional" | "opening" | "cause" | "exercise", ..)
+            | ("title" | "hint", Some(_), ..)
+            | (_, None, None, _) => Err(first.expected("expect-after-steps")),
+            (_, Some(expectation), ..) => {
                 expectation.checks.push(check(number, Words::of(number, line))?);
                 Ok(())
             }
-            (_, None, Some(exercise)) => {
-                exercise.goals.push(check(number, Words::of(number, line))?);
-                Ok(())
-            }
+            ("title", None, _, Some(step)) => append(&mut step.title, line, words),
+            ("text", None, _, Some(step)) => append(&mut step.text, line, words),
+            (_, None, _, Some(step)) => line_of_step(step, first, line, words),
+            (_, None, Some(exercise), None) => exercise.line(first, line, words),
         }
     }
 
     /// `exercise`, or `exercise STEP`
     fn begin_exercise(&mut self, first: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
         let before = words.peek().is_some().then(|| self.step_number(words)).transpose()?;
-        match self.exercise.replace(Exercise { before, ..Exercise::default() }) {
+        match self.exercise.replace(exercise::Reader::new(before)) {
             Some(_) => Err(twice(first)),
             None => Ok(()),
         }
@@ -208,6 +209,8 @@ impl Reader {
             "scenario" => self.id.replace(id(&mut words)?).is_none(),
             "seed" => self.seed.replace(words.count("expect-seed")?).is_none(),
             "end" => self.end.replace(Millis(words.span()?)).is_none(),
+            "minutes" => self.minutes.replace(words.quantity("expect-number")?).is_none(),
+            "input" => self.input.replace(input_mode(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::read(&mut words)?).is_none(),
             "max-replicas" => return self.cluster.max_replicas(first, words),
             "cores" => return self.cluster.cores(first, words),
@@ -237,7 +240,7 @@ impl Reader {
         append(text, line, words)
     }
 
-    fn finish(self, end: (usize, usize)) -> Result<Scenario, ParseError> {
+    fn finish(mut self, end: (usize, usize)) -> Result<Scenario, ParseError> {
         let missing = |what| {
             let problem = Problem::Missing(what);
             ParseError { line: end.0, column: end.1, problem }
@@ -249,7 +252,12 @@ impl Reader {
                 return Err(ParseError { line: *line, column: 1, problem });
             }
         }
+        // Mistakes come last, so that adding one changes the number of no other step.
+        self.steps.sort_by_key(|(_, step)| step.role);
         Ok(Scenario {
+            variant: self.variant,
+            minutes: self.minutes,
+            input: self.input.unwrap_or_default(),
             title: self.title.or(|| id.clone()),
             id,
             opening: self.opening,
@@ -258,15 +266,45 @@ impl Reader {
             setup: self.cluster.finish(end)?,
             steps: self.steps.into_iter().map(|(_, step)| named(step)).collect(),
             causes: self.causes,
-            exercise: self.exercise,
+            exercise: self.exercise.map(exercise::Reader::finish).transpose()?,
             releases: self.releases.unwrap_or_default(),
             expectations: self.expectations.into_iter().map(|(_, expected)| expected).collect(),
         })
     }
 }
 
+/// A line of a step other than its title and text.
+fn line_of_step(
+    step: &mut Step,
+    first: Word<'_>,
+    line: &str,
+    words: Words<'_>,
+) -> Result<(), ParseError> {
+    match first.text {
+        "look" => step.looks.push(Look::read(words)?),
+        "say" | "broken" | "whole" => story::text_of_look(step, first, line, words)?,
+        "check" => super::check::read(step, first, line, words)?,
+        word if lesson::KEYWORDS.contains(&word) => lesson::read(step, first, line, words)?,
+        _ => {
+            let request = parse_line(first.line, line)?;
+            step.lines.push(Line { number: first.line, request, checks: Vec::new() });
+        }
+    }
+    Ok(())
+}
+
+fn input_mode(words: &mut Words<'_>) -> Result<InputMode, ParseError> {
+    let what = "expect-input-mode";
+    let word = words.word(what)?;
+    match word.text {
+        "clicks" => Ok(InputMode::Clicks),
+        "commands" => Ok(InputMode::Commands),
+        _ => Err(word.expected(what)),
+    }
+}
+
 /// A condition, or `not` and one.
-fn check(number: usize, mut words: Words<'_>) -> Result<Check, ParseError> {
+pub(super) fn check(number: usize, mut words: Words<'_>) -> Result<Check, ParseError> {
     let holds = !words.skip("not");
     let condition = condition(&mut words)?;
     words.finish()?;

@@ -16,11 +16,6 @@
 //!
 //! cause 5                        # after the steps: why it came to this, and the step to look at
 //! text en …
-//!
-//! exercise                       # what a reader is asked to repair, and when it is repaired
-//! title en …
-//! hint en …
-//!     available tpcc.stock
 //! ```
 
 use std::fmt;
@@ -28,7 +23,7 @@ use std::fmt;
 use sim::{RegionId, Release, StoreId};
 
 use super::reader::append;
-use super::{Check, Step, Text};
+use super::{Step, Text};
 use commands::ParseError;
 use commands::words::{List, Word, Words, table_name};
 
@@ -78,33 +73,6 @@ pub struct Cause {
     pub text: Text,
     /// The step after which it can be seen, from 0.
     pub step: usize,
-}
-
-/// What a reader is asked to repair, or to prevent. The cures are its solutions.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Exercise {
-    /// The step before which it begins, from 0; `None` where the story ends.
-    pub before: Option<usize>,
-    /// The task.
-    pub title: Text,
-    /// What has to hold in the end.
-    pub goals: Vec<Check>,
-    /// What helps who is stuck, one after the other.
-    pub hints: Vec<Text>,
-}
-
-impl Exercise {
-    /// `hint en …`: another one where the last one has a text in this language.
-    pub(super) fn hint(&mut self, line: &str, words: Words<'_>) -> Result<(), ParseError> {
-        let mut hint = Text::default();
-        append(&mut hint, line, words)?;
-        match self.hints.last_mut() {
-            Some(last) if hint.en.is_empty() && last.zh.is_empty() => last.zh = hint.zh,
-            Some(last) if hint.zh.is_empty() && last.en.is_empty() => last.en = hint.en,
-            Some(_) | None => self.hints.push(hint),
-        }
-        Ok(())
-    }
 }
 
 impl Look {

@@ -8,7 +8,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
-use super::{Health, Scenario, Step, Text};
+use super::{Health, InputMode, Role, Scenario, Step, Text, lesson};
 use commands::words::{List, Span};
 
 impl fmt::Display for Scenario {
@@ -19,9 +19,16 @@ impl fmt::Display for Scenario {
         writeln!(f, "seed {}", self.seed)?;
         writeln!(f, "end {}", Span(self.end.0))?;
         writeln!(f, "releases {}", self.releases.names().join(" "))?;
+        if self.variant != 0 {
+            writeln!(f, "variant {}", self.variant)?;
+        }
+        self.minutes.map_or(Ok(()), |minutes| writeln!(f, "minutes {minutes}"))?;
+        if self.input == InputMode::Commands {
+            writeln!(f, "input commands")?;
+        }
         writeln!(f)?;
         write_setup(f, &self.setup)?;
-        for step in &self.steps {
+        for step in self.steps.iter().filter(|step| step.role == Role::Plain) {
             writeln!(f)?;
             write_step(f, step)?;
         }
@@ -30,13 +37,11 @@ impl fmt::Display for Scenario {
             write_text(f, "text", &cause.text)?;
         }
         if let Some(exercise) = &self.exercise {
-            match exercise.before {
-                Some(step) => writeln!(f, "\nexercise {}", step + 1)?,
-                None => writeln!(f, "\nexercise")?,
-            }
-            write_text(f, "title", &exercise.title)?;
-            exercise.hints.iter().try_for_each(|hint| write_text(f, "hint", hint))?;
-            exercise.goals.iter().try_for_each(|goal| writeln!(f, "    {goal}"))?;
+            write!(f, "\n{exercise}")?;
+        }
+        for step in self.steps.iter().filter(|step| step.role != Role::Plain) {
+            writeln!(f)?;
+            write_step(f, step)?;
         }
         for expected in &self.expectations {
             writeln!(f, "\nexpect {}", expected.release.name())?;
@@ -49,7 +54,7 @@ impl fmt::Display for Scenario {
     }
 }
 
-fn write_text(f: &mut fmt::Formatter<'_>, what: &str, text: &Text) -> fmt::Result {
+pub(super) fn write_text(f: &mut fmt::Formatter<'_>, what: &str, text: &Text) -> fmt::Result {
     for (language, text) in [("en", &text.en), ("zh", &text.zh)] {
         if !text.is_empty() {
             writeln!(f, "{what} {language} {text}")?;
@@ -59,9 +64,15 @@ fn write_text(f: &mut fmt::Formatter<'_>, what: &str, text: &Text) -> fmt::Resul
 }
 
 fn write_step(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
-    writeln!(f, "{}", if step.optional { "optional step" } else { "step" })?;
+    f.write_str(match step.role {
+        Role::Plain if step.optional => "optional step\n",
+        Role::Plain => "step\n",
+        Role::Solution => "solution\n",
+        Role::Mistake => "mistake\n",
+    })?;
     write_text(f, "title", &step.title)?;
     write_text(f, "text", &step.text)?;
+    lesson::write(f, step)?;
     for look in &step.looks {
         writeln!(f, "{look}")?;
         match &look.outcome {

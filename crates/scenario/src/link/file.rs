@@ -23,8 +23,8 @@ use sim::limits::MAX_RUN_MS;
 use sim::{Knobs, Millis, Release};
 
 use super::world::{Difference, difference, knob_named, world};
-use super::{MOST_WORLDS, Opened, Saved};
-use crate::file::{FileError, reader};
+use super::{HandIn, MOST_WORLDS, Opened, Saved, learner_name};
+use crate::file::{FileError, Scenario, lesson, reader, variant};
 use crate::run::Target;
 use crate::run::record::{Input, Record, RunInput, check};
 use crate::{library, migration, revision};
@@ -46,13 +46,16 @@ impl Saved {
     /// The text of the file, with the whole scenario.
     pub fn file(&self) -> String {
         let incident = library::text(&self.scenario.id).filter(|_| library::has(&self.scenario));
-        self.below(incident.map_or_else(|| self.scenario.to_string(), str::to_owned))
+        let in_variant = |text| variant::with_variant(text, self.scenario.variant);
+        self.below(incident.map_or_else(|| self.scenario.to_string(), in_variant))
     }
 
     /// The same run, with only the ID and revision of a scenario that is in the library.
-    pub(super) fn short_file(&self) -> String {
+    pub fn short_file(&self) -> String {
+        let Scenario { id, variant, .. } = &self.scenario;
         self.below(match revision::of(&self.scenario) {
-            Some(revision) => format!("scenario {} revision {revision}\n", self.scenario.id),
+            Some(revision) if *variant == 0 => format!("scenario {id} revision {revision}\n"),
+            Some(revision) => format!("scenario {id} revision {revision} variant {variant}\n"),
             None => self.scenario.to_string(),
         })
     }
@@ -119,12 +122,12 @@ fn read(text: &str) -> Result<Opened, ParseError> {
     };
     let head = &text[..lines().take(above).map(|(_, line)| line.len()).sum()];
     let mut opened = read_scenario(head, Some(revision::UNMARKED))?;
-    Section::default().read(&mut opened.saved, above + 1, lines().skip(above + 1))?;
+    Section::default().read(&mut opened, above + 1, lines().skip(above + 1))?;
     Ok(opened)
 }
 
-/// A scenario that is written out, or the line `scenario ID [revision N]` for one of the library.
-/// Without a number it has `default_revision`, or else the current one.
+/// A scenario that is written out, or the line `scenario ID [revision N] [variant N]` for one of
+/// the library. Without a number it has `default_revision`, or else the current one.
 fn read_scenario(text: &str, default_revision: Option<u64>) -> Result<Opened, ParseError> {
     let line = text.trim();
     if !line.starts_with("scenario ") || line.contains('\n') {
@@ -141,10 +144,12 @@ fn read_scenario(text: &str, default_revision: Option<u64>) -> Result<Opened, Pa
             return Err(word.expected("expect-revision"));
         }
     }
+    let variant = if words.skip("variant") { variant::read_number(&mut words)? } else { 0 };
     words.finish()?;
-    let scenario = revision::load(id.text, number).ok_or_else(|| id.expected("expect-incident"))?;
+    let scenario = revision::load_variant(id.text, number, variant);
+    let scenario = scenario.ok_or_else(|| id.expected("expect-incident"))?;
     let notices = revision::notice(id.text, number).into_iter().collect();
-    Ok(Opened { saved: Saved::opening(scenario), notices, outcome: None })
+    Ok(Opened { notices, ..Saved::opening(scenario).into() })
 }
 
 /// `8.5.2`, or `like 8.5.2 not_found 3`.
@@ -162,12 +167,13 @@ struct Section {
     inputs: Vec<Input>,
     until: Option<Millis>,
     looked_at: Option<Millis>,
+    hand_in: HandIn,
 }
 
 impl Section {
     fn read<'a>(
         mut self,
-        saved: &mut Saved,
+        Opened { saved, hand_in, .. }: &mut Opened,
         run_at: usize,
         lines: impl Iterator<Item = (usize, &'a str)>,
     ) -> Result<(), ParseError> {
@@ -184,6 +190,7 @@ impl Section {
             return Err(missing("`cluster RELEASE`"));
         }
         let until = self.until.ok_or_else(|| missing("`until SPAN`"))?;
+        *hand_in = self.hand_in;
         saved.record = Record {
             scenario: saved.scenario.id.clone(),
             seed: self.seed.unwrap_or(saved.scenario.seed),
@@ -212,6 +219,19 @@ impl Section {
                 true
             }
             "at" => return self.action(number, line, words),
+            "learner" => {
+                self.hand_in.learner =
+                    learner_name(&lesson::rest(line, words.word("expect-text")?));
+                return Ok(());
+            }
+            "hints" => {
+                self.hand_in.hints = words.quantity("expect-number")? as usize;
+                true
+            }
+            "solution" => {
+                words.keyword("shown", "solution shown")?;
+                !std::mem::replace(&mut self.hand_in.saw_solution, true)
+            }
             "until" => self.until.replace(next_moment(&mut words)?).is_none(),
             "look" => {
                 words.keyword("at", "look at 75s")?;

@@ -8,6 +8,7 @@
 mod address;
 mod error;
 mod file;
+mod hand_in;
 mod outcome;
 mod query;
 mod world;
@@ -24,6 +25,7 @@ use crate::run::Run;
 use crate::run::record::Record;
 pub use error::LinkError;
 pub use file::moment;
+pub use hand_in::{HandIn, learner_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
@@ -63,6 +65,12 @@ impl Saved {
         Saved { scenario, record, looked_at: None }
     }
 
+    /// A scenario where its exercise begins, in the release of the exercise.
+    pub fn task(scenario: Scenario) -> Saved {
+        let run = Run::at_task(scenario.clone());
+        Saved { scenario, record: run.record().clone(), looked_at: None }
+    }
+
     /// The link without an outcome, from `v2.` on: what follows the `#` of an address. It may be
     /// too long to open; users get [`Saved::share_link`].
     pub fn link(&self) -> String {
@@ -74,12 +82,7 @@ impl Saved {
     /// # Errors
     /// If the link could not be opened again.
     pub fn share_link(&self, run: &Run) -> Result<String, LinkError> {
-        let link = encode(&(self.short_file() + &outcome::write(run, &self.record)));
-        match Opened::from_link(&link) {
-            Ok(_) => Ok(link),
-            Err(LinkError::TooLong) => Err(LinkError::TooLargeToShare),
-            Err(error) => Err(error),
-        }
+        Opened::checked(encode(&(self.short_file() + &outcome::write(run, &self.record))))
     }
 
     /// Whether a text is a link of some version, right or wrong: the fragment of an address can be
@@ -106,15 +109,26 @@ pub struct Opened {
     pub notices: Vec<Text>,
     /// The outcome to compare with once the run is replayed.
     pub outcome: Option<RecordedOutcome>,
+    /// The learner's statement, if the run was handed in as an answer.
+    pub hand_in: HandIn,
 }
 
 impl From<Saved> for Opened {
     fn from(saved: Saved) -> Opened {
-        Opened { saved, notices: Vec::new(), outcome: None }
+        Opened { saved, notices: Vec::new(), outcome: None, hand_in: HandIn::default() }
     }
 }
 
 impl Opened {
+    /// The link, if it opens.
+    fn checked(link: String) -> Result<String, LinkError> {
+        match Opened::from_link(&link) {
+            Ok(_) => Ok(link),
+            Err(LinkError::TooLong) => Err(LinkError::TooLargeToShare),
+            Err(error) => Err(error),
+        }
+    }
+
     /// Reads a link, with or without the address before its `#`.
     ///
     /// # Errors
@@ -144,6 +158,22 @@ impl Opened {
         let (_, query) = text.split_once('?')?;
         Opened::from_query(query).map_err(|error| error.text()).transpose()
     }
+}
+
+/// The link that holds a scenario file as it is written, with its `vary` lines.
+///
+/// # Errors
+/// If the link could not be opened again.
+pub fn link_of_file(text: &str) -> Result<String, LinkError> {
+    Opened::checked(encode(text))
+}
+
+/// The text of the file in a link.
+///
+/// # Errors
+/// If the link is damaged, too long or of a later version.
+pub fn file_in_link(link: &str) -> Result<String, LinkError> {
+    decode(link)
 }
 
 fn encode(text: &str) -> String {

@@ -114,7 +114,7 @@ fn measures(run: &Run, index: usize) -> Vec<Measure> {
     let answers = run.issued().iter().map(|issued| &issued.outcomes[index]);
     let refused = answers.filter(|answer| matches!(answer, Some(Outcome::Refused(_))));
     vec![
-        flag("solved", "outcome-solved", run.attempt(index).is_some_and(|a| a.is_solved())),
+        flag("solved", "outcome-solved", run.attempt(index).is_some_and(|a| a.is_met())),
         flag("recovered", "outcome-recovered", stage == RecoveryStage::Finished),
         flag("failed", "outcome-recovery-failed", stage == RecoveryStage::Failed),
         count("leaderless", "outcome-leaderless", cluster.leaderless().count()),

@@ -130,7 +130,7 @@ impl Opened {
         }
         let notices = given.worlds.into_iter().flatten().filter_map(release_note);
         let notices = notices.chain(revision::notice(id, revision)).collect();
-        Ok(Some(Opened { saved, notices, outcome: None }))
+        Ok(Some(Opened { notices, ..saved.into() }))
     }
 }
 
@@ -157,7 +157,7 @@ impl Saved {
         let cure = cures.position(|step| record.inputs == with_cure(scenario, step));
         let is_played = record.inputs == every_step(scenario) || cure.is_some();
         let is_untouched = record.inputs.is_empty() && record.until == Millis::ZERO;
-        let revision = revision::of(scenario)?;
+        let revision = revision::of(scenario).filter(|_| scenario.variant == 0)?;
         if MOST_WORLDS < record.worlds.len() || !(is_played || is_untouched) {
             return None;
         }

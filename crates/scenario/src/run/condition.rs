@@ -1,11 +1,14 @@
 //! Whether what a script waits for holds in a world. A question: it changes nothing.
 
+use std::collections::BTreeSet;
+
 use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
 use sim::pd::stores::StoreRecord;
 use sim::raftstore::Store;
-use sim::region::{Key, Region};
+use sim::region::{Key, PeerRole, Region};
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
+use sim::{Event, EventKind};
 
 use commands::{Condition, Measure, Wait};
 
@@ -106,7 +109,38 @@ pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
         Measure::Disk(store) => cluster.disk(*store)?.used_percent(),
         Measure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
         Measure::LostWrites => cluster.client_stats().lost(),
+        Measure::Replicas(table) => fewest(cluster, table, |store| Some(store.id()))?,
+        Measure::Zones(table) => fewest(cluster, table, |store| {
+            cluster.pd().stores().get(&store.id())?.meta.labels.get("zone").cloned()
+        })?,
+        Measure::Starts(store) => {
+            cluster.store(*store)?;
+            let is_start = |event: &&Event| event.kind == EventKind::StoreStarted(*store);
+            cluster.events().iter().filter(is_start).count() as u64
+        }
+        Measure::Operators => cluster.pd().operators().count() as u64,
+        Measure::EvictedStores => cluster.pd().evicted_stores().count() as u64,
     })
+}
+
+/// The fewest different values of `key` among the running voters of a Region of the table.
+fn fewest<K: Ord>(
+    cluster: &Cluster,
+    table: &str,
+    key: impl Fn(&Store) -> Option<K>,
+) -> Option<u64> {
+    let table = cluster.tidb().table(table)?.id;
+    let leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
+    let regions = leaders.map(|leader| leader.region().clone()).chain(cluster.leaderless());
+    let counts = regions.filter(|region| has_rows(region, table)).map(|region| {
+        let voters = region.peers.iter().filter(|peer| peer.role != PeerRole::Learner);
+        let stores = voters.filter_map(|voter| {
+            let store = cluster.store(voter.store).filter(|store| store.is_running())?;
+            store.peer(region.id).filter(|peer| peer.id() == voter.id).and(Some(store))
+        });
+        stores.filter_map(&key).collect::<BTreeSet<K>>().len() as u64
+    });
+    Some(counts.min().unwrap_or(0))
 }
 
 /// A running peer is not dead just because PD has lost its records, and the members of a Region

@@ -31,6 +31,7 @@ impl Run {
             RunInput::Issue { .. } | RunInput::SetKnobs { .. } => None,
         });
         self.started = steps.collect();
+        self.unfinished.clear();
     }
 
     /// Empties the queue, and removes from the record the step or wait that is under way and those

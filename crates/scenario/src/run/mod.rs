@@ -8,13 +8,13 @@
 //! How a run is cut into slices by [`Run::advance`] changes nothing: conditions are looked at
 //! only every 100 ms from the start of a wait, whatever the slices are.
 
-mod attempt;
 mod condition;
+mod judge;
 mod limit;
 pub(crate) mod record;
 mod interrupt;
 
-use sim::sorted::SortedSet;
+use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
 use sim::limits::MAX_RUN_MS;
@@ -22,10 +22,11 @@ use sim::{Cluster, Command, Knobs, Millis, Refusal, Release};
 
 use crate::divergence::{Comparison, Divergence};
 use crate::file::{Check, Expectation, Line, Scenario};
-pub use attempt::Attempt;
 use commands::{Problem, Request, Wait};
 use condition::{ConditionStatus, status};
 pub use condition::{holds, measured};
+use judge::Watch;
+pub use judge::{Attempt, Foul, Harm};
 pub use limit::RunLimit;
 use record::{Input, Record, RunInput};
 
@@ -42,6 +43,14 @@ pub struct Run {
     waiting: Option<Waiting>,
     issued: Vec<Issued>,
     started: SortedSet<usize>,
+    /// Steps that are started and not done, each with the value of `dequeued` after its last line.
+    unfinished: VecDeque<(usize, usize)>,
+    /// The number of lines that have left the queue.
+    dequeued: usize,
+    /// By step: see [`Run::right_choices`].
+    right_choices: SortedMap<usize, Vec<usize>>,
+    /// The judge's observations, from the start of the exercise on.
+    watch: Option<Watch>,
     /// The first world with each other one; of worlds that part, one parts with the first.
     comparisons: Vec<Comparison>,
     /// The moment that the worlds are on their way to, once some of what is due has happened.
@@ -193,7 +202,7 @@ impl Run {
         };
         let worlds = worlds.iter().map(build).collect::<Result<Vec<World>, Problem>>()?;
         let comparisons = worlds.iter().skip(1).map(|_| Comparison::default()).collect();
-        Ok(Run {
+        let mut run = Run {
             scenario,
             record,
             worlds,
@@ -201,10 +210,16 @@ impl Run {
             waiting: None,
             issued: Vec::new(),
             started: SortedSet::new(),
+            unfinished: VecDeque::new(),
+            dequeued: 0,
+            right_choices: SortedMap::new(),
+            watch: None,
             comparisons,
             under_way: None,
             observer: None,
-        })
+        };
+        run.watch_if_begun();
+        Ok(run)
     }
 
     /// A run of these releases.
@@ -218,6 +233,21 @@ impl Run {
     ) -> Result<Run, Problem> {
         let worlds: Vec<_> = releases.iter().map(|r| (Some(*r), r.knobs())).collect();
         Run::new(scenario, &worlds, seed)
+    }
+
+    /// A run in the release of the scenario's exercise, at the moment when that begins. All steps
+    /// are started at once, so the task begins in the same state for everybody.
+    ///
+    /// # Panics
+    /// If the scenario's cluster cannot be built. That of a parsed scenario can.
+    pub fn at_task(scenario: Scenario) -> Run {
+        let release = scenario.releases[0];
+        let mut run = Run::of_releases(scenario, &[release], None).expect("the reader checked it");
+        while run.next_step().is_some_and(|step| step < run.scenario.exercise_step()) {
+            run.start_next_step();
+        }
+        run.finish_script();
+        run
     }
 
     /// Shows `observer` each request from now on.
@@ -239,38 +269,37 @@ impl Run {
         Some((expected, met(&expected.checks, cluster)))
     }
 
-    /// How far the scenario's exercise is solved in this world. `None` where it has none, and
-    /// before it begins.
-    pub fn attempt(&self, world: usize) -> Option<Attempt> {
-        let Scenario { exercise, steps, .. } = &self.scenario;
-        let (begin, since) = self.done_before(self.scenario.exercise_step())?;
-        let is_own = |issued: &&Issued| {
-            let is_of_story = issued.origin.step().is_some_and(|step| !steps[step].optional);
-            !is_of_story && issued.outcomes[world] == Some(Outcome::Done)
-        };
-        let own: Vec<&Issued> = self.issued[begin..].iter().filter(is_own).collect();
-        let cluster = &self.worlds[world].cluster;
-        Some(Attempt::of(exercise.as_ref()?, steps, cluster, since, &own))
+    /// The choices of a step's prediction that were right when it ended, in the first world.
+    pub fn right_choices(&self, step: usize) -> &[usize] {
+        self.right_choices.get(&step).map_or(&[], Vec::as_slice)
+    }
+
+    /// The answer to a step's prediction, once the step is done.
+    pub fn right_choice(&self, step: usize) -> Option<usize> {
+        self.right_choices(step).first().copied()
     }
 
     /// When the last step was done that is not optional.
     pub fn story_end(&self) -> Option<Millis> {
-        self.done_before(self.scenario.steps.len()).map(|(_, at)| at)
+        self.done_before(self.scenario.steps.len())
     }
 
     /// When the last step was done before the exercise, and before what there is to try.
     pub fn exercise_start(&self) -> Option<Millis> {
-        self.done_before(self.scenario.exercise_step()).map(|(_, at)| at)
+        self.done_before(self.scenario.exercise_step())
     }
 
-    /// When every step before this one was done that is not optional, and the place in
-    /// [`Run::issued`] of what came next.
-    fn done_before(&self, step: usize) -> Option<(usize, Millis)> {
-        let last = self.scenario.steps[..step].iter().rposition(|step| !step.optional);
-        let Some(last) = last else { return Some((0, Millis::ZERO)) };
+    /// When every step before this one was done that is not optional.
+    fn done_before(&self, step: usize) -> Option<Millis> {
+        let steps = &self.scenario.steps;
+        let Some(last) = steps[..step].iter().rposition(|step| !step.optional) else {
+            return Some(Millis::ZERO);
+        };
         let is_over = self.next_step().is_none_or(|next| last < next) && self.is_done(last);
-        let at = self.issued.iter().rposition(|issued| issued.origin.step() == Some(last))?;
-        is_over.then(|| (at + 1, self.issued[at].end()))
+        // A step that only explains has no lines.
+        let acting = steps[..=last].iter().rposition(|it| !it.optional && !it.lines.is_empty());
+        let line = self.issued.iter().rfind(|it| acting.is_some() && it.origin.step() == acting);
+        is_over.then(|| line.map_or(Millis::ZERO, Issued::end))
     }
 
     /// The last moment that belongs to a step, once it is done.
@@ -336,9 +365,7 @@ impl Run {
 
     /// Whether the step was started and its last line is done.
     pub fn is_done(&self, step: usize) -> bool {
-        let waits = self.waiting.as_ref().map(|waiting| self.issued[waiting.issued].origin);
-        let left = self.queue.iter().map(|(origin, _)| *origin).chain(waits);
-        self.is_started(step) && left.filter_map(Origin::step).all(|other| other != step)
+        self.is_started(step) && self.unfinished.iter().all(|(other, _)| *other != step)
     }
 
     /// The first step that is part of the run and has not been started.
@@ -366,6 +393,7 @@ impl Run {
                     let origin = Origin::Step { step, line: *number };
                     self.queue.push_back((origin, request.clone()));
                 }
+                self.unfinished.push_back((step, self.dequeued + self.queue.len()));
                 None
             }
             RunInput::Issue { request: request @ Request::Wait(_), .. } => {
@@ -480,6 +508,9 @@ impl Run {
         if self.limit().is_some() {
             return;
         }
+        if self.under_way.is_none() && self.now() < limit {
+            self.sample();
+        }
         let moment = self.under_way.take().unwrap_or_else(|| self.next_moment(limit));
         if !self.worlds.iter_mut().all(|world| world.cluster.advance_bounded(moment, left)) {
             self.under_way = Some(moment);
@@ -506,7 +537,8 @@ impl Run {
     fn next_moment(&self, limit: Millis) -> Millis {
         let due = self.worlds.iter().filter_map(|world| world.cluster.next_due()).min();
         let next = self.waiting.as_ref().map(|waiting| waiting.next_look(self.now()));
-        let next = due.into_iter().chain(next).min().unwrap_or(limit);
+        let sample = self.watch.as_ref().map(|watch| watch.next);
+        let next = due.into_iter().chain(next).chain(sample).min().unwrap_or(limit);
         next.max(self.now().after(1)).min(limit).min(Millis(MAX_RUN_MS))
     }
 
@@ -548,6 +580,7 @@ impl Run {
     /// Goes from one moment to the next, so that all worlds stop together if one reaches a limit.
     fn advance_worlds(&mut self, until: Millis) {
         while self.can_go_towards(until) {
+            self.sample();
             let (moment, mut left) = (self.next_moment(until), usize::MAX);
             for world in &mut self.worlds {
                 world.cluster.dispatch_due(moment, &mut left);
@@ -577,15 +610,26 @@ impl Run {
                 if self.limit().is_some() {
                     self.queue.clear();
                     self.close_wait(vec![Some(Outcome::NotReached(self.now())); self.worlds.len()]);
+                    self.unfinished.clear();
                 }
                 return;
             }
+            self.finish_steps();
             let Some((origin, request)) = self.queue.pop_front() else {
                 break;
             };
+            self.dequeued += 1;
             self.carry_out(origin, request, Target::All);
         }
         self.compare();
+    }
+
+    /// Ends the steps whose last line is done.
+    fn finish_steps(&mut self) {
+        while let Some((step, _)) = self.unfinished.pop_front_if(|(_, end)| *end <= self.dequeued) {
+            self.right_choices.insert(step, self.right_choices_now(step));
+            self.watch_if_begun();
+        }
     }
 
     fn carry_out(&mut self, origin: Origin, request: Request, target: Target) {
@@ -593,6 +637,7 @@ impl Run {
         let mut outcomes: Vec<Option<Outcome>> = vec![None; self.worlds.len()];
         match &request {
             Request::Command(command) => {
+                self.watch_command(origin);
                 for (index, world) in self.worlds.iter_mut().enumerate() {
                     if target == Target::All || target == Target::One(index) {
                         outcomes[index] = Some(match world.cluster.apply(command) {

@@ -75,6 +75,11 @@ fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
         Measure::Disk(store) => text!(lang, "goal-disk", store, bound),
         Measure::FailedWrites => text!(lang, "goal-failed-writes", bound),
         Measure::LostWrites => text!(lang, "goal-lost-writes", bound),
+        Measure::Replicas(table) => text!(lang, "goal-replicas", table, bound),
+        Measure::Zones(table) => text!(lang, "goal-zones", table, bound),
+        Measure::Starts(store) => text!(lang, "goal-starts", store, bound),
+        Measure::Operators => text!(lang, "goal-operators", bound),
+        Measure::EvictedStores => text!(lang, "goal-evicted", bound),
     }
 }
 

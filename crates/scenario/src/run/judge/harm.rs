@@ -1,0 +1,79 @@
+//! The reasons, beside an open goal, why an exercise is not solved.
+
+use commands::words::Span;
+use sim::{Release, StoreId};
+use text::{Lang, text};
+
+use crate::file::{Ban, Text};
+
+/// Damage beyond what an exercise allows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Harm {
+    /// A table of the start was dropped. A new one of the same name does not have its rows.
+    DroppedTable(String),
+    /// Acknowledged writes were lost.
+    LostWrites,
+    /// A `forbid` or `never` rule was broken; with the author's reason, which may be empty.
+    Banned(Ban, Text),
+    /// The goals were not reached within so many milliseconds.
+    Late(u64),
+    /// Tables were unwritable for more than so many milliseconds.
+    Downtime(u64),
+    /// Clients gave up more than so many writes.
+    Failures(u64),
+    /// A store that ran at the start is stopped.
+    StoppedStore(StoreId),
+    /// Clients no longer write to a table.
+    StoppedWrites,
+    /// A table that was writable at the start is not.
+    Unwritable(String),
+}
+
+impl Harm {
+    /// Whether it cannot be undone.
+    pub fn is_final(&self) -> bool {
+        !matches!(self, Harm::StoppedStore(_) | Harm::StoppedWrites | Harm::Unwritable(_))
+    }
+
+    /// A sentence for the learner.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Harm::DroppedTable(table) => text!(lang, "harm-dropped", table),
+            Harm::LostWrites => text!(lang, "exercise-lost-writes"),
+            Harm::Banned(_, reason) if !reason.is_empty() => reason.get(lang).to_owned(),
+            Harm::Banned(Ban::Command(command), _) => text!(lang, "harm-forbidden", command),
+            Harm::Banned(Ban::State(state), _) => text!(lang, "harm-never", state),
+            Harm::Late(ms) => text!(lang, "harm-late", time = Span(*ms)),
+            Harm::Downtime(ms) => text!(lang, "harm-downtime", time = Span(*ms)),
+            Harm::Failures(most) => text!(lang, "harm-failures", most),
+            Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
+            Harm::StoppedWrites => text!(lang, "exercise-stopped-writes"),
+            Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),
+        }
+    }
+}
+
+/// How a run differs from the start that its exercise gives.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Foul {
+    /// It did not start in this release, or its behavior was changed without an upgrade.
+    OtherRelease(Release),
+    /// It has another seed.
+    OtherSeed,
+    /// This command was carried out before the exercise began.
+    EarlyCommand(String),
+    /// The steps were repeated, reordered, or delayed until nothing was left to do.
+    OtherSteps,
+}
+
+impl Foul {
+    /// A sentence for the learner.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Foul::OtherRelease(release) => text!(lang, "foul-release", release),
+            Foul::OtherSeed => text!(lang, "foul-seed"),
+            Foul::EarlyCommand(command) => text!(lang, "foul-early", command),
+            Foul::OtherSteps => text!(lang, "foul-steps"),
+        }
+    }
+}

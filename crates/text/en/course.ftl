@@ -1,0 +1,86 @@
+# Lesson files
+expect-variant = the number of a variant, such as `17`
+expect-vary-names = names in capital letters, such as `A,B`
+expect-vary-values = values, such as `1..9` or `z1,z2,z3`
+expect-vary-enough = at least as many values as names
+limit-vary = names that vary
+limit-vary-values = values after `from`
+expect-input-mode = `clicks` or `commands`
+expect-term = a term of the glossary, such as `region`
+expect-ask = `ask` before its `choice`
+expect-choice = `choice` before its `if`
+expect-goal = a goal before its `say`
+expect-exercise-first = `exercise` before its `solution` or `mistake`
+expect-allowance = `lost writes`, `stopped STORE`, `drop TABLE` or `unwritable TABLE`
+missing-hint = a `hint` after `when`
+
+# Conditions
+wait-replicas = Wait for a number of running voters in each Region of a table
+wait-zones = Wait until each Region of a table has voters in a number of zones
+wait-starts = Wait for a number of starts of a store
+wait-operators = Wait for a number of running operators
+wait-evicted = Wait for a number of stores whose leaders are evicted
+goal-replicas = Running replicas of each Region of { $table }: { $bound }
+goal-zones = Zones with a replica, for each Region of { $table }: { $bound }
+goal-starts = Starts of store { $store }: { $bound }
+goal-operators = Running operators: { $bound }
+goal-evicted = Stores whose leaders are evicted: { $bound }
+
+# The judge
+harm-dropped = Table { $table } was dropped
+harm-forbidden = This task has to be solved without `{ $command }`
+harm-never = The cluster reached a state that the task rules out: `{ $state }`
+harm-late = The goals were not reached within { $time }
+harm-downtime = Tables were unwritable for more than { $time }
+harm-failures = More writes failed than the { $most } that the task allows
+harm-unwritable = { $table } was writable at the start, and is not now
+foul-release = The exercise has to begin in { $release }, with its behavior unchanged
+foul-seed = The run has another seed than the exercise
+foul-early = `{ $command }` was run before the exercise began
+foul-steps = The steps before the exercise were not played as given
+
+# Checking a lesson
+check-no-goal = The lesson needs an `exercise` with at least one goal
+check-no-solution = The exercise needs a `solution`
+check-placeholder = No `vary` line declares { $name }
+check-term = The glossary has no term `{ $term }`. It has: { $known }
+check-act = A step with `act` has to begin with a command or query
+check-choices = The simulation makes { $right } of { $all } choices right. A prediction needs one right choice and at least one wrong one
+check-starts-solved = The goals are already met where the task begins
+check-waiting = Waiting alone solves the task. Add a goal, or a limit such as `within 10m`
+check-solution = The solution does not solve the task. { $reason }
+check-mistake = This mistake solves the task. Add a goal, `forbid` or `never`
+check-variant = The solutions of other variants solve this one too. Vary an ID that the solution needs
+
+# Progress
+progress-foreign = This is not a progress file of RegionScope
+progress-newer = This progress file needs a newer RegionScope
+progress-damaged = Line { $line } of the progress file is damaged
+
+# The table of a class
+class-number = No.
+class-name = Name
+class-exercise = Exercise
+class-result = Result
+class-commands = Commands
+class-hints = Hints
+class-duplicate = Same as
+class-harm = Harm
+class-remark = Remark
+class-typed = Command list
+class-replay = Replay
+class-solved = solved
+class-played = solution played
+class-not-solved = not solved
+class-unreadable = cannot be opened
+class-bad-line = Line { $line }: { $problem }
+class-no-run = This address holds no run. Ask for the link from “Hand in”
+class-saw-solution = The solution was shown first
+class-other-exercise = This answers another exercise
+class-unknown-exercise = This exercise is not built in. Give its file or link to check the answer
+class-changed = The cluster, steps or goals of the exercise were changed
+class-other-variant = This answers the variant of another name
+class-no-exercise = This scenario has no exercise
+class-not-begun = The exercise has not begun: an earlier step is missing
+class-open-goal = Not reached: { $goal }
+class-not-held = The goals were met, but did not keep holding

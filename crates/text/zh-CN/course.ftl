@@ -1,0 +1,86 @@
+# Lesson files
+expect-variant = 变体的编号，如 `17`
+expect-vary-names = 大写的名称，如 `A,B`
+expect-vary-values = 取值，如 `1..9` 或 `z1,z2,z3`
+expect-vary-enough = 不少于名称数量的取值
+limit-vary = 个可变名称
+limit-vary-values = 个取值（`from` 之后）
+expect-input-mode = `clicks` 或 `commands`
+expect-term = 术语表中的术语，如 `region`
+expect-ask = 先有 `ask`，再有其 `choice`
+expect-choice = 先有 `choice`，再有其 `if`
+expect-goal = 先有目标，再有其 `say`
+expect-exercise-first = 先有 `exercise`，再有其 `solution` 或 `mistake`
+expect-allowance = `lost writes`、`stopped STORE`、`drop TABLE` 或 `unwritable TABLE`
+missing-hint = `when` 之后的 `hint`
+
+# Conditions
+wait-replicas = 等待表的每个 Region 有指定数量的 voter 在运行
+wait-zones = 等待表的每个 Region 的 voter 分布在指定数量的可用区
+wait-starts = 等待 store 的启动次数达到指定数量
+wait-operators = 等待运行中的 operator 达到指定数量
+wait-evicted = 等待被驱逐 leader 的 store 达到指定数量
+goal-replicas = { $table } 每个 Region 运行中的副本数：{ $bound }
+goal-zones = { $table } 每个 Region 的副本所在的可用区数：{ $bound }
+goal-starts = store { $store } 的启动次数：{ $bound }
+goal-operators = 运行中的 operator 数：{ $bound }
+goal-evicted = 被驱逐 leader 的 store 数：{ $bound }
+
+# The judge
+harm-dropped = 表 { $table } 已被删除
+harm-forbidden = 本任务不允许使用 `{ $command }`
+harm-never = 集群进入了任务不允许的状态：`{ $state }`
+harm-late = 未能在 { $time } 内达成目标
+harm-downtime = 表不可写的时间超过了 { $time }
+harm-failures = 失败的写入超过了任务允许的 { $most } 次
+harm-unwritable = { $table } 开始时可写，现在不可写
+foul-release = 练习必须从 { $release } 开始，且不能修改其行为
+foul-seed = 本次运行的种子与练习不同
+foul-early = 练习开始之前执行了 `{ $command }`
+foul-steps = 练习之前的步骤没有按原样执行
+
+# Checking a lesson
+check-no-goal = 课程需要一个 `exercise`，且至少有一个目标
+check-no-solution = 练习需要一个 `solution`
+check-placeholder = 没有任何 `vary` 行声明 { $name }
+check-term = 术语表中没有 `{ $term }`。现有术语：{ $known }
+check-act = 带 `act` 的步骤必须以命令或查询开头
+check-choices = 模拟结果表明 { $all } 个选项中有 { $right } 个正确。预测题需要恰好一个正确选项和至少一个错误选项
+check-starts-solved = 任务开始时目标就已达成
+check-waiting = 仅靠等待就能完成任务。请增加目标或时限，如 `within 10m`
+check-solution = 参考解法未能完成任务。{ $reason }
+check-mistake = 这个错误做法也能完成任务。请增加目标、`forbid` 或 `never`
+check-variant = 其他变体的解法也能完成此变体。请让解法所需的某个 ID 随变体变化
+
+# Progress
+progress-foreign = 这不是 RegionScope 的进度文件
+progress-newer = 此进度文件需要更新版本的 RegionScope
+progress-damaged = 进度文件的第 { $line } 行已损坏
+
+# The table of a class
+class-number = 序号
+class-name = 姓名
+class-exercise = 练习
+class-result = 结果
+class-commands = 命令数
+class-hints = 提示数
+class-duplicate = 重复于
+class-harm = 损害
+class-remark = 备注
+class-typed = 命令列表
+class-replay = 回放
+class-solved = 已完成
+class-played = 播放了参考解法
+class-not-solved = 未完成
+class-unreadable = 无法打开
+class-bad-line = 第 { $line } 行：{ $problem }
+class-no-run = 此地址不包含运行记录。请索取通过“提交”生成的链接
+class-saw-solution = 事先查看了参考解法
+class-other-exercise = 这是另一个练习的答案
+class-unknown-exercise = 这不是内置练习。请提供其文件或链接以检查答案
+class-changed = 练习的集群、步骤或目标被修改过
+class-other-variant = 这是其他姓名对应变体的答案
+class-no-exercise = 此场景没有练习
+class-not-begun = 练习尚未开始：缺少之前的步骤
+class-open-goal = 未达成：{ $goal }
+class-not-held = 目标曾经达成，但未能保持
