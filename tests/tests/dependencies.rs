@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 18] = [
+const MAY_KNOW: [(&str, &[&str]); 19] = [
     ("server", &[]),
     ("modules", &["jq", "planner", "probes", "web"]),
     ("jq", &[]),
@@ -16,23 +16,27 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
     ("commands", &["sim", "text"]),
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "sim", "text"]),
+    ("course", &["commands", "scenario", "sim", "text", "view"]),
     ("site", &["figure", "scenario", "sim", "text", "view"]),
     ("figure", &["scenario", "sim", "text", "view"]),
     ("plan", &["sim", "text"]),
     ("check", &["scenario", "sim"]),
     (
         "regionscope",
-        &["check", "commands", "figure", "jq", "plan", "scenario", "server", "sim", "site", "view"],
+        &[
+            "check", "commands", "course", "figure", "jq", "plan", "scenario", "server", "sim",
+            "site", "view",
+        ],
     ),
     ("planner", &["figure", "plan", "scenario", "sim", "text", "view"]),
-    ("web", &["figure", "scenario", "sim", "text", "view"]),
+    ("web", &["course", "figure", "scenario", "sim", "text", "view"]),
     ("probes", &["check", "scenario", "sim"]),
     ("xtask", &["server"]),
     (
         "tests",
         &[
-            "check", "commands", "figure", "jq", "plan", "planner", "scenario", "server", "sim",
-            "site", "view",
+            "check", "commands", "course", "figure", "jq", "plan", "planner", "scenario", "server",
+            "sim", "site", "view",
         ],
     ),
 ];

@@ -76,7 +76,12 @@ pub(crate) const CONFORM: Examples =
     &[("regionscope conform tests/cases/recovery_rules.json", "every case of a file")];
 pub(crate) const VERIFY: Examples = &[
     ("regionscope verify answer.scn", "a run that was saved as a file"),
-    ("regionscope verify - < links.txt", "the links of a whole class, one a line"),
+    ("regionscope verify - < links.txt", "the links of a whole class, as a chat shows them"),
+    ("regionscope verify --exercise mine.scn --csv - < chat.txt", "answers to your own exercise"),
+];
+pub(crate) const CHECK: Examples = &[
+    ("regionscope check mine.scn", "your own lesson"),
+    ("regionscope check --drills 100", "a hundred drills"),
 ];
 pub(crate) const COMPLETIONS: Examples = &[
     ("source <(regionscope completions bash)", "in ~/.bashrc"),

@@ -9,6 +9,7 @@ mod figure;
 mod folder;
 mod help;
 mod jq_process;
+mod lesson;
 mod list;
 #[cfg(test)]
 mod manual_tests;
@@ -83,7 +84,10 @@ enum What {
     /// Run test cases of PD's unsafe recovery against the simulation
     #[command(after_help = help::exit_status(help::CONFORM))]
     Conform(conformance::Options),
-    /// Check whether a run solves the exercise of its incident
+    /// Check that lessons and drills work: yours, or those of the course
+    #[command(after_help = help::exit_status(help::CHECK))]
+    Check(lesson::Options),
+    /// Check whether runs solve their exercise, and print a table of the results
     #[command(after_help = help::exit_status(help::VERIFY))]
     Verify(verify::Options),
     /// Print a script with which your shell completes commands and incidents
@@ -167,6 +171,7 @@ impl What {
             What::Render(options) => render::render(options),
             What::List(options) => list::list(options),
             What::Conform(options) => conformance::conform(options),
+            What::Check(options) => lesson::check(options),
             What::Verify(options) => verify::verify(options),
             What::Completions(options) => options.print(),
             What::Man(options) => options.print(),

@@ -116,7 +116,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
 }
 
 /// The checks that were not met and, if `strict`, the requests that failed unexpectedly.
-fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
+pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
     let mut failures = Vec::new();
     for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
         if strict && exchange.fails_unexpectedly() {

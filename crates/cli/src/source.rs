@@ -209,7 +209,7 @@ fn read_text(mut input: impl io::Read) -> Result<String> {
     text.context("the encoding is unknown; save the text as UTF-8")
 }
 
-fn find(name: &str) -> Result<Opened> {
+pub(crate) fn find(name: &str) -> Result<Opened> {
     if name == "-" {
         return read("standard input", &standard_input()?);
     }
@@ -222,16 +222,21 @@ fn find(name: &str) -> Result<Opened> {
         return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
-        let text = File::open(name).map_err(Into::into).and_then(read_text);
-        return read(name, &text.with_context(|| format!("cannot read {name}"))?);
+        return read(name, &file_text(name)?);
     }
     let known = library::ids().chain(library::clusters().map(|(id, _)| id));
     let known: Vec<&str> = known.collect();
     bail!("there is no incident or file {name}\n\nIncidents: {}", known.join(", "));
 }
 
+/// The text of a file.
+pub(crate) fn file_text(name: &str) -> Result<String> {
+    let text = File::open(name).map_err(Into::into).and_then(read_text);
+    text.with_context(|| format!("cannot read {name}"))
+}
+
 /// Reads a file; an error shows the line that it is in.
-fn read(name: &str, text: &str) -> Result<Opened> {
+pub(crate) fn read(name: &str, text: &str) -> Result<Opened> {
     Opened::from_file(name, text).map_err(|error| {
         let FileError { error: place, .. } = &error;
         let line = text.lines().nth(place.line - 1).unwrap_or_default();

@@ -1,109 +1,128 @@
-//! `regionscope verify`: whether a run solves the exercise of its incident.
+//! `regionscope verify`: whether runs solve their exercise.
 
-use std::io::Write as _;
+use std::io::{self, Write};
+use std::path::Path;
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use scenario::{Attempt, MAX_LINK_CHARS, Opened, Run, revision};
-use sim::Release;
+use course::class::{self, COLUMNS, Submission, Table, Verdict};
+use scenario::{Opened, Text};
+use textwrap::core::display_width;
 use view::Lang;
 
-use crate::Ending;
-use crate::source::{self, Playback, Played};
-use crate::terminal::{self, BAD, GOOD};
+use crate::source::{self, Language};
+use crate::terminal::{self, BAD, BOLD, GOOD};
+use crate::{Ending, lesson};
 
 /// The runs to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Links or files of runs, as the page gives them; `-` reads one a line from standard input
+    /// Links or files of runs; `-` reads standard input, which may be copied from a chat
     #[arg(required = true)]
     runs: Vec<String>,
+    /// The scenario file, link or ID that was handed out [default: any that is built in]
+    #[arg(long, value_name = "FILE")]
+    exercise: Option<String>,
+    /// Print CSV, which also has the commands and a link to each replay
+    #[arg(long)]
+    csv: bool,
+    /// The address of the page that opens the replays
+    #[arg(long, value_name = "ADDRESS", requires = "csv")]
+    #[arg(default_value = "http://127.0.0.1:8080/lab/")]
+    page: String,
+    /// The language of the table
+    #[arg(long, default_value = "en")]
+    lang: Language,
 }
 
-/// Replays each run and prints whether it solves its exercise.
+/// Replays each run and prints the table of results.
 pub(crate) fn verify(options: &Options) -> Result<Ending> {
-    let mut names = Vec::new();
+    let exercise = options.exercise.as_deref().map(lesson::open).transpose()?;
+    let mut submissions = Vec::new();
     for run in &options.runs {
         match run.as_str() {
-            "-" => names.extend(listed(&source::standard_input()?)),
-            _ => names.push(run.clone()),
+            "-" => submissions.extend(listed(&source::standard_input()?)),
+            _ => submissions.push(named(run)),
         }
     }
-    ensure!(!names.is_empty(), "standard input has no link");
-    let (mut out, mut all_solved) = (terminal::stdout(), true);
-    for name in names {
-        let Opened { saved, outcome, .. } = source::open(&name)?;
-        let title = saved.scenario.title.get(Lang::En).to_owned();
-        let Played { mut run, cut_short } = Playback::begin(saved, None)?.finish(|_| {});
-        out.flush()?;
-        source::compare_outcome(outcome.as_ref(), &run);
-        run.settle_attempt(0);
-        let stopped = cut_short.map(|_| "the run has stopped at a limit".to_owned());
-        match stopped.or_else(|| fault(&run)) {
-            None => {
-                let commands = run.attempt(0).map_or(0, |attempt| attempt.commands);
-                writeln!(out, "{GOOD}solved{GOOD:#}      {title}, {commands} commands")?;
-            }
-            Some(fault) => {
-                all_solved = false;
-                writeln!(out, "{BAD}not solved{BAD:#}  {title}: {fault}")?;
-            }
+    ensure!(!submissions.is_empty(), "standard input has no link");
+    if let [Submission { opened: Err(reason), .. }] = submissions.as_slice() {
+        bail!("{}", reason.en);
+    }
+    let (mut table, lang) = (Table::new(exercise), options.lang.lang());
+    submissions.iter().for_each(|submission| table.add(submission));
+    for row in table.rows() {
+        let note = |notice: &Text| terminal::print_note(&format!("{}: {}", row.number, notice.en));
+        row.notices.iter().for_each(note);
+    }
+    let mut out = terminal::stdout();
+    match options.csv {
+        true => out.write_all(table.csv(lang, &options.page).as_bytes())?,
+        false => print(&table, lang, &mut out)?,
+    }
+    out.flush()?;
+    let are_all = |result| table.rows().iter().all(|row| row.result == result);
+    if are_all(Verdict::Unreadable) {
+        return Err(anyhow!("no run can be opened"));
+    }
+    Ok(Ending::of(are_all(Verdict::Solved)))
+}
+
+/// The answer in a file or link, or an incident as it begins.
+fn named(name: &str) -> Submission {
+    let is_file = Path::new(name).exists();
+    if !is_file
+        && Opened::from_address(name).is_some()
+        && let [link] = class::split(name).as_slice()
+    {
+        return Submission { line: 0, ..link.clone() };
+    }
+    let opened = source::find(name).map_err(|error| Text::of(|_| format!("{error:#}")));
+    let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
+    let sender = if is_file && !is_signed { name } else { "" };
+    Submission { line: 0, sender: sender.to_owned(), opened }
+}
+
+/// The answers in a text. Beside links, a line may list files or incidents.
+fn listed(text: &str) -> Vec<Submission> {
+    let is_run = |word: &str| {
+        word.ends_with(".scn")
+            || Path::new(word).is_file()
+            || scenario::library::ids().any(|id| id == word || id.ends_with(&format!("-{word}")))
+    };
+    let (mut submissions, mut rest) = (Vec::new(), String::new());
+    for (text, line) in text.lines().zip(1..) {
+        if text.split_whitespace().all(is_run) {
+            let files = text.split_whitespace().map(named);
+            submissions.extend(files.map(|file| Submission { line, ..file }));
+        } else {
+            rest += text;
         }
+        rest.push('\n');
     }
-    Ok(Ending::of(all_solved))
+    submissions.extend(class::split(&rest));
+    submissions.sort_by_key(|submission| submission.line);
+    submissions
 }
 
-/// The names in a list. White space separates them, except within a link that a mail program has
-/// broken into pieces: a link that does not open takes in the words up to the next link.
-fn listed(text: &str) -> Vec<String> {
-    let is_cut = |name: &str| {
-        name.len() < MAX_LINK_CHARS && matches!(Opened::from_address(name), Some(Err(_)))
-    };
-    let mut names: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match names.last_mut() {
-            Some(last) if Opened::from_address(word).is_none() && is_cut(last) => *last += word,
-            _ => names.push(word.to_owned()),
-        }
+/// Prints the columns in which some row has a text.
+fn print(table: &Table, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+    // Names and titles are other people's text, and must not control the terminal.
+    let plain =
+        |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");
+    let rows = table.rows().iter().map(|row| {
+        (if row.result == Verdict::Solved { GOOD } else { BAD }, row.cells(lang).map(plain))
+    });
+    let lines = Vec::from_iter([(BOLD, class::headings(lang))].into_iter().chain(rows));
+    let is_used = |column: &usize| lines[1..].iter().any(|(_, cells)| !cells[*column].is_empty());
+    let width = |column: usize| lines.iter().map(|(_, it)| display_width(&it[column])).max();
+    let columns = Vec::from_iter((0..COLUMNS).filter(is_used).map(|at| (at, width(at))));
+    for (style, cells) in &lines {
+        let padded = columns.iter().map(|(column, width)| {
+            let cell = &cells[*column];
+            format!("{cell}{}", " ".repeat(width.unwrap_or(0) - display_width(cell) + 2))
+        });
+        writeln!(out, "{style}{}{style:#}", padded.collect::<String>().trim_end())?;
     }
-    names
-}
-
-/// What is missing; `None` where the exercise is solved.
-fn fault(run: &Run) -> Option<String> {
-    let scenario = run.scenario();
-    let Some(exercise) = &scenario.exercise else {
-        return Some("this incident has no exercise".to_owned());
-    };
-    if !revision::is_in_library(scenario) {
-        return Some("the scenario was changed".to_owned());
-    }
-    let release = scenario.releases[0];
-    if run.worlds()[0].release.is_none_or(|of| of != release && !is_upgrade(run, of)) {
-        return Some(format!("it has to be done in {release}"));
-    }
-    let Some(attempt) = run.attempt(0) else {
-        return Some("the exercise has not begun: an earlier step is missing".to_owned());
-    };
-    let Attempt { met, stopped, has_lost_writes, has_stopped_writes, .. } = attempt;
-    let mut goals = exercise.goals.iter().zip(met);
-    if let Some((goal, _)) = goals.find(|(_, met)| !met) {
-        return Some(format!("`{goal}` is not so"));
-    }
-    if let Some(store) = stopped.first() {
-        return Some(format!("store {store} is stopped"));
-    }
-    match (has_lost_writes, has_stopped_writes) {
-        (true, _) => Some("acknowledged writes were lost".to_owned()),
-        (false, true) => Some("clients have stopped writing".to_owned()),
-        (false, false) => None,
-    }
-}
-
-/// Whether the run came to this release by a command.
-fn is_upgrade(run: &Run, release: Release) -> bool {
-    run.issued().iter().any(|issued| {
-        let scenario::Request::Command(command) = &issued.request else { return false };
-        command.upgraded_to() == Some(release)
-    })
+    Ok(())
 }

@@ -1,0 +1,117 @@
+//! `regionscope check`: whether lessons and drills work.
+
+use std::collections::BTreeMap;
+use std::io::Write as _;
+use std::path::Path;
+
+use anyhow::{Context, Result, anyhow};
+use clap::Args;
+use course::{Drill, Lesson};
+use scenario::{Run, Saved, library};
+
+use crate::terminal::{self, BAD, GOOD};
+use crate::transcript::Transcript;
+use crate::{Ending, run, source};
+
+/// The lessons to check.
+#[derive(Args)]
+pub(crate) struct Options {
+    /// Scenario files, links, or IDs of lessons [default: all lessons and drills of the course]
+    lessons: Vec<String>,
+    /// How many variants to check, from variant 0 on
+    #[arg(long, value_name = "N", default_value_t = 3)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    variants: u32,
+    /// Check only this variant
+    #[arg(long, value_name = "NUMBER", conflicts_with = "variants")]
+    variant: Option<u32>,
+    /// Check the drills of the seeds 1 to N instead
+    #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    drills: Option<u32>,
+}
+
+/// Plays each lesson and prints its flaws.
+pub(crate) fn check(options: &Options) -> Result<Ending> {
+    let (mut out, mut all_work) = (terminal::stdout(), true);
+    for (name, lesson, mut variants) in options.selected()? {
+        variants.truncate(if lesson.varies() { usize::MAX } else { 1 });
+        let findings = course::check(&lesson, &variants).into_iter();
+        let mut flaws = Vec::from_iter(findings.map(|finding| {
+            (finding.variant, format!("line {}: {}", finding.line, finding.message.en))
+        }));
+        let failed = variants.iter().map(|variant| failed_lines(&lesson, *variant));
+        flaws.extend(failed.into_iter().find(|failed| !failed.is_empty()).unwrap_or_default());
+        let count = match variants.len() {
+            1 => String::new(),
+            count => format!(", {count} variants"),
+        };
+        match flaws.is_empty() {
+            true => writeln!(out, "{GOOD}ok{GOOD:#}      {name}{count}")?,
+            false => writeln!(out, "{BAD}FAILED{BAD:#}  {name}{count}")?,
+        }
+        for (variant, flaw) in &flaws {
+            let variant = if lesson.varies() { format!("variant {variant}, ") } else { "".into() };
+            writeln!(out, "        {variant}{flaw}")?;
+        }
+        out.flush()?;
+        all_work &= flaws.is_empty();
+    }
+    Ok(Ending::of(all_work))
+}
+
+impl Options {
+    /// The name, text and variants of each lesson.
+    fn selected(&self) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
+        let variants = self.variant.map_or_else(|| (0..self.variants).collect(), |one| vec![one]);
+        let mut selected =
+            Vec::from_iter(self.lessons.iter().map(|it| (it.clone(), variants.clone())));
+        if let Some(count) = self.drills {
+            let mut seeds: BTreeMap<String, Vec<u32>> = BTreeMap::new();
+            for seed in 1..=count {
+                let drill =
+                    Drill::new(seed).with_context(|| format!("seed {seed} has no drill"))?;
+                seeds.entry(drill.scenario.id).or_default().push(seed);
+            }
+            selected.extend(seeds);
+        } else if selected.is_empty() {
+            let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
+            let ids = lessons.map(|it| it.id).chain(library::DRILLS.iter().map(|(id, _)| *id));
+            selected.extend(ids.map(|id| (id.to_owned(), variants.clone())));
+        }
+        let opened = |(name, variants): (String, _)| Ok((name.clone(), open(&name)?, variants));
+        selected.into_iter().map(opened).collect()
+    }
+}
+
+/// The failures that `run --strict` would report for the steps and the first solution. They need
+/// the tools' answers, which the page's check does not have.
+fn failed_lines(lesson: &Lesson, variant: u32) -> Vec<(u32, String)> {
+    let Ok(scenario) = lesson.scenario(variant) else { return Vec::new() };
+    let (release, solution) = (scenario.releases[0], scenario.solution());
+    let Ok(mut run) = Run::of_releases(scenario, &[release], None) else { return Vec::new() };
+    let transcript = Transcript::of(&mut run);
+    run.play_to_exercise();
+    solution.into_iter().for_each(|step| run.start_step(step));
+    run.finish_script();
+    run::failed_lines(&transcript.take(), true).into_iter().map(|line| (variant, line)).collect()
+}
+
+/// Opens a lesson with its variants: a file, a link, or the ID of one that is built in.
+pub(crate) fn open(name: &str) -> Result<Lesson> {
+    let text = match name {
+        "-" => source::standard_input()?,
+        _ if Path::new(name).is_file() => source::file_text(name)?,
+        _ if Saved::is_link(name) && !name.ends_with(".scn") => name.to_owned(),
+        _ => {
+            let id = source::find(name)?.saved.scenario.id;
+            return Lesson::built_in(&id).with_context(|| format!("there is no lesson {name}"));
+        }
+    };
+    if scenario::Opened::from_address(&text).is_some() {
+        let link = Lesson::from_link(&text);
+        return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
+    }
+    source::read(name, &text)?;
+    Ok(Lesson::parse(&text)?)
+}

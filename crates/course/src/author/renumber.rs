@@ -1,0 +1,78 @@
+//! Replaces the store IDs in a draft by names that vary.
+
+use std::collections::BTreeSet;
+
+use commands::words::List;
+
+/// How far the IDs of a variant can lie beyond the author's.
+const SHIFTS: u64 = 90;
+
+/// The draft with `{S3}` for store 3, and a `vary` line. Variant 0 has the author's IDs. The others
+/// keep their order and neighbours, so a store that a learner adds gets the expected ID.
+pub(super) fn with_varied_stores(draft: &str) -> String {
+    let is_code = |line: &&str| !is_prose(line);
+    let in_code = draft.lines().filter(is_code).flat_map(|line| {
+        numbers(line).filter(|(at, _)| is_store(line, *at)).map(|(_, number)| number)
+    });
+    let ids: BTreeSet<u64> = in_code.filter_map(|number| number.parse().ok()).collect();
+    let Some(last) = ids.last() else { return draft.to_owned() };
+    let names = Vec::from_iter(ids.iter().map(|id| format!("S{id}")));
+    let (own, more) = (Vec::from_iter(&ids), format!("{}..{}", last + 1, last + SHIFTS));
+    let mut vary = Some(format!("vary {} from {},{more} in a row\n", List(&names), List(&own)));
+
+    let mut out = String::new();
+    for line in draft.lines() {
+        out.extend(vary.take_if(|_| line.starts_with("seed ")));
+        let mut copied = 0;
+        for (at, number) in numbers(line) {
+            if number.parse().is_ok_and(|id| ids.contains(&id)) && is_store(line, at) {
+                out.extend([&line[copied..at], "{S", number, "}"]);
+                copied = at + number.len();
+            }
+        }
+        out.extend([&line[copied..], "\n"]);
+    }
+    out
+}
+
+fn is_prose(line: &str) -> bool {
+    ["title ", "text ", "hint "].iter().any(|keyword| line.starts_with(keyword))
+}
+
+/// The numbers of a line that are no part of a word or an address, each with its offset.
+fn numbers(line: &str) -> impl Iterator<Item = (usize, &str)> {
+    let is_digit = |c: char| c.is_ascii_digit();
+    line.match_indices(is_digit).filter_map(move |(at, _)| {
+        let (before, rest) = line.split_at(at);
+        let after = rest.trim_start_matches(is_digit);
+        let is_joined = before.ends_with(|c: char| c.is_ascii_alphanumeric() || ".:-_".contains(c))
+            || after.starts_with(|c: char| c.is_ascii_alphabetic() || c == '%')
+            || after.strip_prefix('.').is_some_and(|rest| rest.starts_with(is_digit));
+        (!is_joined).then(|| (at, &rest[..rest.len() - after.len()]))
+    })
+}
+
+/// Whether the number at this offset names a store.
+fn is_store(line: &str, at: usize) -> bool {
+    // The earlier members of a list do not matter.
+    let before = line[..at].trim_end_matches(|c: char| c.is_ascii_digit() || c == ',');
+    if is_prose(line) {
+        let is_list = |c: char| c.is_ascii_digit() || " ,、和与".contains(c);
+        let before = before.to_lowercase().replace(" and ", ",");
+        return before.trim_end_matches(is_list).trim_end_matches('s').ends_with("store");
+    }
+    let is_member = ["voters ", "learners "].iter().any(|it| line.trim_start().starts_with(it));
+    if is_member || !line.starts_with(' ') {
+        return before == "store "
+            || ["@", "leader ", "missing "].iter().any(|it| before.ends_with(it));
+    }
+    let line = |number: &str| {
+        let after = line[at..].trim_start_matches(|c: char| c.is_ascii_digit());
+        format!("{}{number}{after}", &line[..at])
+    };
+    // Only the grammar knows what a number means, so it reads the line with a telltale one.
+    let typed = line("987654321");
+    let as_wait = format!("wait until {}", typed.trim_start().trim_start_matches("not "));
+    let read = commands::parse(&typed).or_else(|_| commands::parse(&as_wait));
+    read.is_ok_and(|read| format!("{read:?}").contains(&format!("{:?}", sim::StoreId(987_654_321))))
+}

@@ -1,0 +1,113 @@
+//! A lesson with all its variants, and the variant that belongs to a learner.
+
+use scenario::variant::{mix, varies, with_variant};
+use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library};
+
+/// The number of variants that names select. Variant 0 is for learners without a name.
+const NAMED_VARIANTS: u64 = 9_999;
+
+/// The text of a scenario file that can be read. Unlike a [`Scenario`], it has its `vary` lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lesson {
+    id: String,
+    source: String,
+}
+
+impl Lesson {
+    /// A lesson, drill or incident of the library.
+    pub fn built_in(id: &str) -> Option<Lesson> {
+        Some(Lesson { id: id.to_owned(), source: library::text(id)?.to_owned() })
+    }
+
+    /// Reads a scenario file. Of a run file it takes the scenario.
+    ///
+    /// # Errors
+    /// The first mistake, with its line and column.
+    pub fn parse(text: &str) -> Result<Lesson, ParseError> {
+        let Scenario { id, .. } = Saved::from_file("", text).map_err(|file| file.error)?.scenario;
+        let head = text.split_inclusive('\n').take_while(|line| line.trim_end() != "run");
+        let source: String = head.collect();
+        // A single line names a scenario of the library.
+        let named = Lesson::built_in(&id).filter(|_| source.trim().lines().count() == 1);
+        Ok(named.unwrap_or(Lesson { id, source }))
+    }
+
+    /// Reads the link of a lesson, or of a run of it.
+    ///
+    /// # Errors
+    /// Why it cannot be opened.
+    pub fn from_link(link: &str) -> Result<Lesson, Text> {
+        let saved = Saved::from_link(link).map_err(|error| error.text())?;
+        let text = scenario::file_in_link(link).map_err(|error| error.text())?;
+        let written = text.split_once("\noutcome\n").map_or(text.as_str(), |(file, _)| file);
+        let printed = || Lesson { source: saved.scenario.to_string(), id: saved.scenario.id };
+        Ok(Lesson::parse(written).unwrap_or_else(|_| printed()))
+    }
+
+    /// The link to hand out, from `v2.` on.
+    ///
+    /// # Errors
+    /// If the lesson is too large for a link.
+    pub fn link(&self) -> Result<String, Text> {
+        let is_built_in = library::text(&self.id) == Some(&self.source);
+        let text =
+            if is_built_in { format!("scenario {}\n", self.id) } else { self.source.clone() };
+        scenario::link_of_file(&text).map_err(|error| error.text())
+    }
+
+    /// The ID of its scenario.
+    pub fn id(&self) -> &str {
+        &self.id
+    }
+
+    /// The text of its file.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+
+    /// Whether it has variants.
+    pub fn varies(&self) -> bool {
+        varies(&self.source)
+    }
+
+    /// One of its variants. A lesson without `vary` has only variant 0.
+    ///
+    /// # Errors
+    /// If the values of this variant do not fit where they are used.
+    pub fn scenario(&self, variant: u32) -> Result<Scenario, ParseError> {
+        let text = match self.varies() {
+            true => &with_variant(&self.source, variant),
+            false => &self.source,
+        };
+        Scenario::parse(&self.id, text).map_err(|file| file.error)
+    }
+
+    /// The variant of a learner.
+    ///
+    /// # Errors
+    /// As [`Lesson::scenario`].
+    pub fn for_learner(&self, name: &str) -> Result<Scenario, ParseError> {
+        self.scenario(variant_of(name))
+    }
+}
+
+/// The variant that a name selects, whatever its case and spacing; 0 for an empty name. Saved
+/// answers depend on this function, so it must never change.
+pub fn variant_of(name: &str) -> u32 {
+    let name = learner_name(name).to_lowercase().replace(' ', "");
+    let hash = name.chars().fold(0, |hash, c| mix(hash ^ u64::from(c)));
+    if name.is_empty() { 0 } else { (hash % NAMED_VARIANTS) as u32 + 1 }
+}
+
+/// The link that a learner hands in, from `v2.` on.
+///
+/// # Errors
+/// If the run is too large for a link.
+pub fn answer_link(saved: &Saved, hand_in: &HandIn) -> Result<String, Text> {
+    hand_in.link(saved).map_err(|error| error.text())
+}
+
+/// The file that a learner hands in.
+pub fn answer_file(saved: &Saved, hand_in: &HandIn) -> String {
+    hand_in.file(saved)
+}

@@ -1,0 +1,20 @@
+//! Training with scenarios: the course, drills, a learner's progress, the answers of a class, and
+//! lessons made from a run.
+//!
+//! A lesson or drill is a scenario file, and [`scenario::Run::attempt`] judges it. This crate puts
+//! lessons in order, chooses variants, and checks both lessons and answers.
+
+pub mod author;
+mod check;
+pub mod class;
+pub mod drill;
+mod lesson;
+mod outline;
+mod progress;
+
+pub use check::{Finding, check};
+pub use drill::{Debrief, Drill, Score};
+pub use lesson::{Lesson, answer_file, answer_link, variant_of};
+pub use outline::{Entry, Part, next_lesson, parts};
+pub use progress::{LessonProgress, Progress, Status};
+pub use scenario::HandIn;

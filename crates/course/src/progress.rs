@@ -1,0 +1,168 @@
+//! A learner's progress, in the one text that both browser storage and files hold.
+//!
+//! ```text
+//! regionscope progress 1
+//! learner Li Ming
+//! lesson majority solved 3
+//! drill 17 solved
+//! ```
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use scenario::{Text, learner_name};
+use text::text;
+
+use crate::outline;
+
+const MARK: &str = "regionscope progress";
+const VERSION: u64 = 1;
+
+/// The lessons and drills that a learner has done. Lessons that this version lacks are kept.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Progress {
+    /// The learner's name; may be empty.
+    pub learner: String,
+    lessons: BTreeMap<String, LessonProgress>,
+    drills: BTreeMap<u32, bool>,
+}
+
+/// How far a learner is in one lesson.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LessonProgress {
+    /// The step to continue with, from 0.
+    pub step: usize,
+    /// The best result so far.
+    pub status: Status,
+}
+
+/// The result of a lesson, from the worst to the best.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Status {
+    /// Not opened yet.
+    #[default]
+    New,
+    /// Opened, and its task is not solved.
+    Begun,
+    /// Finished by playing the solution.
+    Played,
+    /// Solved by the learner.
+    Solved,
+}
+
+impl Status {
+    const ALL: [Status; 4] = [Status::New, Status::Begun, Status::Played, Status::Solved];
+
+    fn word(self) -> &'static str {
+        match self {
+            Status::New => "new",
+            Status::Begun => "begun",
+            Status::Played => "played",
+            Status::Solved => "solved",
+        }
+    }
+}
+
+impl Progress {
+    /// Reads the text that [`Progress`] prints.
+    ///
+    /// # Errors
+    /// If it is another kind of text, of a later version, or damaged.
+    pub fn parse(text: &str) -> Result<Progress, Text> {
+        let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
+        let mut lines = lines.filter(|(line, _)| !line.is_empty());
+        let version = lines.next().and_then(|(line, _)| line.strip_prefix(MARK));
+        match version.and_then(|version| version.trim().parse::<u64>().ok()) {
+            Some(VERSION) => {}
+            Some(0) | None => return Err(Text::of(|lang| text!(lang, "progress-foreign"))),
+            Some(_) => return Err(Text::of(|lang| text!(lang, "progress-newer"))),
+        }
+        let mut progress = Progress::default();
+        for (text, line) in lines {
+            let damaged = || Text::of(|lang| text!(lang, "progress-damaged", line));
+            progress.read(text).ok_or_else(damaged)?;
+        }
+        Ok(progress)
+    }
+
+    fn read(&mut self, line: &str) -> Option<()> {
+        match Vec::from_iter(line.split_whitespace()).as_slice() {
+            ["learner", name @ ..] => self.learner = learner_name(&name.join(" ")),
+            ["lesson", id, status, step] => {
+                let status = Status::ALL.into_iter().find(|known| known.word() == *status)?;
+                let step = step.parse::<u32>().ok()? as usize;
+                self.lessons.insert((*id).to_owned(), LessonProgress { step, status });
+            }
+            ["drill", seed, result @ ("solved" | "failed")] => {
+                self.finish_drill(seed.parse().ok()?, *result == "solved");
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+
+    /// How far the learner is in a lesson.
+    pub fn lesson(&self, id: &str) -> LessonProgress {
+        self.lessons.get(id).copied().unwrap_or_default()
+    }
+
+    /// Notes the step at which the learner is. Starting over keeps the best result.
+    pub fn reach(&mut self, id: &str, step: usize) {
+        self.raise(id, Status::Begun).step = step;
+    }
+
+    /// Notes that a lesson's task is solved, by the learner or by its played solution.
+    pub fn finish(&mut self, id: &str, is_played: bool) {
+        self.raise(id, if is_played { Status::Played } else { Status::Solved });
+    }
+
+    fn raise(&mut self, id: &str, status: Status) -> &mut LessonProgress {
+        let lesson = self.lessons.entry(id.to_owned()).or_default();
+        lesson.status = lesson.status.max(status);
+        lesson
+    }
+
+    /// Notes the result of a drill. The better one of several attempts stays.
+    pub fn finish_drill(&mut self, seed: u32, is_solved: bool) {
+        *self.drills.entry(seed).or_default() |= is_solved;
+    }
+
+    /// The seed of each finished drill, and whether it was solved.
+    pub fn drills(&self) -> impl Iterator<Item = (u32, bool)> {
+        self.drills.iter().map(|(seed, is_solved)| (*seed, *is_solved))
+    }
+
+    /// Adds the progress from a file or another tab. No result is lost.
+    pub fn merge(&mut self, other: Progress) {
+        other.drills().for_each(|(seed, is_solved)| self.finish_drill(seed, is_solved));
+        for (id, LessonProgress { step, status }) in other.lessons {
+            let own = self.raise(&id, status);
+            own.step = own.step.max(step);
+        }
+        if self.learner.is_empty() {
+            self.learner = other.learner;
+        }
+    }
+
+    /// The first lesson of the course that is not finished.
+    pub fn next(&self) -> Option<&'static str> {
+        outline::ids().find(|id| self.lesson(id).status < Status::Played)
+    }
+}
+
+impl fmt::Display for Progress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{MARK} {VERSION}")?;
+        let learner = learner_name(&self.learner);
+        if !learner.is_empty() {
+            writeln!(f, "learner {learner}")?;
+        }
+        for (id, LessonProgress { step, status }) in &self.lessons {
+            writeln!(f, "lesson {id} {} {step}", status.word())?;
+        }
+        for (seed, is_solved) in self.drills() {
+            writeln!(f, "drill {seed} {}", if is_solved { "solved" } else { "failed" })?;
+        }
+        Ok(())
+    }
+}
