@@ -1,6 +1,5 @@
 //! Each incident has an exercise, which is solved by the cures that help, and by nothing less.
 
-use scenario::story::Health;
 use scenario::{Request, Run, Scenario, Step, Target, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Command, StoreId};
@@ -14,13 +13,12 @@ fn begin(scenario: &Scenario) -> Run {
     run
 }
 
-fn is_solved(run: &Run) -> bool {
+/// Whether the goals are met, and keep holding.
+fn is_solved(run: &mut Run) -> bool {
+    if run.attempt(0).expect("it has begun").is_met() {
+        run.settle_attempt(0);
+    }
     run.attempt(0).expect("it has begun").is_solved()
-}
-
-fn helps(step: &Step) -> bool {
-    let mut outcomes = step.looks.iter().filter_map(|look| look.outcome.as_ref());
-    step.optional && outcomes.any(|(health, _)| *health == Health::Whole)
 }
 
 /// Whether the exercise may be solved without this command. TiKV's documentation asks for
@@ -58,17 +56,17 @@ fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
             }
         };
         let mut idle = begin(&scenario);
-        expect(!is_solved(&idle), "it is solved before it begins".to_owned());
+        expect(!is_solved(&mut idle), "it is solved before it begins".to_owned());
         idle.run_to_end();
         idle.advance(idle.now().after(600 * SECOND));
-        expect(!is_solved(&idle), "it is solved by doing nothing".to_owned());
-        expect(scenario.steps.iter().any(helps), "nothing solves it".to_owned());
+        expect(!is_solved(&mut idle), "it is solved by doing nothing".to_owned());
+        expect(scenario.steps.iter().any(Step::is_solution), "nothing solves it".to_owned());
         for step in scenario.steps.iter().filter(|step| step.optional) {
             let title = &step.title.en;
-            let is_solution = helps(step);
-            let tried = attempt(&scenario, step, None);
+            let is_solution = step.is_solution();
+            let mut tried = attempt(&scenario, step, None);
             let result = tried.attempt(0).expect("it has begun");
-            expect(result.is_solved() == is_solution, format!("{title}: {result:?}"));
+            expect(is_solved(&mut tried) == is_solution, format!("{title}: {result:?}"));
             let printed = result.useless_step.map(|printed| &scenario.steps[printed]);
             let is_told = is_solution || printed == Some(step);
             expect(is_told, format!("it is not said why {title} fails"));
@@ -76,8 +74,8 @@ fn each_exercise_is_solved_by_its_cures_and_by_nothing_less() {
                 |request: &Request| matches!(request, Request::Command(_)) && !is_spare(request);
             let lines = step.lines.iter().enumerate();
             for (at, line) in lines.filter(|(_, line)| is_solution && is_needed(&line.request)) {
-                let run = attempt(&scenario, step, Some(at));
-                expect(!is_solved(&run), format!("{title}: solved without {}", line.request));
+                let mut run = attempt(&scenario, step, Some(at));
+                expect(!is_solved(&mut run), format!("{title}: solved without {}", line.request));
             }
         }
     }
@@ -107,7 +105,7 @@ fn no_exercise_is_solved_by_starting_the_stores_that_the_story_has_lost() {
         if !stopped.is_empty() {
             run.issue(Request::Command(Command::StartStores(stopped)), Target::All);
             run.advance(run.now().after(20 * MINUTE));
-            assert!(!is_solved(&run), "{}", scenario.id);
+            assert!(!is_solved(&mut run), "{}", scenario.id);
         }
     }
 }

@@ -74,7 +74,7 @@ fn opened(address: &str) -> Run {
 /// Whether the lab opens at the beginning of the exercise.
 fn begins_there(task: &Task) -> bool {
     let run = opened(&task.address);
-    let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_solved());
+    let is_open = run.attempt(0).is_some_and(|attempt| !attempt.is_met());
     is_open && run.exercise_start() == Some(run.now()) && run.now() == task.start.at
 }
 

@@ -5,6 +5,7 @@ mod actions;
 mod advice;
 mod clients;
 mod compat;
+mod course;
 mod dependencies;
 mod determinism;
 mod exports;

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 use scenario::revision::script;
-use scenario::{Opened, Saved, Scenario, library, revision};
+use scenario::{Opened, Saved, Scenario, library, revision, variant};
 use tests::project;
 
 const CHECKSUMS: &str = include_str!("../../crates/scenario/revisions/checksums.txt");
@@ -10,6 +10,12 @@ const CHECKSUMS: &str = include_str!("../../crates/scenario/revisions/checksums.
 fn checksum_line(id: &str, number: u64) -> Option<String> {
     let mut crc = flate2::Crc::new();
     crc.update(script(revision::load(id, number)?).as_bytes());
+    // Answers to a lesson or drill also depend on the values of its variants.
+    if variant::varies(library::text(id)?) {
+        for variant in 1..=3 {
+            crc.update(script(revision::load_variant(id, number, variant)?).as_bytes());
+        }
+    }
     Some(format!("{id} {number} {:08x}", crc.sum()))
 }
 
@@ -26,7 +32,8 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
         );
     }
     let mut missing = Vec::new();
-    for id in library::ids().chain(library::clusters().map(|(id, _)| id)) {
+    let course = library::LESSONS.iter().chain(library::DRILLS).map(|(id, _)| *id);
+    for id in library::ids().chain(library::clusters().map(|(id, _)| id)).chain(course) {
         let numbers = revision::UNMARKED..=revision::current(id);
         missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
     }

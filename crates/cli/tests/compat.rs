@@ -118,7 +118,8 @@ fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
         fs::write(folder.path().join("links.txt"), bytes)?;
         let output = call(folder.path(), "verify - < links.txt")?;
         assert!(output.stderr.is_empty(), "{output:?}");
-        assert_eq!(String::from_utf8(output.stdout)?.lines().count(), 3);
+        let table = String::from_utf8(output.stdout)?;
+        assert!(table.lines().count() == 4 && !table.contains("cannot be opened"), "{table}");
     }
     assert_eq!(call(folder.path(), "verify -")?.status.code(), Some(64), "the list is empty");
     Ok(())

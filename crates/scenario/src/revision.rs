@@ -40,7 +40,7 @@ pub fn load(id: &str, revision: u64) -> Option<Scenario> {
 }
 
 /// The same in one of its variants.
-pub(crate) fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
+pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     if !(1..=current(id)).contains(&revision) {
         return None;
     }

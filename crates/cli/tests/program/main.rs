@@ -2,6 +2,7 @@
 //! Ctrl-C and endless filters. The tests rely on Linux's `/dev/full` and resource limits.
 #![cfg(target_os = "linux")]
 
+mod course;
 mod ctrl_c;
 mod failed_output;
 mod jq_limits;

@@ -13,7 +13,7 @@ use std::fmt;
 use commands::words::is_invisible;
 
 use super::{LinkError, Opened, Saved, encode};
-use crate::revision;
+use crate::{Scenario, revision};
 
 /// The longest name of a learner, in characters.
 const LONGEST_NAME: usize = 80;
@@ -64,9 +64,11 @@ impl HandIn {
     pub fn link(&self, saved: &Saved) -> Result<String, LinkError> {
         let mut saved = saved.clone();
         if revision::of(&saved.scenario).is_none() {
+            // A stored run has the wording of the version that saved it.
+            let original = revision::original(&saved.scenario).filter(|it| saved.record.fits(it));
             let title = saved.scenario.title.clone();
-            saved.scenario = saved.scenario.without_prose();
-            saved.scenario.title = title;
+            saved.scenario =
+                original.unwrap_or_else(|| Scenario { title, ..saved.scenario.without_prose() });
         }
         Opened::checked(encode(&format!("{}{self}", saved.short_file())))
     }

@@ -28,13 +28,12 @@ fn the_seven_runs_of_c5760fc_survive_the_migration() {
     for (number, id, commands) in solved {
         tab.switch(number);
         assert_eq!(tab.model.run().scenario().id, id);
-        // This run was saved 14 s into an upgrade, which took no time in that version.
-        if id == "tikv-19980" {
-            tab.enter("wait 5m");
-            for _ in 0..5_000 {
-                if tab.model.attempt().is_some_and(|attempt| !attempt.is_solved()) {
-                    super::frame(&mut tab.model);
-                }
+        // The goals still have to hold. The run of tikv-19980 was also saved 14 s into an upgrade,
+        // which took no time in that version.
+        tab.enter("wait 5m");
+        for _ in 0..5_000 {
+            if tab.model.attempt().is_some_and(|attempt| !attempt.is_solved()) {
+                super::frame(&mut tab.model);
             }
         }
         let attempt = tab.model.attempt().expect("it is an exercise");

@@ -51,7 +51,7 @@ fn exercise_is_solved_by_commands_and_time_stops_there() {
         watch(&mut model, |model| model.run().is_idle());
     }
     let solved = model.attempt().expect("it goes on");
-    assert!(solved.is_solved(), "{solved:?}");
+    assert!(solved.is_met(), "{solved:?}");
     assert_eq!(model.wanted(0), []);
     assert_eq!((solved.commands, solved.useless_step), (4, None));
     send(&mut model, Msg::Exercise(ExerciseMsg::Back));
@@ -164,7 +164,7 @@ fn each_cure_begins_where_the_story_ended() {
     }
     let attempt = model.attempt().expect("it is the reader's turn");
     assert_eq!(attempt.useless_step, model.explained_step(), "it is said why that does not help");
-    assert_eq!(attempt.stopped, []);
+    assert_eq!(attempt.harms, []);
     send(&mut model, Msg::Seek(Seek::Moment(Millis::ZERO)));
     assert_eq!(
         (model.explained_step(), model.attempt()),

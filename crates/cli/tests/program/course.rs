@@ -1,0 +1,61 @@
+//! `check` on the whole course, and `verify` with an exercise of one's own.
+
+use std::fs;
+
+use anyhow::Result;
+use expect_test::expect;
+use scenario::library;
+
+use crate::{CAPS, outcome, regionscope};
+
+const ANSWERS: &str = "../../../tests/inputs/answers";
+
+fn assert_works(files: &[(&str, &str)], variants: &str) {
+    let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
+    let arguments = format!("check {variants} {}", ids.join(" "));
+    let (status, text) = outcome(&mut regionscope("true", &arguments, ""));
+    assert_eq!(status, Some(0), "{text}");
+    assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), ids.len(), "{text}");
+}
+
+#[test]
+fn every_lesson_works_as_written_and_in_another_variant() {
+    assert_works(library::LESSONS, "--variants 2");
+}
+
+#[test]
+fn every_kind_of_drill_works() {
+    assert_works(library::DRILLS, "--variants 2");
+}
+
+#[test]
+fn check_reports_flaws_and_unmet_checks_with_their_lines() -> Result<()> {
+    let lesson =
+        fs::read_to_string(format!("{}/tests/{ANSWERS}/lesson.scn", env!("CARGO_MANIFEST_DIR")))?;
+    let flawed = lesson.replace("start store {A},{B}", "start store {B}\n    check refused");
+    let (status, text) = outcome(&mut regionscope(CAPS, "check - --variant 4", &flawed));
+    assert_eq!(status, Some(1));
+    expect![""].assert_eq(&text);
+    Ok(())
+}
+
+#[test]
+fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
+    let exercise = format!("{ANSWERS}/replace-a-store.scn");
+    let text = fs::read_to_string(format!("{}/tests/{exercise}", env!("CARGO_MANIFEST_DIR")))?;
+    let run = "run\ncluster 8.5.2\nat 0s step 1\nat 20s add store 4 tikv\n\
+               at 21s pd-ctl store delete 3\nuntil 21s\n";
+    let link = scenario::Saved::from_file("", &format!("{text}{run}"))?.link();
+    let verify = |flags: &str, input: &str| {
+        outcome(&mut regionscope(CAPS, &format!("verify --exercise {exercise} {flags} -"), input))
+    };
+    assert_eq!(verify("", &link).0, Some(0));
+    assert_eq!(verify("", &link[..80]).0, Some(64));
+    let pasted = format!("李明: {link}\nBob\u{1b}[2J: {}\nlost.scn\nCy: {link}\n", &link[..80]);
+    let (status, table) = verify("", &pasted);
+    assert_eq!(status, Some(1));
+    expect![""].assert_eq(&table);
+    let (_, csv) = verify("--csv --page https://example.org/", &pasted);
+    assert_eq!(csv.matches("\"https://example.org/#v2.").count(), 3, "{csv}");
+    Ok(())
+}

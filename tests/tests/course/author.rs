@@ -1,0 +1,50 @@
+//! Lessons that are made from a run.
+
+use anyhow::Result;
+use course::author::Draft;
+use course::check;
+use expect_test::expect;
+use scenario::{Run, Saved, library};
+
+use super::{enter, lesson};
+
+fn draft(lines: &str) -> Result<Draft> {
+    let Saved { scenario, record, .. } =
+        Saved::opening(library::load(library::PLAYGROUND).expect("it is in the library"));
+    let mut run = Run::replay(scenario, &record)?;
+    enter(&mut run, lines);
+    Ok(Draft::of(&run))
+}
+
+#[test]
+fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
+    let mut draft = draft(
+        "stop store 77 / add store 9 tikv / wait 1500ms / pd-ctl store delete 3 / \
+         wait until store 3 is Tombstone",
+    )?;
+    draft.id = "Replace a store".to_owned();
+    draft.title = "Replace a store".to_owned();
+    draft.task = "Retire store 3 in 3 steps; keep stores 1, 2 and 4.".to_owned();
+    draft.steps[0].text = "Two lines\r\nstop store 1\n<b>{A</b>".to_owned();
+    let (new, kept) = draft.goals_by_change();
+    draft.goals = new.iter().map(ToString::to_string).collect();
+    assert!(kept.iter().any(|goal| goal.to_string() == "all regions led"));
+    expect![""].assert_eq(&draft.text());
+    assert_eq!(check(&lesson(&draft.text()), &[0, 1, 2]), []);
+    draft.varies = false;
+    let plain = lesson(&draft.text()).scenario(0)?.to_string();
+    draft.varies = true;
+    assert_eq!(lesson(&draft.text()).scenario(0)?.to_string(), plain);
+    Ok(())
+}
+
+#[test]
+fn only_numbers_that_name_stores_vary() -> Result<()> {
+    let draft = draft(
+        "cut 1 <-> 2,3 / pd-ctl config set max-replicas 3 / pd-ctl store limit 2 3 / \
+         fill disk of 1 to 3% / pd-ctl store 2 / load all 2/s",
+    )?;
+    let text = draft.text();
+    expect![""].assert_eq(text.split_once("solution\n").expect("it has one").1);
+    Ok(())
+}

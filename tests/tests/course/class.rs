@@ -1,0 +1,158 @@
+//! Answers in pasted text, and their table.
+
+use anyhow::Result;
+use course::class::{Submission, Table, Verdict, split};
+use course::{HandIn, Lesson, answer_file, answer_link};
+use expect_test::expect;
+use scenario::Run;
+use tests::project;
+use view::Lang;
+
+use super::{LESSON, answer, changed, lesson, saved};
+
+fn table(exercise: Option<Lesson>, pasted: &str) -> Table {
+    let mut table = Table::new(exercise);
+    split(pasted).iter().for_each(|submission| table.add(submission));
+    table
+}
+
+/// The cells of each row, without the exercise.
+fn printed(table: &Table) -> String {
+    let line = |mut cells: Vec<String>| {
+        cells.remove(2);
+        cells.join(" | ").trim_end_matches([' ', '|']).to_owned() + "\n"
+    };
+    table.rows().iter().map(|row| line(row.cells(Lang::En).into())).collect()
+}
+
+fn link(run: &Run, learner: &str) -> String {
+    let hand_in = HandIn { learner: learner.to_owned(), ..HandIn::default() };
+    answer_link(&saved(run), &hand_in).expect("it is short")
+}
+
+/// The run of a learner who starts the first stopped store.
+fn solved(lesson: &Lesson, name: &str) -> Run {
+    let scenario = lesson.for_learner(name).expect("it has this variant");
+    let store = scenario.setup.stores[0].meta.id;
+    answer(scenario, &format!("start store {store}"))
+}
+
+#[test]
+fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
+    let mut table = Table::new(None);
+    let files = project::files("tests/inputs/answers", "")?;
+    for file in &files {
+        let name = file.path.rsplit('/').next().unwrap_or_default();
+        if name.starts_with("verify-") || name.starts_with("solved-") {
+            table.add(&Submission::file(name, &file.text));
+        }
+    }
+    for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
+        table.add(&Submission::file(query, query));
+    }
+    expect![""].assert_eq(&printed(&table));
+    Ok(())
+}
+
+#[test]
+fn honest_answers_of_the_last_release_pass() {
+    let mut table = table(None, include_str!("../../compat/c5760fc/solved-links.txt"));
+    let file = include_str!("../../compat/c5760fc/runs/solved-tikv-18440.scn");
+    table.add(&Submission::file("solved.scn", file));
+    assert_eq!(Vec::from_iter(table.rows().iter().map(|row| row.result)), [Verdict::Solved; 4]);
+}
+
+#[test]
+fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
+    let file = include_str!("../../inputs/answers/solved-with-reworded-title.scn");
+    let link = answer_link(&scenario::Saved::from_file("stored", file)?, &HandIn::default());
+    assert!(link.as_ref().is_ok_and(|link| link.len() < 200), "{link:?}");
+    Ok(())
+}
+
+#[test]
+fn a_cut_link_has_its_own_row() {
+    let pasted = include_str!("../../inputs/answers/class-with-a-cut-link.txt");
+    expect![""].assert_eq(&printed(&table(None, pasted)));
+}
+
+#[test]
+fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
+    let text = include_str!("../../inputs/answers/replace-a-store.scn");
+    let run = answer(lesson(text).scenario(0)?, "add store 4 tikv / pd-ctl store delete 3");
+    let result = |exercise: Option<String>| {
+        printed(&table(exercise.map(|text| lesson(&text)), &saved(&run).link()))
+    };
+    let results = [
+        result(Some(text.to_owned())),
+        result(Some(text.replace(" en ", " en Reworded "))),
+        result(Some(format!("{text}forbid add store\n"))),
+        result(Some(text.replace("store 3 is", "store 2 is"))),
+        result(Some(LESSON.to_owned())),
+        result(None),
+    ];
+    expect![""].assert_eq(&results.concat());
+    Ok(())
+}
+
+#[test]
+fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
+    let lesson = lesson(LESSON);
+    let ann = solved(&lesson, "Ann");
+    let mut played = Run::at_task(lesson.for_learner("Cy")?);
+    played.start_step(played.scenario().solution().expect("it has one"));
+    let helped = HandIn { learner: "Di".into(), hints: 2, saw_solution: true };
+    let typed = ann.issued().last().expect("Ann has typed").request.to_string();
+    // A copy of the lesson without the rule is judged by the trainer's rules all the same.
+    let lax = changed("never not running {C}", "").scenario(0)?;
+    let lax = answer(lax, "stop store 3 / wait 5s / start store 1,2,3");
+    let pasted = [
+        format!("Ann: {}", link(&ann, "Ann")),
+        format!("Bob: {}", link(&ann, "Ann")),
+        link(&ann, "Bob"),
+        link(&answer(lesson.for_learner("Bob")?, &typed), "Bob"),
+        link(&played, "Cy"),
+        answer_link(&saved(&solved(&lesson, "Di")), &helped).expect("it is short"),
+        link(&lax, ""),
+    ];
+    let mut table = table(Some(lesson.clone()), &pasted.join("\n"));
+    table.add(&Submission::file("a.scn", &answer_file(&saved(&solved(&lesson, "Di")), &helped)));
+    expect![""].assert_eq(&printed(&table));
+    let replay = scenario::Saved::from_link(table.rows()[0].replay.as_ref().expect("it has one"))?;
+    assert_eq!((&replay.record, &replay.scenario.title), (ann.record(), &ann.scenario().title));
+    Ok(())
+}
+
+#[test]
+fn names_and_links_are_found_as_chats_show_them() {
+    let code = link(&solved(&lesson(LESSON), ""), "");
+    let (front, back) = code.split_at(60);
+    let url = "https://example.org/course/#";
+    let pasted = format!(
+        "Trainer  9:00 AM\nPlease use v8.5.8. See https://example.org/docs\n\n\
+         Ann Lee  10:32 AM\nhere is mine: {url}{code} thanks!\n\
+         [25/12/2026, 10:33:05] Bob: <{url}{code}|{url}v2.eN…>\n\
+         张三 2026-12-25 10:34:00\n做完了{url}{code}。谢谢\n\
+         李四：{url}{code}\n\
+         Cy\n10:35\n> {url}{front}\n> {back}\n\
+         Di: {url}{front}…\n\
+         Ed {code}\tFay {code}\r\
+         Gus — Today at 10:40 AM\n[{url}v2.eN…]({url}{code})\n\
+         {url}{front}\nHal: https://example.org/course/?lesson=majority\n\
+         {url}{code} Ida\n"
+    );
+    let line = |it: &Submission| format!("{} {:?} {}\n", it.line, it.sender, it.opened.is_ok());
+    expect![""].assert_eq(&split(&pasted).iter().map(line).collect::<String>());
+    assert_eq!(split("no links here, only v8.5.8"), []);
+}
+
+#[test]
+fn names_stay_text_in_csv() {
+    let lesson = lesson(LESSON);
+    let names = ["=1+1", "@SUM(A1)", "007", "Lee, \"Ann\"", "李明"];
+    let links = names.map(|name| link(&solved(&lesson, name), name));
+    let csv = table(Some(lesson), &links.join("\n")).csv(Lang::En, "https://example.org/");
+    assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
+    let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
+    expect![""].assert_eq(&lines.collect::<Vec<_>>().join("\n"));
+}

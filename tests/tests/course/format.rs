@@ -1,0 +1,129 @@
+//! The lines of a lesson file, its variants, and the check of a lesson.
+
+use anyhow::Result;
+use course::{Lesson, check, variant_of};
+use expect_test::expect;
+use scenario::revision::script;
+use scenario::{Run, Saved, Scenario};
+
+use super::{LESSON, changed, lesson};
+
+#[test]
+fn a_lesson_is_printed_with_all_its_parts() -> Result<()> {
+    let printed = lesson(LESSON).scenario(7)?.to_string();
+    assert_eq!(Scenario::parse("printed", &printed)?.to_string(), printed);
+    expect![""].assert_eq(&printed);
+    Ok(())
+}
+
+#[test]
+fn the_simulation_decides_a_prediction_at_the_end_of_its_step() -> Result<()> {
+    let run = Run::at_task(lesson(LESSON).scenario(0)?);
+    assert_eq!(run.right_choices(1), [1], "the next step has changed the answer since");
+    let both = changed("    stop store {A}\n", "    stop store {A},{C}\n");
+    assert_eq!(Run::at_task(both.scenario(0)?).right_choices(1), [0]);
+    let action = run.scenario().steps[1].action().map(ToString::to_string);
+    assert_eq!(action.as_deref(), Some("stop store 1"));
+    assert_eq!(run.scenario().steps[2].action(), None);
+    Ok(())
+}
+
+/// Saved answers name their variant by these numbers.
+#[test]
+fn names_and_numbers_keep_their_variants() -> Result<()> {
+    let text = "scenario x\nvary A,B from 1..99\nvary C,D from 1..99 in order\n\
+                vary E,F from 1..99 in a row\nvary G from {A},{B}\n\
+                title en {A} {B} {C} {D} {E} {F} {G} {H} {\"a\":{A}}\nstore 1 tikv\n";
+    let mut lines = String::new();
+    for name in ["", "Ann Lee", "Bob", "李明"] {
+        let title = lesson(text).for_learner(name)?.title.en;
+        lines += &format!("{name}: {} {title}\n", variant_of(name));
+    }
+    expect![""].assert_eq(&lines);
+    assert_eq!(variant_of(" ann\u{200b}  LEE\n"), variant_of("Ann Lee"));
+    Ok(())
+}
+
+#[test]
+fn a_link_keeps_the_variants_of_a_lesson() {
+    for lesson in [lesson(LESSON), Lesson::built_in("majority").expect("it is a lesson")] {
+        let link = format!("https://example.org/course/?class#{}", lesson.link().expect("short"));
+        assert_eq!(Lesson::from_link(&link), Ok(lesson));
+    }
+}
+
+#[test]
+fn a_variant_of_the_library_has_a_short_link_and_survives_a_file() -> Result<()> {
+    let saved = Saved::task(Lesson::built_in("majority").expect("it is a lesson").scenario(77)?);
+    assert!(saved.link().len() < 200, "{}", saved.link());
+    assert_eq!(saved.query(), None, "a short address has no variant");
+    assert_eq!(Saved::from_link(&saved.link())?, saved);
+    assert_eq!(Saved::from_file("stored", &saved.file())?, saved);
+    Ok(())
+}
+
+#[test]
+fn prose_rules_and_mistakes_are_no_part_of_the_script() -> Result<()> {
+    let original = script(lesson(LESSON).scenario(3)?);
+    for (from, to, is_same) in [
+        (" en ", " en Reworded ", true),
+        ("minutes 5", "minutes 9", true),
+        ("when refused", "when not refused", true),
+        ("\nmistake\n", "within 1h\nmistake\n    heal\nmistake\n", true),
+        ("    running {A}\n", "    running {B}\n", false),
+        ("1..30", "1..31", false),
+    ] {
+        assert_eq!(script(changed(from, to).scenario(3)?) == original, is_same, "{to}");
+    }
+    Ok(())
+}
+
+#[test]
+fn an_error_names_its_line() {
+    let mut errors = String::new();
+    for (from, to) in [
+        ("vary A,B,C from 1..30", "vary A,B,C from 1..2"),
+        ("vary A,B,C from 1..30", "vary A,B,C from 1..99999999999"),
+        ("vary A,B,C", "vary A,B,c"),
+        ("vary T", "vary A"),
+        ("in order", "in turn"),
+        ("minutes 5", "variant -1"),
+        ("input commands", "input voice"),
+        ("ask en", "text en"),
+        ("choice en No\nchoice zh 不能\n", ""),
+        ("stop store {B}", "stop store {D}"),
+        ("hint en That was refused.\n", ""),
+        ("hint en Which stores?", "say en Too early"),
+        ("never not running {C}", "allow everything"),
+        ("never not running {C}", "hold 1m\nhold 2m"),
+        ("\nexercise\n", "\nsolution\n"),
+    ] {
+        let error = Lesson::parse(&LESSON.replace(from, to)).expect_err(to);
+        errors += &format!("{}: {}\n", error.line, error.problem);
+    }
+    expect![""].assert_eq(&errors);
+}
+
+#[test]
+fn the_check_finds_each_kind_of_flaw() {
+    assert_eq!(check(&lesson(LESSON), &[0, 1]), []);
+    let mut found = String::new();
+    for (from, to) in [
+        ("term region", "term regoin"),
+        ("Which stores?", "Store {D}?"),
+        ("if not writable {T}", "if all regions led"),
+        ("    stop store {A}\n", "    wait 1s\n    stop store {A}\n"),
+        ("    writable {T}\n    running {A}\nsay", "    running {C}\nsay"),
+        ("    writable {T}\n    running {A}\nsay", "    down {A}\nsay"),
+        ("\nsolution\n", "\nmistake\n"),
+        ("start store {A},{B}", "start store {B}"),
+        ("    start store {B}\n", "    start store {A}\n"),
+        ("start store {A},{B}", "tiup cluster start demo"),
+    ] {
+        for finding in check(&changed(from, to), &[0]) {
+            let message = finding.message.en.split(" It has").next().unwrap_or_default();
+            found += &format!("{}: {}: {message}\n", to.trim().replace('\n', ";"), finding.line);
+        }
+    }
+    expect![""].assert_eq(&found);
+}

@@ -1,0 +1,196 @@
+//! The judge: goals that keep holding, harm, rules, and hints that respond.
+
+use anyhow::Result;
+use scenario::{Foul, Harm, Run, Scenario, library};
+use sim::ids::{MINUTE, SECOND};
+use sim::{Millis, StoreId};
+use view::Lang;
+
+use super::{LESSON, answer, changed, enter, lesson, settled};
+
+const REPAIR: &str = "start store 1,2 / wait 30s";
+
+fn scenario() -> Scenario {
+    lesson(LESSON).scenario(0).expect("it has this variant")
+}
+
+fn harms(rule: &str, lines: &str) -> Vec<Harm> {
+    let lesson = changed("never not running {C}", rule);
+    settled(answer(lesson.scenario(0).expect("it has this variant"), lines)).harms
+}
+
+#[test]
+fn goals_have_to_hold_for_a_minute_after_the_last_command() {
+    let mut run = answer(scenario(), "start store 1,2 / wait until writable shop.orders");
+    let attempt = |run: &Run| run.attempt(0).expect("it has begun");
+    assert!(attempt(&run).is_met() && !attempt(&run).is_solved());
+    enter(&mut run, "wait 2m / pd-ctl store");
+    assert!(attempt(&run).is_solved(), "a query changes nothing");
+    enter(&mut run, "cut 1 <-> 2,3 / cut 2 <-> 3");
+    assert!(!attempt(&run).is_solved(), "the cut has not taken effect yet");
+    assert_eq!(settled(run).met, [false, true]);
+}
+
+#[test]
+fn frames_and_a_replay_come_to_the_same_verdict() -> Result<()> {
+    let mut run = answer(scenario(), "wait 20s / start store 1");
+    let end = run.now().after(3 * MINUTE);
+    while run.now() < end {
+        run.advance_bounded(run.now().after(37).min(end), &mut 3);
+    }
+    let attempt = run.attempt(0).expect("it has begun");
+    assert!(attempt.is_solved() && (20 * SECOND..MINUTE).contains(&attempt.downtime_ms));
+    assert_eq!(Run::replay(scenario(), run.record())?.attempt(0), Some(attempt));
+    Ok(())
+}
+
+#[test]
+fn each_harm_fails_an_answer_unless_it_is_allowed() {
+    let table = || "shop.orders".to_owned();
+    let again = "DROP TABLE shop.orders; / CREATE TABLE shop.orders; / wait 1m";
+    for (lines, harm, allowance) in [
+        (again, Harm::DroppedTable(table()), "allow drop shop.orders"),
+        ("stop store 3", Harm::StoppedStore(StoreId(3)), "allow stopped 3"),
+    ] {
+        let lines = format!("{REPAIR} / {lines}");
+        assert_eq!(harms("", &lines), [harm]);
+        assert_eq!(harms(allowance, &lines), []);
+    }
+    assert_eq!(harms("", &format!("{REPAIR} / load all 0/s")), [Harm::StoppedWrites]);
+}
+
+#[test]
+fn a_table_has_to_stay_writable() -> Result<()> {
+    let file = "scenario x\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.b\nstep\nwait 10s\n\
+                exercise\ndisk of 1 at least 90\n";
+    let lines =
+        "fill disk of 1 to 100% / fill disk of 2 to 100% / fill disk of 3 to 100% / wait 1m";
+    let attempt = settled(answer(Scenario::parse("x", file)?, lines));
+    assert_eq!((attempt.met, attempt.harms), (vec![true], vec![Harm::Unwritable("a.b".into())]));
+    let allowed = Scenario::parse("x", &format!("{file}allow unwritable a.b\n"))?;
+    assert!(settled(answer(allowed, lines)).is_solved());
+    Ok(())
+}
+
+#[test]
+fn lost_writes_count_against_the_allowance() -> Result<()> {
+    let file = "scenario x\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.b\nstep\nload all 1/s\n\
+                wait 10s\nstop store 3\nwait 40s\nstop store 1,2\nstart store 3\nwait 30s\n\
+                exercise\nwritable a.b\n";
+    let attempt = |rule: &str| -> Result<_> {
+        let scenario = Scenario::parse("x", &format!("{file}{rule}\n"))?;
+        Ok(settled(answer(scenario, "pd-ctl unsafe remove-failed-stores 1,2 / wait 3m")))
+    };
+    let strict = attempt("")?;
+    assert_eq!(strict.harms, [Harm::LostWrites]);
+    let lost = strict.lost_writes;
+    assert!(attempt(&format!("allow lost writes at most {lost}"))?.is_solved());
+    assert!(attempt(&format!("allow lost writes at most {}", lost - 1))?.is_lost());
+    Ok(())
+}
+
+#[test]
+fn limits_count_from_the_start_of_the_task() {
+    let late = format!("wait 5m / {REPAIR}");
+    for (rule, harm) in [
+        ("within 2m", Harm::Late(2 * MINUTE)),
+        ("downtime at most 2m", Harm::Downtime(2 * MINUTE)),
+        ("failures at most 1", Harm::Failures(1)),
+    ] {
+        assert_eq!(harms(rule, &late), [harm]);
+        assert_eq!(harms(rule, &format!("{REPAIR} / wait 10m")), [], "{rule}");
+    }
+}
+
+#[test]
+fn a_broken_ban_stays_broken() {
+    let texts = |rule, lines: &str| {
+        let harms = harms(rule, &format!("{REPAIR} / {lines}"));
+        Vec::from_iter(harms.iter().map(|harm| harm.text(Lang::En)))
+    };
+    let restart = "stop store 3 / wait 5s / start store 3";
+    assert_eq!(texts("never not running 3\ntext en Keep it up.", restart), ["Keep it up."]);
+    assert_eq!(texts("forbid STOP store 3\ntext en No.", restart), ["No."]);
+    assert!(texts("forbid stop store 31", restart).is_empty());
+    assert!(texts("forbid stop sto", restart).is_empty(), "only whole words match");
+    assert!(texts("forbid stop store", "stop store 9").is_empty(), "it was refused");
+    let forced = "tiup cluster scale-in demo -N 10.0.1.3:20160 --force";
+    assert_eq!(texts("forbid tiup cluster scale-in --force\ntext en No.", forced)[0], "No.");
+}
+
+#[test]
+fn hints_and_mistakes_respond_to_what_was_tried() {
+    let said = |lines| {
+        let attempt = answer(scenario(), lines).attempt(0).expect("it has begun");
+        (Vec::from_iter(attempt.responses.into_iter().map(|text| text.en)), attempt.useless_step)
+    };
+    assert_eq!(said(""), (vec![], None));
+    assert_eq!(said("pd-ctl store 3"), (vec!["Look at store 1.".into()], None));
+    assert_eq!(said("pd-ctl store 3 / start store 1 / wait 5s"), (vec![], None));
+    assert_eq!(said("start store 3"), (vec!["That was refused.".into()], None));
+    assert_eq!(said("start store 2"), (vec![], Some(5)));
+}
+
+#[test]
+fn only_the_given_start_counts() -> Result<()> {
+    let foul = |seed, before: &dyn Fn(&mut Run)| -> Result<_> {
+        let mut run = Run::of_releases(scenario(), &scenario().releases, seed)?;
+        before(&mut run);
+        run.play_to_exercise();
+        enter(&mut run, REPAIR);
+        Ok(settled(run).foul)
+    };
+    assert_eq!(foul(None, &|run| enter(run, "pd-ctl store / wait 3s"))?, None);
+    assert_eq!(foul(Some(2), &|_| {})?, Some(Foul::OtherSeed));
+    assert_eq!(foul(None, &|run| enter(run, "heal"))?, Some(Foul::EarlyCommand("heal".into())));
+    assert_eq!(foul(None, &|run| run.start_step(2))?, Some(Foul::OtherSteps));
+    Ok(())
+}
+
+#[test]
+fn a_reader_may_act_during_the_last_wait_of_a_story() -> Result<()> {
+    let harms_after = |line| -> Result<_> {
+        let mut run = Run::of_releases(scenario(), &scenario().releases, None)?;
+        run.start_all();
+        run.advance(Millis(50 * SECOND));
+        enter(&mut run, line);
+        let attempt = settled(run);
+        assert_eq!((attempt.foul, attempt.commands), (None, 1));
+        Ok(attempt.harms.len())
+    };
+    assert_eq!((harms_after("start store 1")?, harms_after("DROP TABLE shop.orders;")?), (0, 1));
+    Ok(())
+}
+
+#[test]
+fn setting_the_tiflash_replicas_again_at_once_does_not_repair_tikv_18440() {
+    let set = |count| {
+        let line = |table| format!("ALTER TABLE tpcc.{table} SET TIFLASH REPLICA {count};");
+        ["stock", "order_line"].map(line).join(" / ")
+    };
+    let incident = library::load("tikv-18440").expect("it is in the library");
+    let attempt = settled(answer(incident, &format!("{} / wait 1s / {}", set(0), set(1))));
+    assert_eq!(attempt.met[..2], [false, false]);
+}
+
+#[test]
+fn conditions_count_replicas_zones_starts_operators_and_evictions() -> Result<()> {
+    let file = "scenario x\nstore 1,2 tikv zone a\nstore 3 tikv zone b\ntable a.b\n";
+    let mut run = answer(Scenario::parse("x", file)?, "wait 10s");
+    for (lines, condition) in [
+        ("", "replicas a.b exactly 3"),
+        ("", "zones a.b exactly 2"),
+        ("", "starts of 3 exactly 0"),
+        ("stop store 3 / wait 30s", "replicas a.b exactly 2"),
+        ("", "zones a.b exactly 1"),
+        ("start store 3 / wait 5m", "starts of 3 exactly 1"),
+        ("", "operators exactly 0"),
+        ("", "evicted stores exactly 0"),
+        ("pd-ctl scheduler add evict-leader-scheduler 1", "evicted stores exactly 1"),
+    ] {
+        enter(&mut run, lines);
+        let condition = commands::condition(&mut commands::words::Words::of(1, condition))?;
+        assert!(scenario::holds(&condition, &run.worlds()[0].cluster), "{condition}");
+    }
+    Ok(())
+}

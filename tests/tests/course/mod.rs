@@ -1,0 +1,47 @@
+//! Lessons, drills, the judge, and the answers of a class.
+
+mod author;
+mod class;
+mod format;
+mod judge;
+mod library;
+mod progress;
+
+use course::Lesson;
+use scenario::{Attempt, Run, Saved, Scenario, Target};
+
+const LESSON: &str = include_str!("../../inputs/answers/lesson.scn");
+
+fn lesson(text: &str) -> Lesson {
+    Lesson::parse(text).expect("it is a lesson")
+}
+
+/// The test lesson with a part of its text replaced.
+fn changed(from: &str, to: &str) -> Lesson {
+    assert!(LESSON.contains(from), "{from}");
+    lesson(&LESSON.replace(from, to))
+}
+
+/// Gives lines that are separated by ` / `.
+fn enter(run: &mut Run, lines: &str) {
+    for line in lines.split(" / ").filter(|line| !line.is_empty()) {
+        run.issue(commands::parse(line).expect(line), Target::All);
+        run.finish_script();
+    }
+}
+
+/// A run in which these lines were given for the task.
+fn answer(scenario: Scenario, lines: &str) -> Run {
+    let mut run = Run::at_task(scenario);
+    enter(&mut run, lines);
+    run
+}
+
+fn settled(mut run: Run) -> Attempt {
+    run.settle_attempt(0);
+    run.attempt(0).expect("the exercise has begun")
+}
+
+fn saved(run: &Run) -> Saved {
+    Saved { scenario: run.scenario().clone(), record: run.record().clone(), looked_at: None }
+}
