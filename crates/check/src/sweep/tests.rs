@@ -225,6 +225,9 @@ fn everything_that_can_be_asked_for_is_drawn() {
 fn as_text(plan: &Plan) -> String {
     let both = |text: &str| scenario::Text { en: text.to_owned(), zh: text.to_owned() };
     let scenario = Scenario {
+        variant: 0,
+        minutes: None,
+        input: Default::default(),
         id: "drawn".to_owned(),
         title: both("Drawn"),
         opening: both("A drawn cluster."),
