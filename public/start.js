@@ -52,5 +52,6 @@ window.regionscope = page;
 if (dataset.mode !== "embed") {
   const playground = `${document.documentElement.lang === "en" ? "" : "zh/"}playground.html`;
   const pages = ["lab", "index.html", playground, location.href];
+  if (dataset.mode === "course") pages.push("course", "zh/course");
   setTimeout(() => keepOffline(pages).catch(() => {}), 2000);
 }

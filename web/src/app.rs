@@ -10,14 +10,16 @@ use yew::{Callback, Component, Context, Html, Properties};
 use crate::components::live_picture::DotFeed;
 use crate::components::page;
 use crate::effects::storage::{self, BrowserArea};
-use crate::effects::{self, Gesture, Gestures, crash, screen, share};
+use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
+use crate::model::classroom::PROGRESS;
+use crate::model::classroom::editor::EditorMsg;
 use crate::model::keys::key_msg;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::storage::RunStorage;
 use crate::model::{
-    AddressMsg, ConsoleMsg, Effect, Mode, Model, Msg, SavingMsg, ScreenMsg, ShareMsg, Update,
-    journal,
+    AddressMsg, ClassroomMsg, ConsoleMsg, Effect, Mode, Model, Msg, SavingMsg, ScreenMsg, ShareMsg,
+    Update, journal,
 };
 use crate::opening::Opened;
 
@@ -63,8 +65,18 @@ pub(crate) struct App {
     _keys: Option<EventListener>,
     _gestures: Option<Gestures>,
     _fragment: Option<EventListener>,
-    /// The mode, and whether keys of one character are enabled, for the key listener.
-    shortcuts: Rc<Cell<(Mode, bool)>>,
+    _return: Option<EventListener>,
+    /// The line of the editor to select once it is drawn.
+    line: Option<usize>,
+    shortcuts: Shortcuts,
+}
+
+/// The mode, and whether keys of one character are enabled, for the key listener. A page without a
+/// run has no shortcuts.
+type Shortcuts = Rc<Cell<Option<(Mode, bool)>>>;
+
+fn shortcuts_of(model: &Model) -> Option<(Mode, bool)> {
+    model.shows_run().then_some((model.mode, model.settings.shortcuts))
 }
 
 impl Component for App {
@@ -74,9 +86,10 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> App {
         let Opened { model, effects, storage } =
             ctx.props().opened.take().expect("the page is shown once");
-        let shortcuts = Rc::new(Cell::new((model.mode, model.settings.shortcuts)));
+        let shortcuts = Rc::new(Cell::new(shortcuts_of(&model)));
         // These gestures would bypass the choice of actions in an embedded cluster.
         let gestures = (model.mode != Mode::Embed).then(|| listen_to_gestures(ctx)).flatten();
+        let has_overview = model.mode == Mode::Course;
         let mut app = App {
             model,
             storage,
@@ -89,6 +102,8 @@ impl Component for App {
             shortcuts,
             _gestures: gestures,
             _fragment: listen_to_fragment(ctx),
+            _return: has_overview.then(|| listen_to_return(ctx)).flatten(),
+            line: None,
             feed: Rc::default(),
             is_ready: false,
         };
@@ -118,7 +133,7 @@ impl Component for App {
         }
         let is_still = screen::setting("data-motion").is_some_and(|motion| motion == "less");
         self.feed.publish(if is_still { Vec::new() } else { self.model.move_dots(passed) });
-        self.shortcuts.set((self.model.mode, self.model.settings.shortcuts));
+        self.shortcuts.set(shortcuts_of(&self.model));
         self.ask_for_frame(ctx);
         redraw
     }
@@ -133,6 +148,9 @@ impl Component for App {
         }
         if let Some(id) = self.focus.take() {
             effects::focus(&id);
+        }
+        if let Some(line) = self.line.take() {
+            editor::select_line(line);
         }
         if first {
             let (resized, seen) = (self.send.clone(), self.send.clone());
@@ -173,6 +191,22 @@ impl App {
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
 
+    fn keep_progress(&mut self) {
+        if self.storage.is_none() {
+            return;
+        }
+        let stored = storage::remembered(PROGRESS).unwrap_or_default();
+        let text = self.model.classroom.merge_stored(&stored);
+        if text.is_some_and(|text| !storage::remember(PROGRESS, &text)) {
+            self.send.emit(ClassroomMsg::NotStored.into());
+        }
+    }
+
+    fn send_after(&self, ms: u32, msg: Msg) {
+        let send = self.send.clone();
+        effects::deferred(ms, move || send.emit(msg)).forget();
+    }
+
     fn mark_address_applied(&self) {
         let Some(stored) = &self.storage else { return };
         stored.set_applied(&share::address().request());
@@ -207,15 +241,20 @@ impl App {
                 Effect::AddressApplied => self.mark_address_applied(),
                 Effect::Then(msg) => ctx.link().send_message(msg),
                 Effect::Focus(id) => self.focus = Some(id),
-                Effect::Later(msg) => {
-                    let send = self.send.clone();
-                    effects::deferred(0, move || send.emit(msg)).forget();
+                Effect::Later(msg) => self.send_after(0, msg),
+                Effect::After(ms, msg) => self.send_after(ms, msg),
+                Effect::KeepProgress => self.keep_progress(),
+                Effect::Preview(address) => editor::preview(&address),
+                Effect::SelectLine(line) => self.line = Some(line),
+                Effect::PackLesson { run, title } => {
+                    let packed = self.send.reform(|html| EditorMsg::Packed(html).into());
+                    editor::pack(&run, &title, move |html| packed.emit(html));
                 }
                 Effect::FocusPicture => screen::focus_picture(),
                 Effect::TellParent(word) => screen::tell_parent(word),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(name, value) => storage::remember(name, &value),
+                Effect::Remember(name, value) => _ = storage::remember(name, &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
@@ -248,10 +287,18 @@ fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
     })
 }
 
-fn listen_to_keys(ctx: &Context<App>, shortcuts: Rc<Cell<(Mode, bool)>>) -> Option<EventListener> {
+/// The browser's Back button may show a page as it was left, before the progress of a lesson.
+fn listen_to_return(ctx: &Context<App>) -> Option<EventListener> {
+    let link = ctx.link().clone();
+    screen::on_return(move || {
+        link.send_message(ClassroomMsg::Stored(storage::remembered(PROGRESS).unwrap_or_default()));
+    })
+}
+
+fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListener> {
     let link = ctx.link().clone();
     effects::on_key(move |stroke| {
-        let (mode, is_enabled) = shortcuts.get();
+        let Some((mode, is_enabled)) = shortcuts.get() else { return false };
         key_msg(&stroke, mode, is_enabled).map(|msg| link.send_message(msg)).is_some()
     })
 }

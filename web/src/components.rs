@@ -5,6 +5,7 @@ mod above;
 mod beliefs;
 mod build;
 mod charts;
+mod classroom;
 mod console;
 mod deferred;
 mod exercise;

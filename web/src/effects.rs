@@ -11,6 +11,7 @@ use web_sys::{
 };
 
 pub(crate) mod crash;
+pub(crate) mod editor;
 mod overlays;
 pub(crate) mod share;
 pub(crate) mod storage;

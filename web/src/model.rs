@@ -5,11 +5,13 @@ pub(crate) mod advice;
 pub(crate) mod bookmarks;
 pub(crate) mod branches;
 pub(crate) mod build;
+pub(crate) mod classroom;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod exercise;
 pub(crate) mod graph;
 pub(crate) mod guide;
+pub(crate) mod hand_in;
 mod history;
 pub(crate) mod inspect;
 pub(crate) mod console_offers;
@@ -49,6 +51,8 @@ use advice::Search;
 pub(crate) use bookmarks::BookmarkMsg;
 pub(crate) use branches::BranchMsg;
 use build::{Build, BuildMsg};
+use classroom::Classroom;
+pub(crate) use classroom::ClassroomMsg;
 pub(crate) use console::{Console, ConsoleMsg};
 use exercise::{Exercise, ExerciseMsg};
 pub(crate) use graph::{Graph, GraphMsg};
@@ -139,6 +143,8 @@ pub(crate) enum Msg {
     Saving(SavingMsg),
     /// A suggestion or an offered action.
     Guide(GuideMsg),
+    /// Something on a page of the course.
+    Classroom(ClassroomMsg),
     /// The notice was read.
     CloseNotice,
 }
@@ -257,6 +263,21 @@ pub(crate) enum Effect {
     Then(Msg),
     /// Send this back in a turn of its own, when all earlier messages have had their effects.
     Later(Msg),
+    /// Send this back after so many milliseconds.
+    After(u32, Msg),
+    /// Merge the course's progress with the stored one, and store it.
+    KeepProgress,
+    /// Show this address in the frame of the editor's preview.
+    Preview(String),
+    /// Select this line of the editor's text, once it is drawn.
+    SelectLine(usize),
+    /// Make the single HTML file of a lesson.
+    PackLesson {
+        /// The lesson's link, from `v2.` on.
+        run: String,
+        /// The document's title.
+        title: String,
+    },
     /// Move the focus into the picture.
     FocusPicture,
     /// Post this word to the embedding page.
@@ -348,6 +369,7 @@ pub(crate) struct Model {
     /// The forms for building a cluster.
     pub(crate) build: Build,
     pub(crate) exercise: Exercise,
+    pub(crate) classroom: Classroom,
     pub(crate) notice: Option<Notice>,
     pub(crate) share: Share,
     pub(crate) saving: Saving,
@@ -428,6 +450,7 @@ impl Model {
             guide: Guide::default(),
             build: Build::default(),
             exercise: Exercise::default(),
+            classroom: Classroom::default(),
             notice: None,
             share: Share::default(),
             saving: Saving::default(),

@@ -10,17 +10,24 @@ use view::guide::Allowed;
 use crate::effects::screen::setting;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
+use crate::model::classroom::editor::DRAFTS;
+use crate::model::classroom::{Memory, PROGRESS, Page};
+use crate::model::hand_in::HELP;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::storage::RunStorage;
 use crate::model::{
-    AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme, ViewForm, journal,
+    AddressMsg, ClassroomMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme,
+    ViewForm, journal,
 };
 
 /// The static picture stays this long at most while the run is replayed behind it.
 const HIDDEN_REPLAY_MS: f64 = 2_000.0;
 /// The length of one turn of that replay. The browser handles input between turns.
 const TURN_MS: f64 = 30.0;
+
+/// The number of drills that the page draws from. It keeps a seed short enough to read out.
+const SEEDS: u64 = 100_000;
 
 /// What the app starts with.
 pub(crate) struct Opened {
@@ -60,10 +67,14 @@ fn open(lang: Lang) -> Opened {
     model.screen.root = setting("data-root");
     model.screen.story = setting("data-story");
     model.settings.theme = Theme::from_name(&setting("data-theme").unwrap_or_default());
+    // The course's page is a lesson in a frame, too.
+    if model.mode == Mode::Course || setting("data-course").is_some() {
+        (model.classroom.page, model.lang) = (Some(Page::Overview), lang);
+    }
     let mut opened = if model.mode == Mode::Embed { embedded(model) } else { stored(model) };
     opened.send(Msg::Prefer(Preference::Lang(lang)));
     let screen = &mut opened.model.screen;
-    screen.open = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId);
+    screen.open = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId).or(screen.open);
     screen.open_in_host = screen.open;
     screen.side = setting("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
     opened
@@ -85,12 +96,15 @@ fn stored(model: Model) -> Opened {
     let ended = crashes.filter(|count| 0 < *count).map_or(ended, Ended::Crashed);
     let mut address = share::address();
     // A reload continues the run. To follow the same link again is a first visit, and opens it.
-    let is_reload = crashes.is_some() && storage.is_applied(&address.request());
+    // The course finds the run of its lesson by itself.
+    let is_reload =
+        crashes.is_some() && storage.is_applied(&address.request()) && !model.is_in_course();
     if is_reload {
         address = Address { page: address.page, ..Address::default() };
     }
     // The playground must match its static picture, so it only offers the tab's last run.
     let only_offers = model.mode == Mode::Playground && ended == Ended::Left && !is_reload;
+    let only_offers = only_offers || model.is_in_course() && ended == Ended::Left;
     let model = model.restored(&runs, if only_offers { Ended::Closed } else { ended });
     let mut opened = Opened { model, effects: Vec::new(), storage: Some(storage) };
     opened.restore_preferences();
@@ -117,6 +131,12 @@ impl Opened {
         let kept = |name| storage::remembered(name).unwrap_or_default();
         self.model.remember_overlays(&kept("history"), &kept("recent"));
         self.model.settings.view_form = ViewForm::from_name(&kept("form"));
+        self.model.classroom.memory = Memory {
+            help: kept(HELP),
+            drafts: DRAFTS.map(kept),
+            seed: (storage::unix_ms() % SEEDS) as u32,
+        };
+        self.send(ClassroomMsg::Stored(kept(PROGRESS)).into());
         for preference in [
             Preference::Contrast(kept("contrast") == "more"),
             Preference::Motion(kept("motion") == "less"),

@@ -11,6 +11,8 @@ pub const HEADER_CSS: &str = include_str!("../assets/header.css");
 pub enum Section {
     /// The live cluster with suggestions.
     Playground,
+    /// The lessons and drills, and the pages of trainers and authors.
+    Course,
     /// The list of incidents, and their stories.
     Incidents,
     /// The planner for a real cluster.
@@ -20,12 +22,14 @@ pub enum Section {
 }
 
 impl Section {
-    const ALL: [Section; 4] = [Self::Playground, Self::Incidents, Self::Plan, Self::Lab];
+    const ALL: [Section; 5] =
+        [Self::Playground, Self::Course, Self::Incidents, Self::Plan, Self::Lab];
 
     /// Its address, relative to the site's root.
     pub fn path(self, lang: Lang) -> String {
         let page = match self {
             Self::Playground => "playground.html",
+            Self::Course => "course/index.html",
             Self::Incidents => "incidents/index.html",
             Self::Plan => "plan.html",
             Self::Lab => return format!("lab/?lang={}", &lang.tag()[..2]),
@@ -37,6 +41,7 @@ impl Section {
     pub fn name(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Self::Playground => "header-playground",
+            Self::Course => "header-course",
             Self::Incidents => "header-incidents",
             Self::Plan => "site-plan",
             Self::Lab => "header-lab",

@@ -191,22 +191,33 @@ impl Moment {
         let looks = || self.halves.iter().filter_map(|half| half.look.as_ref());
         let subject = looks().next().map(|look| &look.subject);
         let stores = half.look.as_ref().map(|look| look.stores.clone()).unwrap_or_default();
-        let has_all_stores = half.replicas.stores.iter().all(|one| stores.contains(&one.store));
-        let part = subject.and_then(|subject| match subject {
-            // To emphasize everything would only tint the picture.
-            Subject::Tables(names) if names.is_empty() && has_all_stores => None,
-            Subject::Tables(names) => Some(Part::Tables(names.clone())),
-            Subject::States => Some(Part::Pd),
-            Subject::Lookups => Some(Part::Caches),
-            Subject::Routes => None,
-        });
+        let all = half.replicas.stores.iter().map(|one| one.store);
         Focus {
             open: looks().find_map(|look| look.open),
-            selected: (subject == Some(&Subject::Routes)).then_some(EntityRef::Pd),
-            emphasis: part.map(|part| Emphasis { part, stores }),
             wanted: half.wanted.clone(),
-            ..Focus::default()
+            ..subject.map(|subject| focus_of(subject, stores, all)).unwrap_or_default()
         }
+    }
+}
+
+/// Points at a subject on some `stores`, in a cluster that has `all` of them.
+pub fn focus_of(
+    subject: &Subject,
+    stores: Vec<StoreId>,
+    mut all: impl Iterator<Item = StoreId>,
+) -> Focus {
+    let part = match subject {
+        // To emphasize everything would only tint the picture.
+        Subject::Tables(names) if names.is_empty() && all.all(|one| stores.contains(&one)) => None,
+        Subject::Tables(names) => Some(Part::Tables(names.clone())),
+        Subject::States => Some(Part::Pd),
+        Subject::Lookups => Some(Part::Caches),
+        Subject::Routes => None,
+    };
+    Focus {
+        selected: (*subject == Subject::Routes).then_some(EntityRef::Pd),
+        emphasis: part.map(|part| Emphasis { part, stores }),
+        ..Focus::default()
     }
 }
 

@@ -11,6 +11,7 @@ const root = new URL("..", import.meta.url).href;
  * @property {string} frame The page in the frame.
  * @property {string} link The page that the Markdown links to.
  * @property {string} [picture] The picture in that link.
+ * @property {string} [least] The height that the frame needs in a wide column, if more than usual.
  */
 
 /** @type {(parameters: Record<string, string | undefined>) => string} */
@@ -40,6 +41,10 @@ const describe = async (subject, form) => {
       picture: `${folder}pictures/${id}-${step}.svg`,
     };
   }
+  if ("lesson" in subject) {
+    const page = `${folder}course/index.html`;
+    return { title, frame: `${page}${search({ embed: "1", theme })}#${run}`, link: `${page}#${run}`, least: "640" };
+  }
   let frame = `${folder}live.html${search({ actions, theme })}`;
   if (choice("start") === "healthy") return { title, frame, link: frame, picture: `${folder}pictures/playground.svg` };
   frame += `#${run}`;
@@ -53,10 +58,10 @@ const describe = async (subject, form) => {
  * @param {HTMLDialogElement} dialog
  * @param {Embed} embed
  */
-const show = (dialog, { title, frame, link, picture }) => {
+const show = (dialog, { title, frame, link, picture, least = "420" }) => {
   const site = dialog.dataset.address ?? root;
   const [html, markdown] = dialog.getElementsByTagName("textarea");
-  const height = dialog.querySelector("[value=narrow]:checked") ? "760" : "420";
+  const height = dialog.querySelector("[value=narrow]:checked") ? "760" : least;
   const attributes = { src: site + frame, title, width: "100%", height, loading: "lazy", allow: "fullscreen" };
   const element = Object.assign(document.createElement("iframe"), attributes);
   html.value = element.outerHTML;
@@ -84,6 +89,7 @@ const open = (subject) => {
   const dialog = /** @type {HTMLDialogElement} */ (document.importNode(content.children[0], true));
   const [, form] = dialog.getElementsByTagName("form");
   if (subject.embed !== "playground") form.querySelector("label:has([name=start])")?.remove();
+  if ("lesson" in subject) form.querySelectorAll("label:has([name=poster]), fieldset").forEach((part) => part.remove());
   let updates = Promise.resolve();
   const update = () => (updates = updates.then(async () => show(dialog, await describe(subject, form))));
   form.onchange = update;

@@ -95,6 +95,7 @@ const begin = () => {
     for (const part of document.querySelectorAll("#causes, #cures")) {
       const copy = part.cloneNode(true);
       copy.removeAttribute("id");
+      copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
       ending.append(copy);
     }
     story.append(ending);

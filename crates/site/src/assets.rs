@@ -28,6 +28,7 @@ const OWN: &[(&str, &str)] = &[
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
+    ("lesson-file.js", include_str!("../assets/lesson-file.js")),
     (
         "live-page.css",
         concat!(include_str!("../assets/poster.css"), include_str!("../assets/embed-dialog.css")),
@@ -40,6 +41,7 @@ const OWN: &[(&str, &str)] = &[
     ("plan.js", include_str!("../assets/plan.js")),
     ("plan-worker.js", include_str!("../assets/plan-worker.js")),
     ("poster.js", include_str!("../assets/poster.js")),
+    ("unpack-lab.js", include_str!("../assets/unpack-lab.js")),
 ];
 
 /// The name of the lab's page in the bundle.

@@ -1,4 +1,4 @@
-//! The pages that run the app: the playground, the lab and the embedded cluster.
+//! The pages that run the app: the playground, the lab, the course and the embedded cluster.
 //!
 //! All are made from the bundle's `index.html`, whose slots are filled here.
 
@@ -20,6 +20,7 @@ const SLOTS: [&str; 4] = ["head", "style", "poster", "dialogs"];
 pub(crate) enum Mode {
     Playground,
     Lab,
+    Course,
     /// The simulation is loaded at the first touch.
     Embed,
 }
@@ -51,6 +52,9 @@ impl LivePage<'_> {
                     { for Lang::ALL.map(|lang| embedding::run_dialog(lang, place.address)) }
                     <script type="module" src={place.asset("embed-dialog.js")}></script>
                 }
+                if mode == Mode::Course {
+                    <script type="module" src={place.asset("lesson-file.js")}></script>
+                }
             </>
         };
         fill(&self.template(), [self.head(), style, posters.collect(), dialogs].map(rendered))
@@ -63,6 +67,8 @@ impl LivePage<'_> {
         let mode = match self.mode {
             Mode::Lab => return lab.into_owned(),
             Mode::Playground => "data-mode=\"playground\"",
+            // The poster shows the playground, so the course has only its cover.
+            Mode::Course => "data-mode=\"course\" data-course data-asked",
             Mode::Embed => "data-mode=\"embed\" data-waits",
         };
         // The module must not compete with the first picture, and the web manifest is the lab's.
@@ -81,7 +87,11 @@ impl LivePage<'_> {
     fn head(&self) -> Html {
         let LivePage { mode, name, place, story } = *self;
         let lang = place.lang;
-        let (title, description) = (lang.text("front-title"), lang.text("front-description"));
+        let [title, description] = match mode {
+            Mode::Course => ["course-page-title", "course-intro"],
+            Mode::Playground | Mode::Lab | Mode::Embed => ["front-title", "front-description"],
+        }
+        .map(|key| lang.text(key));
         html! {
             <>
                 <meta name="description" content={description} />
@@ -92,7 +102,7 @@ impl LivePage<'_> {
                     <script src={place.asset("forward.js")} data-page={name}
                         data-story={story.map(str::to_owned)}></script>
                 }
-                if name == FRONT {
+                if name == FRONT || mode == Mode::Course {
                     { alternates(name, place) }
                 }
                 if let Some(address) = place.address.filter(|_| name == PLAYGROUND) {

@@ -62,6 +62,7 @@ impl Place<'_> {
 
 pub(crate) const FRONT: &str = "index.html";
 pub(crate) const PLAYGROUND: &str = "playground.html";
+const COURSE: &str = "course/index.html";
 const INCIDENTS: &str = "incidents/index.html";
 const LAB: &str = "lab/index.html";
 const LIVE: &str = "live.html";
@@ -95,6 +96,8 @@ pub(crate) fn all(
         let [top, below] = roots.map(|root| place(lang, root));
         let mut pages = Files::new();
         add_live_pages(&mut pages, &poster, story, top);
+        let course = LivePage { mode: Mode::Course, name: COURSE, place: below, story };
+        put(&mut pages, COURSE, &course.html(&poster));
         put(&mut pages, PLAN, &plan(top));
         put(&mut pages, INCIDENTS, &incidents(stories, below));
         for (story, sides) in stories.iter().zip(&sides) {
@@ -176,7 +179,8 @@ fn about(story: &Story, lang: Lang) -> [&str; 2] {
 fn add_map(files: &mut Files, stories: &[Story], address: &str) {
     let address = address.trim_end_matches('/');
     let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
-    let pages: Vec<String> = ["", INCIDENTS].map(String::from).into_iter().chain(pages).collect();
+    let pages: Vec<String> =
+        ["", COURSE, INCIDENTS].map(String::from).into_iter().chain(pages).collect();
     let urls = Lang::ALL.iter().flat_map(|lang| {
         pages
             .iter()

@@ -22,7 +22,7 @@ fn sizes(mode: Mode) -> [(&'static str, Size); 5] {
     let size = |width, height| Size { width, height };
     let [phone, laptop, desktop] = match mode {
         Mode::Playground => [size(364, 456), size(1023, 454), size(1147, 583)],
-        Mode::Lab => [size(364, 456), size(918, 435), size(1062, 597)],
+        Mode::Lab | Mode::Course => [size(364, 456), size(918, 435), size(1062, 597)],
         Mode::Embed => [size(304, 474), size(676, 400), size(940, 560)],
     };
     let (tiny, frame) = (size(304, 217), size(684, 274));
@@ -57,6 +57,7 @@ impl Poster {
         let other = other_language(lang);
         let (current, translation) = match mode {
             Mode::Lab => (Section::Lab, format!("{root}{}", Section::Lab.path(other))),
+            Mode::Course => (Section::Course, place.to(other, name)),
             Mode::Playground | Mode::Embed => {
                 let page = place.to(other, name);
                 (Section::Playground, format!("{page}?lang={}", &other.tag()[..2]))
@@ -74,7 +75,7 @@ impl Poster {
                         <span class="header-tool"></span>
                     </SiteHeader>
                 }
-                { self.screen(page) }
+                if mode != Mode::Course { { self.screen(page) } }
                 <main class="poster-cover">
                     if is_embed {
                         <img alt="" hidden=true />

@@ -73,6 +73,7 @@ impl Lang {
         macro_rules! files_in {
             ($folder:literal) => {
                 concat!(
+                    include_str!(concat!("../", $folder, "/classroom.ftl")),
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
                     include_str!(concat!("../", $folder, "/course.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),

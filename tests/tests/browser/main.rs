@@ -5,6 +5,7 @@ mod access;
 mod addresses;
 mod alone;
 mod controls;
+mod course;
 mod determinism;
 mod embeds;
 mod exercise;

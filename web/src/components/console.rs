@@ -19,8 +19,10 @@ use crate::model::{Console, ConsoleMsg, Msg};
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) console: Console,
-    /// What the held thing is called.
-    pub(crate) held: String,
+    /// What the held thing is called, if the console offers its menu.
+    pub(crate) held: Option<String>,
+    /// The key of the field's placeholder.
+    pub(crate) hint: &'static str,
     pub(crate) worlds: usize,
     /// Which of them a line is for.
     pub(crate) target: Target,
@@ -47,7 +49,7 @@ impl Component for ConsolePanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { lang, console, worlds, target, send, held } = ctx.props();
+        let Props { lang, console, worlds, target, send, held, .. } = ctx.props();
         let last = console.answered_from.unwrap_or(usize::MAX).min(console.entries.len());
         let entry =
             |at: usize| answer(&console.entries[at], format!("why-entry-{at}"), *lang, send);
@@ -65,7 +67,7 @@ impl Component for ConsolePanel {
                             }) }
                         </div>
                     }
-                    { held_button(held, *lang, send) }
+                    { for held.iter().map(|held| held_button(held, *lang, send)) }
                     <button type="button" class="quiet" data-testid="console-size"
                         onclick={ctx.link().callback(|_| ())}>
                         { lang.text(if self.is_large { "console-shrink" } else { "console-grow" }) }
@@ -128,7 +130,7 @@ impl ConsolePanel {
                     aria-expanded={is_offering.to_string()} aria-autocomplete="list"
                     aria-controls="console-offers" aria-activedescendant={active.map(offer_id)}
                     spellcheck="false" autocomplete="off" autocapitalize="off"
-                    placeholder={lang.text("console-hint")} />
+                    placeholder={lang.text(props.hint)} />
             </>
         }
     }

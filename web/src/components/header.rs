@@ -11,9 +11,14 @@ use crate::model::{Mode, Model, Msg, Preference, ScreenMsg};
 /// The header. Its links between playground and lab keep the run.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, is_playground) = (model.lang, model.is_playground());
-    let current = if model.mode == Mode::Lab { Section::Lab } else { Section::Playground };
+    let current = match model.mode {
+        Mode::Lab => Section::Lab,
+        Mode::Course => Section::Course,
+        Mode::Playground | Mode::Embed => Section::Playground,
+    };
     let onsection = when(send, move |(section, event): (Section, MouseEvent)| {
         let is_here = section == Section::Lab || section == Section::Playground && is_playground;
+        let is_here = is_here && current != Section::Course;
         if !is_here || event.ctrl_key() || event.meta_key() || event.shift_key() {
             return None;
         }
@@ -23,7 +28,7 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <SiteHeader {lang} root={model.screen.root.clone().map(AttrValue::from)} {current}
             onlanguage={send.reform(|lang| Msg::Prefer(Preference::Lang(lang)))} {onsection}>
-            { share_button(model, send) }
+            if !model.is_in_course() { { share_button(model, send) } }
             if screen::has_full_screen() {
                 <button type="button" class="header-tool full-screen" data-testid="full-screen"
                     title={lang.text("lab-full-screen")} aria-label={lang.text("lab-full-screen")}

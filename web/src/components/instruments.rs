@@ -10,7 +10,7 @@ use super::exercise::exercise;
 use super::filter::filter_bar;
 use super::knobs::KnobPanel;
 use super::sends;
-use super::side::side;
+use super::side::{log_panel, side};
 use super::steps::steps;
 use super::why::WhyPanel;
 use super::world::{name, release_name};
@@ -19,7 +19,23 @@ use crate::model::{MOST_WORLDS, Mode, Model, Msg, Preference, ViewForm, WorldMsg
 
 /// Whether the panel has any content.
 pub(crate) fn has_panel(model: &Model) -> bool {
-    model.mode == Mode::Lab || model.side.answer.is_some() || model.shows_exercise()
+    let has_content = model.has_console() || model.side.answer.is_some() || has_exercise(model);
+    has_content && model.shows_run() && !model.is_concealed()
+}
+
+/// The course has the exercise in a panel of its own.
+fn has_exercise(model: &Model) -> bool {
+    model.shows_exercise() && !model.is_in_course()
+}
+
+/// The console.
+pub(super) fn console(model: &Model, send: &Callback<Msg>) -> Html {
+    let hint = if model.is_in_course() { "lesson-console-hint" } else { "console-hint" };
+    let held = (!model.is_in_course()).then(|| model.held_name());
+    html! {
+        <ConsolePanel lang={model.lang} console={model.console.clone()} {held} {hint}
+            worlds={model.frame.worlds.len()} target={model.target()} send={send.clone()} />
+    }
 }
 
 /// The panel. It takes room from the clusters instead of covering them.
@@ -33,18 +49,17 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
                     <WhyPanel {lang} answer={answer.clone()} send={send.clone()}
                         worlds={Vec::from_iter((0..worlds).map(|it| release_name(model, it)))} />
                 }
-                if model.shows_exercise() { { exercise(model, send) } }
+                if has_exercise(model) { { exercise(model, send) } }
                 if is_lab {
                     <Deferred may_wait={model.playback.is_scrubbed}>
                         { setup(model, send) }
                     </Deferred>
                     { side(model, send) }
+                } else if model.has_console() {
+                    { log_panel(model, send) }
                 }
             </div>
-            if is_lab {
-                <ConsolePanel {lang} console={model.console.clone()} held={model.held_name()}
-                    {worlds} target={model.target()} send={send.clone()} />
-            }
+            if model.has_console() { { console(model, send) } }
         </aside>
     }
 }

@@ -1,9 +1,9 @@
-//! The whole page. Playground, lab and embedded cluster share one layout.
+//! The whole page. Playground, lab, course and embedded cluster share one layout.
 
 use std::rc::Rc;
 
 use figure::header::folder;
-use figure::screen::{Screen, legend, screen};
+use figure::screen::{ClusterPanel, Screen, legend, screen};
 use view::guide::Allowed;
 use yew::{Callback, Html, classes, html};
 
@@ -19,25 +19,31 @@ use super::steps::next_button;
 use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::{has_heading, release_choice, release_name, switch, world};
-use super::{guide, heat, sends};
+use super::{classroom, guide, heat, sends};
 use crate::model::{Mode, Model, Msg, ScreenMsg, ViewForm};
 
 /// The page as the model has it.
 pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Html {
     let (lang, is_embedded) = (model.lang, model.mode == Mode::Embed);
+    let shows_cluster = model.shows_run() && !model.is_concealed();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
         has_panel(model).then_some("with-panel"),
         model.has_switch().then_some("with-switch"),
+        model.is_in_course().then_some("in-course"),
+        (!shows_cluster).then_some("without-cluster"),
     );
     html! {
         <div {class} data-testid="live">
-            if !is_embedded {
+            // A lesson may be in the fragment, which this link would replace.
+            if !is_embedded && !model.is_in_course() {
                 <a class="skip" href="#screen">{ lang.text("skip-to-clusters") }</a>
-                { header(model, send) }
             }
-            { screen(rows(model, feed, send)) }
+            if !is_embedded { { header(model, send) } }
+            { classroom::content(model, send) }
+            if model.is_concealed() { { classroom::terminal(model, send) } }
+            { screen(if shows_cluster { rows(model, feed, send) } else { empty_rows() }) }
             if has_panel(model) { { instruments(model, send) } }
             if is_covered(model) { { above(model, send) } }
             if !is_embedded {
@@ -45,10 +51,17 @@ pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> H
                 { settings(model, send) }
                 <Deferred may_wait={false} after=4><Glossary {lang} /></Deferred>
             }
-            <p class="unseen" role="status" data-testid="outcome">{ announcement(model) }</p>
+            <p class="unseen" role="status" data-testid="outcome">
+                { for shows_cluster.then(|| announcement(model)) }
+            </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
     }
+}
+
+/// The screen is hidden, but keeps the picture's box, whose size the app observes from the start.
+fn empty_rows() -> Screen {
+    Screen { clusters: vec![ClusterPanel::default()], ..Screen::default() }
 }
 
 /// Equal runs have equal fingerprints, which tests compare with those of the command line.
@@ -65,7 +78,7 @@ fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_course() && model.mode != Mode::Embed && !is_exercise {
+            if model.has_course() && matches!(model.mode, Mode::Playground | Mode::Lab) && !is_exercise {
                 { next_button(model, send) }
             }
             { guide::actions(model, send) }
@@ -77,7 +90,7 @@ fn rows(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Screen {
     let shown = model.shown_worlds();
     let pictures: Vec<_> = shown.iter().filter_map(|it| Some(&**model.picture(*it)?)).collect();
     Screen {
-        headline: guide::headline(model),
+        headline: if model.is_in_course() { Html::default() } else { guide::headline(model) },
         notices: notices(model, send),
         switch: switch(model, send),
         clusters: shown.iter().map(|index| world(model, *index, feed, send)).collect(),
@@ -98,10 +111,11 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
     let (key, msg, is_open) = match model.mode {
         Mode::Playground => ("lab-open", ScreenMsg::ToggleLab, Some("false")),
         Mode::Lab => ("lab-close", ScreenMsg::ToggleLab, Some("true")),
+        Mode::Course if root.is_some() => ("lab-open", ScreenMsg::OpenInLab, None),
         Mode::Embed if root.is_some() && model.allowed == Allowed::default() => {
             ("lab-open", ScreenMsg::OpenInLab, None)
         }
-        Mode::Embed => return Html::default(),
+        Mode::Course | Mode::Embed => return Html::default(),
     };
     let story =
         model.screen.story.as_ref().filter(|_| model.mode != Mode::Embed && model.is_playground());

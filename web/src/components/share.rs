@@ -8,7 +8,7 @@ use super::sends;
 use super::world::{name, release_name};
 use crate::effects::share as files;
 use crate::model::share::{AddressMsg, Export, SHARE, Share, ShareMsg};
-use crate::model::{Mode, Model, Msg};
+use crate::model::{Mode, Model, Msg, ScreenMsg};
 
 /// The button that opens the dialog.
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
@@ -46,6 +46,7 @@ fn content(model: &Model, send: &Callback<Msg>) -> Html {
             <p class="share-hint">{ lang.text("share-intro") }</p>
             { link(model, share, send) }
             { embed(model) }
+            { lesson(model, send) }
             { files(model, send) }
             { exports(model, send) }
             { open(model, share, send) }
@@ -114,6 +115,25 @@ fn embed(model: &Model) -> Html {
     }
 }
 
+/// The way to the editor of lessons, which a single file does not have.
+fn lesson(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    html! {
+        if model.screen.root.is_some() && model.share.no_link.is_none() {
+            <section>
+                <h3>{ lang.text("lesson-own") }</h3>
+                <p class="share-hint">{ lang.text("editor-from-run-hint") }</p>
+                <div class="share-row">
+                    <button type="button" data-testid="make-lesson"
+                        onclick={sends(send, ScreenMsg::MakeLesson.into())}>
+                        { lang.text("editor-from-run") }
+                    </button>
+                </div>
+            </section>
+        }
+    }
+}
+
 fn files(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -172,7 +192,7 @@ fn open(model: &Model, share: &Share, send: &Callback<Msg>) -> Html {
     let chosen = send.clone();
     let onchange = Callback::from(move |event: Event| {
         let send = chosen.clone();
-        files::read_file(&event, move |name, text| {
+        files::read_files(&event, move |name, text| {
             send.emit(Msg::Share(ShareMsg::Chosen(name, text)));
         });
     });

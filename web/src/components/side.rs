@@ -95,12 +95,7 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
 fn inspector(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let before = match model.side.tab {
-        Tab::Log => {
-            return html! {
-                <LogPanel {lang} filter={model.settings.log_filter} logs={model.story.logs.clone()}
-                    lines={log_lines(model)} send={send.clone()} />
-            };
-        }
+        Tab::Log => return log_panel(model, send),
         Tab::Region => who_believes(model),
         Tab::Metrics => html! {
             <Charts {lang} charts={model.side.charts.clone()} at={model.side.charted_at} />
@@ -152,8 +147,12 @@ fn believed(model: &Model) -> Vec<Vec<Belief>> {
     model.frame.worlds.iter().map(of).collect()
 }
 
-fn log_lines(model: &Model) -> Vec<u64> {
-    model.frame.worlds.iter().map(|view| view.log_lines).collect()
+pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
+    let lines = Vec::from_iter(model.frame.worlds.iter().map(|view| view.log_lines));
+    html! {
+        <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
+            logs={model.story.logs.clone()} send={send.clone()} />
+    }
 }
 
 /// The button that asks for the causes of what is told in these words.

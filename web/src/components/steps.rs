@@ -48,25 +48,21 @@ pub(super) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// The buttons of the steps that are offered, or of those that are taken in turn.
-fn chips(model: &Model, offered: bool, send: &Callback<Msg>) -> Html {
+pub(super) fn chips(model: &Model, offered: bool, send: &Callback<Msg>) -> Html {
     let steps = model.runs.on_screen().run().scenario().steps.iter().enumerate();
     let steps = steps.filter(|(_, step)| step.optional == offered);
     steps.map(|(index, step)| chip(model, index, step, send)).collect()
 }
 
-/// What one can try once the others are done. It is folded up in the exercise, where the reader
-/// looks for a repair.
-pub(super) fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
+/// What one can try once the others are done.
+fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     if turn_start(run).is_none() || run.scenario().steps.iter().all(|step| !step.optional) {
         return Html::default();
     }
     html! {
-        <details class="to-try" open={!model.is_in_exercise()} data-testid="to-try">
-            <summary>{ model.lang.text(match model.is_in_exercise() {
-                true => "steps-solutions",
-                false => "steps-to-try",
-            }) }</summary>
+        <details class="to-try" open=true data-testid="to-try">
+            <summary>{ model.lang.text("steps-to-try") }</summary>
             <ul>{ chips(model, true, send) }</ul>
         </details>
     }

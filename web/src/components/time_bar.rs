@@ -11,19 +11,11 @@ use crate::model::{BranchMsg, Mode, Model, Msg, Notice, Seek};
 
 /// The time bar. In the lab it has a second row.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, at) = (model.lang, model.shown_at());
-    let (word, sign) = match model.playback.clock.is_playing() {
-        true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
-        false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
-    };
+    let lang = model.lang;
     html! {
         <div class="time-bar">
             <div class="transport">
-                <button type="button" class="play" data-testid="play" aria-label={lang.text(word)}
-                    onclick={sends(send, Msg::TogglePlay)}>{ icon(sign) }</button>
-                <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
-                    { minutes(at.0) }
-                </span>
+                { clock(model, send) }
                 { time_line(model, send) }
                 <div class="pace" data-testid="pace">{ pace(model, send) }</div>
                 <button type="button" class="screen-link" data-testid="undo"
@@ -34,6 +26,35 @@ pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
             if model.mode == Mode::Lab { { time_tools(model, send) } }
         </div>
+    }
+}
+
+/// The time bar without the time line, whose marks would give a drill's cause away.
+pub(super) fn clock_bar(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="time-bar transport">
+            { clock(model, send) }
+            <div class="pace" data-testid="pace">{ pace(model, send) }</div>
+        </div>
+    }
+}
+
+fn clock(model: &Model, send: &Callback<Msg>) -> Html {
+    let at = model.shown_at();
+    let (word, sign) = match model.playback.clock.is_playing() {
+        true => ("pause", "M4 3 H7 V13 H4 Z M9 3 H12 V13 H9 Z"),
+        false => ("play", "M5 2.5 L14 8 L5 13.5 Z"),
+    };
+    let is_held = model.is_between_steps() && model.playback.cursor.is_none();
+    html! {
+        <>
+            <button type="button" class="play" data-testid="play" aria-label={model.lang.text(word)}
+                aria-disabled={is_held.then_some("true")}
+                onclick={sends(send, Msg::TogglePlay)}>{ icon(sign) }</button>
+            <span class="clock" data-testid="elapsed" data-ms={at.0.to_string()}>
+                { minutes(at.0) }
+            </span>
+        </>
     }
 }
 
@@ -54,6 +75,10 @@ fn pace(model: &Model, send: &Callback<Msg>) -> Html {
         return html! { <span role="status">{ lang.text("paused-quiet") }</span> };
     } else if pace.is_slowed(now) && model.follows_events() {
         (lang.text("pace-slowed").into(), None)
+    } else if model.is_between_steps() {
+        (lang.text("lesson-clock-stands").into(), None)
+    } else if model.is_in_step() {
+        (pace.awaited.map(|awaited| awaited.text(now, lang)).unwrap_or_default(), None)
     } else if let Some(awaited) = pace.awaited.filter(|_| !model.is_opening()) {
         (awaited.text(now, lang), skip("pace-skip"))
     } else if model.is_in_exercise() {

@@ -1,9 +1,12 @@
 //! The labelled marks of the time line: the actions, and where the releases begin to differ.
 
+use std::rc::Rc;
+
 use view::state::timeline::MarkKind;
 use yew::{Html, html};
 
 use crate::model::Model;
+use crate::model::guide::history::Taken;
 
 /// Labels are laid out for lines of these widths in em. The style sheet shows the set that fits.
 const WIDTHS: [(&str, f64); 3] =
@@ -15,7 +18,9 @@ const MOST_MARKS: usize = 40;
 pub(super) fn labels(model: &Model) -> Html {
     let timeline = model.runs.on_screen().timeline();
     let share = |at| timeline.place(at) as f64 / timeline.length().max(1) as f64;
-    let taken = model.guide.history.taken.iter().rev().take(MOST_MARKS);
+    // A lesson's step without a title only sets the cluster up, and is named after a command.
+    let is_named = |it: &&Rc<Taken>| !it.is_untitled || !model.is_in_course();
+    let taken = model.guide.history.taken.iter().rev().filter(is_named).take(MOST_MARKS);
     let split = timeline.marks().iter().filter(|mark| mark.kind == MarkKind::Divergence);
     let split = split.map(|mark| (share(mark.at), model.lang.text("did-differ")));
     let marks = Vec::from_iter(taken.map(|it| (share(it.at), it.label.as_str())).chain(split));

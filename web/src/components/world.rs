@@ -64,6 +64,9 @@ pub(super) fn has_heading(model: &Model) -> bool {
 
 fn heading(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let (lang, is_merged) = (model.lang, model.is_merged());
+    if model.is_in_course() {
+        return html! { <h2>{ "TiKV " }{ release_name(model, index) }</h2> };
+    }
     html! {
         <>
             <h2>

@@ -1,5 +1,6 @@
 //! The browser's side of the screen: the host page, sizes, visibility and the parts of the picture.
 
+use gloo::events::EventListener;
 use view::picture::{Size, Target};
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
@@ -63,6 +64,12 @@ pub(crate) fn watch_sight(callback: impl Fn(bool) + 'static) {
     if let Some(app) = element("app") {
         IntersectionObserver::new(&report.into_js_value()).observe(&app);
     }
+}
+
+/// Calls back whenever the page is shown again, such as by the browser's Back button.
+pub(crate) fn on_return(callback: impl Fn() + 'static) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    Some(EventListener::new(&window, "pageshow", move |_| callback()))
 }
 
 /// Posts a fixed word to the embedding page. It holds no data, so any origin may read it.

@@ -121,15 +121,22 @@ pub(crate) fn save_png(name: &str, svg: &str) {
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
 }
 
-/// Reads the file that was chosen in a field, then calls back with its name and its text; with no
-/// text if it is too large or none.
-pub(crate) fn read_file(event: &Event, callback: impl Fn(String, Option<String>) + 'static) {
+/// Reads the files that were chosen in a field, and calls back with the name and the text of each;
+/// with no text if it is too large or none.
+pub(crate) fn read_files(
+    event: &Event,
+    callback: impl Fn(String, Option<String>) + Clone + 'static,
+) {
     let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
     let Some(input) = input else { return };
-    let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
-    let name: String = file.name().chars().take(80).collect();
+    let Some(files) = input.files() else { return };
+    (0..files.length()).filter_map(|at| files.get(at)).for_each(|it| read(&it, callback.clone()));
     // The same file may be chosen again.
     input.set_value("");
+}
+
+fn read(file: &web_sys::File, callback: impl Fn(String, Option<String>) + 'static) {
+    let name: String = file.name().chars().take(80).collect();
     if (LARGEST_FILE as f64) < file.size() {
         return callback(name, None);
     }

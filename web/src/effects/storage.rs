@@ -49,9 +49,9 @@ pub(crate) fn given_file() -> Option<String> {
     tab().get(GIVEN).inspect(|_| tab().remove(GIVEN))
 }
 
-/// Remembers a preference, if the browser allows it.
-pub(crate) fn remember(name: &str, value: &str) {
-    shared().set(&format!("regionscope.{name}"), value);
+/// Remembers a preference, and returns whether the browser allowed it.
+pub(crate) fn remember(name: &str, value: &str) -> bool {
+    shared().set(&format!("regionscope.{name}"), value)
 }
 
 /// A remembered preference.

@@ -116,6 +116,17 @@ impl Model {
 
     /// The same for several inputs, one after the other.
     pub(super) fn perform_all(&mut self, inputs: Vec<RunInput>) -> Update {
+        let requests = Vec::from_iter(inputs.iter().filter_map(|input| match input {
+            RunInput::Issue { request, .. } => Some(request),
+            RunInput::StartStep(_) | RunInput::SetKnobs { .. } => None,
+        }));
+        if let Some(update) = self.intercept(&requests, None).or_else(|| self.conceal(&requests)) {
+            return update;
+        }
+        if self.is_in_course() && !self.is_in_exercise() && !inputs.iter().all(is_question) {
+            // A lesson has no branches before its task.
+            self.playback.cursor = None;
+        }
         match self.playback.cursor {
             Some(_) if inputs.iter().all(is_question) => {
                 inputs.into_iter().for_each(|input| self.ask_history(input));
@@ -152,20 +163,28 @@ impl Model {
             matches!(notice, Notice::Suspended(_) | Notice::Removed(_) | Notice::Quiet)
         };
         self.notice = self.notice.filter(|notice| !is_read(notice));
-        self.share.copied = None;
+        (self.share.copied, self.exercise.answer) = (None, None);
+        self.echo_steps();
         let is_wait = matches!(&input, RunInput::Issue { request: Request::Wait(_), .. });
         let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
         let mut is_done = false;
         let issued = self.runs.shown.perform(input);
-        let entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();
+        let mut entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();
+        if self.is_concealed() {
+            entries.iter_mut().for_each(|entry| entry.asked = None);
+        }
         self.note_outcome(issued, &entries);
+        self.echo_steps();
         if let Some(issued) = issued {
             is_done = self.run().issued()[issued].outcomes.contains(&Some(Outcome::Done));
             self.console.begin_answer();
             for entry in entries {
                 self.console.answer(entry);
             }
-            self.begin_searches(Search::after(self.runs.shown.run(), issued, self.lang));
+            // Advice would solve a drill.
+            if !self.is_concealed() {
+                self.begin_searches(Search::after(self.runs.shown.run(), issued, self.lang));
+            }
         }
         self.look();
         self.refresh_guide();
@@ -219,9 +238,15 @@ impl Model {
         self.last_action(&self.runs.shown.record().inputs).is_some()
     }
 
-    /// The first input of the last action. The playground's warm-up is not an action.
+    /// The first input of the last action. The playground's warm-up is not an action, and nor are
+    /// the steps of a lesson.
     fn last_action(&self, inputs: &[Input]) -> Option<usize> {
-        let first = usize::from(self.run().scenario().warm_up().is_some());
+        let scenario = self.run().scenario();
+        let is_given = |input: &Input| matches!(input.action, RunInput::StartStep(step) if !scenario.steps[step].optional);
+        let first = match self.is_in_course() {
+            true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
+            false => usize::from(scenario.warm_up().is_some()),
+        };
         (first..inputs.len())
             .rfind(|at| !is_question(&inputs[*at].action) && !continues_action(inputs, *at))
     }

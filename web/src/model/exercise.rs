@@ -1,9 +1,10 @@
 //! After the story it is the reader's turn: the exercise, and the moment at which repairs begin.
 
-use scenario::{Attempt, Condition, Input, Run, RunInput};
+use scenario::{Attempt, Condition, Input, Run, RunInput, Text};
 use sim::{Millis, RegionId, StoreId};
 use view::state::replicas::Replicas;
 
+use super::classroom::lesson::Stage;
 use super::clock::Playing;
 use super::session::OnReady;
 use super::worlds::keep_first;
@@ -16,6 +17,12 @@ pub(crate) enum ExerciseMsg {
     Hint,
     /// Go back to where it begins.
     Back,
+    /// The solution was unfolded.
+    SawSolution,
+    /// Hand in: copy the answer's link.
+    CopyAnswer,
+    /// Hand in: save the answer as a file.
+    SaveAnswer,
 }
 
 /// What the exercise remembers beside the run.
@@ -23,6 +30,9 @@ pub(crate) enum ExerciseMsg {
 pub(crate) struct Exercise {
     /// How many hints are shown.
     pub(crate) hints: usize,
+    pub(crate) saw_solution: bool,
+    /// The link that was handed in, or why there is none, until the run changes.
+    pub(crate) answer: Option<Result<String, Text>>,
     /// Whether time stops as soon as it is solved.
     pub(super) is_awaited: bool,
 }
@@ -37,17 +47,24 @@ pub(crate) fn turn_start(run: &Run) -> Option<Millis> {
 
 impl Model {
     pub(super) fn exercise(&mut self, msg: ExerciseMsg) -> Update {
-        match msg {
+        let effects = match msg {
             ExerciseMsg::Hint => {
                 self.exercise.hints += 1;
-                Update::redraw()
+                vec![self.kept_help()]
             }
+            ExerciseMsg::SawSolution => {
+                self.exercise.saw_solution = true;
+                vec![self.kept_help()]
+            }
+            ExerciseMsg::CopyAnswer => self.copy_answer(),
+            ExerciseMsg::SaveAnswer => vec![self.save_answer()],
             ExerciseMsg::Back => {
                 self.playback.clock.playing = Playing::Paused;
                 (self.console.target, self.selected) = (None, None);
-                self.go_on_from_turn(Vec::new())
+                self.go_on_from_turn(Vec::new()).effects
             }
-        }
+        };
+        Update { redraw: true, effects }
     }
 
     /// Whether the exercise has begun, and the first world is of the release that needs a repair.
@@ -55,12 +72,25 @@ impl Model {
         let run = self.runs.on_screen().run();
         let is_faulty = run.record().worlds[0].0 == Some(run.scenario().releases[0]);
         let is_begun = turn_start(run).is_some_and(|start| start <= self.shown_at());
-        run.scenario().exercise.is_some() && is_faulty && is_begun && self.mode != Mode::Embed
+        run.scenario().exercise.is_some() && is_faulty && is_begun && self.offers_exercise()
+    }
+
+    /// An embedded cluster has no exercise, and a lesson has its own only after its steps.
+    fn offers_exercise(&self) -> bool {
+        match self.stage() {
+            Some(stage) => stage == Stage::Task,
+            None => self.mode != Mode::Embed,
+        }
+    }
+
+    /// Whether the goals are met, and only have to keep holding.
+    pub(crate) fn is_holding(&self) -> bool {
+        self.attempt().is_some_and(|attempt| attempt.is_met() && !attempt.is_solved())
     }
 
     /// Whether the exercise has begun, or the run is being replayed to where it begins.
     pub(crate) fn shows_exercise(&self) -> bool {
-        if self.mode == Mode::Embed {
+        if !self.offers_exercise() {
             return false;
         }
         if self.is_in_exercise() {

@@ -92,7 +92,7 @@ impl Model {
     }
 
     fn awaited(&self) -> Vec<Awaited> {
-        let worlds = self.run().worlds().iter().filter(|_| self.is_live());
+        let worlds = self.run().worlds().iter().filter(|_| self.is_live() && !self.is_concealed());
         let judged = worlds.zip(&self.frame.worlds).zip(&self.guide.verdicts);
         judged.flat_map(|((it, view), verdict)| Awaited::all(&it.cluster, view, verdict)).collect()
     }
@@ -130,7 +130,7 @@ impl Model {
         let views = Vec::from_iter(&self.frame.worlds);
         let mut bar = Bar::of(&views, self.allowed, false, self.lang);
         // A story has its own next step, and a suggestion would give away an exercise.
-        if self.has_course() || self.run().scenario().exercise.is_some() {
+        if self.has_course() || self.run().scenario().exercise.is_some() || self.is_in_course() {
             return bar;
         }
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());

@@ -25,7 +25,7 @@ pub(crate) fn key_msg(stroke: &Keystroke, mode: Mode, shortcuts: bool) -> Option
         };
     }
     // In a small or zoomed window, the playground scrolls.
-    let scrolls = mode == Mode::Playground && !stroke.is_full_screen;
+    let scrolls = matches!(mode, Mode::Playground | Mode::Course) && !stroke.is_full_screen;
     match key {
         "PageUp" | "PageDown" if mode == Mode::Embed => Some(ScreenMsg::Leave.into()),
         "n" | "b" | "h" | "/" if mode == Mode::Embed => None,

@@ -133,6 +133,15 @@ impl Model {
         }
     }
 
+    /// Answers a request that the page does not pass on, with the text of a key.
+    pub(super) fn refuse_line(&mut self, request: &Request, key: &'static str) -> Update {
+        let answer = (EntryKind::Refused, self.lang.text(key).to_owned());
+        self.console.begin_answer();
+        self.console
+            .answer(Entry { world: None, ..Entry::answered(0, &request.to_string(), answer) });
+        Update::redraw()
+    }
+
     /// Carries out what was typed or pasted, one command or several, and keeps each among the
     /// console's older lines.
     pub(super) fn choose_lines(&mut self, text: &str) -> Update {

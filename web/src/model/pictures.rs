@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use figure::story::focus_of;
 use scenario::Run;
 use sim::Millis;
 use view::picture::{Detail, Dot, Focus, Picture, Size, Traffic, compose};
@@ -65,12 +66,16 @@ impl Model {
 
     fn picture_focus(&self) -> Focus {
         let has_selection = self.mode == Mode::Lab || self.overlays.menu.is_some();
+        let stores = self.world(0).matrix.lanes.iter().map(|lane| lane.store);
+        let look = self.lesson_look();
+        let meant = look.map(|look| focus_of(&look.subject, look.stores.clone(), stores));
+        let meant = meant.unwrap_or_default();
         Focus {
             open: self.screen.open,
-            selected: self.hovered.or(self.selected).filter(|_| has_selection),
+            selected: self.hovered.or(self.selected).filter(|_| has_selection).or(meant.selected),
             only: self.graph.only.clone().filter(|_| self.mode == Mode::Lab),
             wanted: self.wanted(0),
-            ..Focus::default()
+            ..meant
         }
     }
 

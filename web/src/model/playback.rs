@@ -75,6 +75,9 @@ impl Model {
             self.playback.goal = self.run().now();
             return Update::nothing();
         }
+        if self.playback.cursor.is_none() && self.is_between_steps() {
+            return self.pause();
+        }
         self.guide.pace.pass(ms.min(LONGEST_FRAME_MS), self.run().now());
         if let Some(update) = self.continue_action() {
             self.playback.goal = self.run().now();
@@ -88,6 +91,10 @@ impl Model {
         let run = self.run();
         let end = run.scenario().end;
         match self.playback.clock.playing {
+            Playing::Step if run.is_idle() && self.is_holding() => {
+                self.play_freely();
+                Update::nothing()
+            }
             Playing::Step if run.is_idle() => self.pause(),
             Playing::Freely if self.is_unattended() => {
                 self.guide.pace.is_resting = true;
@@ -177,6 +184,7 @@ impl Model {
     /// Does a slice of the frame's work. Returns whether there is more.
     pub(crate) fn work(&mut self) -> bool {
         if self.runs.shown.is_replaying() {
+            self.echo_steps();
             return self.replay();
         }
         if self.is_replaying_history() {
@@ -184,12 +192,17 @@ impl Model {
         }
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.
-        let is_pending = self.guide.acting.is_pending();
+        // A lesson's step ends at such a moment, too.
+        let is_pending = self.guide.acting.is_pending() || self.is_in_step();
         let playing = if is_pending { Playing::Step } else { self.playback.clock.playing };
         let more = match self.follows_events() && !self.is_large() {
             true => self.work_to_highlight(playing),
             false => self.runs.shown.work(self.playback.goal, playing),
         };
+        if self.echo_steps() || self.is_between_steps() {
+            self.playback.goal = self.run().now();
+            return self.work_on_advice();
+        }
         if before < self.runs.shown.noticed() {
             self.playback.clock.notice();
         }
@@ -201,6 +214,14 @@ impl Model {
 
     /// Ends a frame: shows what came of it. What was not done in time is not owed.
     pub(crate) fn end_frame(&mut self) -> Update {
+        let mut update = self.show_frame();
+        let effects = self.follow_lesson();
+        update.redraw |= !effects.is_empty();
+        update.effects.extend(effects);
+        update
+    }
+
+    fn show_frame(&mut self) -> Update {
         self.playback.goal = self.run().now();
         if self.runs.shown.is_replaying() {
             self.playback.was_replaying = true;
@@ -219,9 +240,12 @@ impl Model {
         {
             return self.pause();
         }
-        let is_playing = self.playback.clock.playing == Playing::Freely;
-        if is_playing && self.exercise.is_awaited && self.is_solved() && self.has_leaders() {
-            return self.pause();
+        let is_free = self.playback.clock.playing == Playing::Freely || self.run().is_idle();
+        if is_free && self.exercise.is_awaited && self.is_solved() && self.has_leaders() {
+            self.exercise.is_awaited = false;
+            let mut update = self.pause();
+            update.effects.extend(self.note_solved());
+            return update;
         }
         let is_ready = std::mem::take(&mut self.playback.was_replaying);
         let is_due = self.playback.clock.is_playing() && KEEP_EVERY_MS <= self.runs.unkept_ms;
@@ -252,7 +276,7 @@ impl Model {
             return self.pause();
         }
         // Before its first step an incident is a healthy cluster, in which nothing happens.
-        if self.run().record().inputs.is_empty() && self.has_course() {
+        if self.run().record().inputs.is_empty() && self.has_course() && !self.is_in_course() {
             return self.step(None);
         }
         self.play_freely();
@@ -293,7 +317,10 @@ impl Model {
         self.look();
         // A step forth from the newest moment has let time pass.
         let has_passed = now < self.run().now();
-        let effects = if has_passed { vec![self.kept()] } else { Vec::new() };
+        let mut effects = if has_passed { vec![self.kept()] } else { Vec::new() };
+        if has_passed && self.is_solved() {
+            effects.extend(self.note_solved());
+        }
         Update { redraw: true, effects }
     }
 
@@ -304,6 +331,7 @@ impl Model {
             (Some(moment), _) => moment,
             (None, Way::Back) => shown,
             (None, Way::Forth) if shown < now || self.runs.shown.is_replaying() => now,
+            (None, Way::Forth) if self.is_between_steps() || self.is_in_step() => now,
             (None, Way::Forth) => {
                 self.let_pass(unit);
                 self.report_limit();
@@ -383,12 +411,13 @@ impl Model {
         let steps = &self.run().scenario().steps;
         if let Some(beside) = step.filter(|step| steps.get(*step).is_some_and(|s| s.optional)) {
             let input = RunInput::StartStep(beside);
-            let has_course = self.has_course();
+            let has_course = self.has_course() || self.run().scenario().exercise.is_some();
             if turn_start(self.run()).is_none() {
                 return Update::nothing();
             }
             self.playback.clock.playing = Playing::Step;
             self.playback.clock.notice();
+            self.exercise.is_awaited = true;
             return match has_course {
                 true => self.go_on_from_turn(vec![input]),
                 false => self.perform(input),

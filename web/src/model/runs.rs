@@ -136,6 +136,11 @@ impl Runs {
         self.saved.iter().find(|run| run.number == number)
     }
 
+    /// The number of the wanted run that was on the screen last.
+    pub(super) fn last_saved(&self, is_wanted: impl Fn(&SavedRun) -> bool) -> Option<u32> {
+        self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
+    }
+
     /// The newest views of a run, if they are known.
     pub(crate) fn end(&self, number: u32) -> Option<&Rc<Frame>> {
         match number == self.shown.number {
@@ -312,6 +317,7 @@ impl Model {
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
         self.guide.forget_run();
+        self.exercise.answer = None;
         self.playback.cursor = None;
         self.playback.goal = self.run().now();
         self.playback.unseen_ms = 0.0;

@@ -1,6 +1,8 @@
 //! What the screen shows: its mode, which clusters, and the open Region.
 
+use figure::header::Section;
 use scenario::library::PLAYGROUND;
+use scenario::story::InputMode;
 use sim::{Millis, RegionId};
 use view::EntityRef;
 use view::guide::{Kind, Verdict};
@@ -22,6 +24,8 @@ pub(crate) enum Mode {
     /// The playground with its instruments open.
     #[default]
     Lab,
+    /// A page of the course.
+    Course,
     /// A frame in another page, without header or storage.
     Embed,
 }
@@ -31,6 +35,7 @@ impl Mode {
     pub(crate) fn from_name(name: &str) -> Mode {
         match name {
             "playground" => Mode::Playground,
+            "course" => Mode::Course,
             "embed" => Mode::Embed,
             _ => Mode::Lab,
         }
@@ -69,6 +74,8 @@ pub(crate) enum ScreenMsg {
     Leave,
     /// Continue an embedded run in a new tab.
     OpenInLab,
+    /// Open the editor of lessons with this run, in a new tab.
+    MakeLesson,
 }
 
 /// The state of the screen.
@@ -140,7 +147,11 @@ impl Model {
             ScreenMsg::Side(side) => self.screen.side = side,
             ScreenMsg::Escape => effects.extend(self.escape()),
             ScreenMsg::Leave => effects.push(Effect::TellParent("back")),
-            ScreenMsg::OpenInLab => effects.extend(self.lab_link().map(Effect::OpenTab)),
+            ScreenMsg::OpenInLab => effects.extend(self.link_to("lab/").map(Effect::OpenTab)),
+            ScreenMsg::MakeLesson => {
+                let editor = format!("{}?page=write", Section::Course.path(self.lang));
+                effects.extend(self.link_to(&editor).map(Effect::OpenTab));
+            }
         }
         Update { redraw: true, effects }
     }
@@ -150,7 +161,7 @@ impl Model {
         let shown = &self.runs.shown;
         let is_fresh = self.is_playground() && !is_begun(&shown.scenario, &shown.record());
         let is_waiting = self.playback.cursor.is_none() && !self.playback.clock.is_playing();
-        let starts = is_waiting && (is_fresh || self.mode == Mode::Embed);
+        let starts = is_waiting && (is_fresh || self.mode == Mode::Embed) && !self.is_in_course();
         let start = starts.then_some(Effect::Then(Msg::Guide(GuideMsg::Start)));
         let click = |name: &str| Effect::Later(ScreenMsg::EarlyClick(name.to_owned()).into());
         let ready = (self.mode == Mode::Embed).then_some(Effect::TellParent("ready"));
@@ -170,11 +181,12 @@ impl Model {
         None
     }
 
-    fn lab_link(&mut self) -> Option<String> {
+    /// The address of a page of the site, with this run.
+    fn link_to(&mut self, page: &str) -> Option<String> {
         self.runs.shown.capture();
         let link = self.saved().share_link(self.run());
         let link = link.map_err(|error| self.share.notice = Some(error.text())).ok()?;
-        Some(format!("{}lab/#{link}", self.screen.root.as_ref()?))
+        Some(format!("{}{page}#{link}", self.screen.root.as_ref()?))
     }
 
     /// Opens the instruments. An embedded cluster has none.
@@ -183,6 +195,12 @@ impl Model {
             self.mode = Mode::Lab;
             self.follow();
         }
+    }
+
+    /// Whether commands can be typed.
+    pub(crate) fn has_console(&self) -> bool {
+        let is_typed = || self.run().scenario().input == InputMode::Commands;
+        self.mode == Mode::Lab || self.on_call().is_some() || self.sitting().is_some() && is_typed()
     }
 
     /// The Region whose Raft logs are shown.

@@ -192,9 +192,7 @@ impl Model {
                 return self.close_if_opened(opened);
             }
             ShareMsg::Chosen(name, text) => {
-                let limit = LARGEST_FILE >> 20;
-                let text =
-                    text.ok_or_else(|| Text::of(|lang| text!(lang, "share-unreadable", limit)));
+                let text = text.ok_or_else(unreadable_file);
                 let opened = text.and_then(|text| self.open_file(&name, &text));
                 return self.close_if_opened(opened);
             }
@@ -227,7 +225,7 @@ impl Model {
     }
 
     /// The page for short addresses. The front page would read them as those of the first release.
-    fn lab_address(&self) -> String {
+    pub(crate) fn lab_address(&self) -> String {
         let page = &self.share.page;
         match self.screen.root.as_ref().zip(page.match_indices('/').nth(2)) {
             Some((root, (path, _))) => format!("{}{root}lab/", &page[..path]),
@@ -349,6 +347,9 @@ impl Model {
 
     /// Opens what the page's address says; if that is wrong, the page stays as it is and says why.
     fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
+        if self.is_in_course() {
+            return self.open_classroom(Address { page, query, fragment });
+        }
         self.share.page = page;
         let is_link = Saved::is_link(&fragment);
         let opened = match is_link {
@@ -410,6 +411,11 @@ pub(crate) fn file_name(saved: &Saved, ending: &str) -> String {
 /// What the parser says is the same in both languages.
 pub(super) fn both(error: &scenario::FileError) -> Text {
     Text::of(|_| error.to_string())
+}
+
+/// Why a chosen file has no text.
+pub(super) fn unreadable_file() -> Text {
+    Text::of(|lang| text!(lang, "share-unreadable", limit = LARGEST_FILE >> 20))
 }
 
 pub(super) fn word(word: &'static str) -> Text {

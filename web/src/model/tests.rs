@@ -348,6 +348,7 @@ fn time_series_are_drawn_while_they_are_open() {
     assert!(drawn.iter().all(|chart| chart.lines.len() == 2 && chart.now.len() == 2));
 }
 
+mod classroom;
 mod compat;
 mod exercise;
 mod gone;

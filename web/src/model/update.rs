@@ -33,6 +33,9 @@ impl Model {
         if !matches!(msg, Msg::Frame(_)) {
             self.playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
         }
+        if let Some(update) = self.redirect(&msg) {
+            return update;
+        }
         match msg {
             Msg::Frame(ms) => self.begin_frame(ms),
             Msg::TogglePlay => self.toggle_play(),
@@ -87,6 +90,7 @@ impl Model {
             Msg::Address(msg) => self.use_address(msg),
             Msg::Share(msg) => self.use_share(msg),
             Msg::Saving(msg) => self.use_saving(msg),
+            Msg::Classroom(msg) => self.use_classroom(msg),
             Msg::CloseNotice => {
                 self.notice = None;
                 Update::redraw()

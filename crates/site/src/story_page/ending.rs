@@ -1,4 +1,4 @@
-//! The ending of a story: its causes, its cures and its exercise.
+//! The ending of a story: its causes, its exercise and its cures.
 
 use figure::{Cure, Story, moment, terms};
 use scenario::story::Health;
@@ -14,7 +14,6 @@ const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 /// Why it came to this, and what helps.
 pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
     let lang = place.lang;
-    let faulty = figure::release(story.releases[0], lang);
     let is_early = story.task.as_ref().is_some_and(|task| task.is_early);
     html! {
         <>
@@ -39,17 +38,6 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
                     </ol>
                 </section>
             }
-            if !story.cures.is_empty() {
-                <section id="cures">
-                    <h2>
-                        { match is_early {
-                            true => text!(lang, "site-prevention", release = faulty),
-                            false => text!(lang, "site-cures", release = faulty),
-                        } }
-                    </h2>
-                    <ol>{ for story.cures.iter().map(|one| cure(one, place)) }</ol>
-                </section>
-            }
             if let Some(task) = story.task.as_ref().filter(|_| !place.is_embedded) {
                 <section class="exercise" id="exercise">
                     <h2>{ lang.text("site-exercise") }</h2>
@@ -64,7 +52,33 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
                     </p>
                 </section>
             }
+            if !story.cures.is_empty() { { cures(story, is_early, place) } }
         </>
+    }
+}
+
+/// The cures solve the exercise, so a page that has one shows them only on request.
+fn cures(story: &Story, is_early: bool, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let release = figure::release(story.releases[0], lang);
+    let list = html! { <ol>{ for story.cures.iter().map(|one| cure(one, place)) }</ol> };
+    html! {
+        <section id="cures">
+            <h2>
+                { match is_early {
+                    true => text!(lang, "site-prevention", release),
+                    false => text!(lang, "site-cures", release),
+                } }
+            </h2>
+            if story.task.is_some() && !place.is_embedded {
+                <details class="solutions">
+                    <summary>{ lang.text("steps-solutions") }</summary>
+                    { list }
+                </details>
+            } else {
+                { list }
+            }
+        </section>
     }
 }
 

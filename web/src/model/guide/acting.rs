@@ -109,6 +109,9 @@ impl Model {
         only: Option<usize>,
         place: Place,
     ) -> Update {
+        if let Some(update) = self.intercept(&Vec::from_iter(&requests), Some(&place)) {
+            return update;
+        }
         if self.guide.acting.is_pending() && self.is_live() {
             let note = Note::plain(self.lang.text("bar-busy"));
             return self.show_note(text!(self.lang, "guide-refused"), note, place);

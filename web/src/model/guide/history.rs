@@ -17,6 +17,8 @@ pub(crate) struct Taken {
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
     pub(super) is_step: bool,
+    /// Whether it is a step that has one of its lines for a title.
+    pub(crate) is_untitled: bool,
 }
 
 /// The actions of the run on the screen, oldest first.
@@ -54,7 +56,9 @@ fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
     let scenario = session.run().scenario();
     if let Some(step) = issued[0].origin.step() {
         let label = scenario.steps[step].title.get(lang).to_owned();
-        let taken = Taken { at: issued[0].at, label, lines, is_step: true };
+        let is_untitled =
+            scenario.steps[step].lines.iter().any(|it| it.request.to_string() == label);
+        let taken = Taken { at: issued[0].at, label, lines, is_step: true, is_untitled };
         return scenario.warm_up().is_none().then_some(taken);
     }
     let at = done.clone().next()?.at;
@@ -63,7 +67,7 @@ fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
         Request::Query(_) | Request::Wait(_) => None,
     }));
     let label = action_label(&commands, &session.timeline().seek(at)?.worlds[0], lang)?;
-    Some(Taken { at, label, lines, is_step: false })
+    Some(Taken { at, label, lines, is_step: false, is_untitled: false })
 }
 
 fn is_joined((at, before): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {

@@ -20,6 +20,12 @@ const ROUTINE_SPEED: f64 = 16.0;
 const ROUTINE_AFTER_MS: f64 = 5_000.0;
 /// The speed of Skip when the end of the wait is not known, and must not be overrun by much.
 const SKIP_SPEED: f64 = 120.0;
+/// A lesson's step doubles its speed whenever it has shown nothing new for this long.
+const DOUBLING_MS: f64 = 1_500.0;
+/// The speed of a step that is skipped, and the highest of any other.
+const HURRIED_SPEED: f64 = 4_000.0;
+/// The speed while an exercise's goals only have to keep holding.
+const HOLD_SPEED: f64 = 40.0;
 /// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
 const WRITE_SPEED: f64 = 0.0008;
 const WRITE_MS: u64 = 6;
@@ -153,6 +159,10 @@ impl Model {
     /// How many simulated milliseconds pass in a frame.
     pub(crate) fn time_of_frame(&mut self, ms: f64) -> u64 {
         let (pace, now) = (&self.guide.pace, self.run().now());
+        let is_stepping = self.is_in_step() && self.is_live();
+        if is_stepping && self.sitting().is_some_and(|sitting| sitting.is_hurried) {
+            return self.playback.clock.pass_at(ms, HURRIED_SPEED);
+        }
         if let Some(end) = pace.skip_to.filter(|_| self.is_live()) {
             return match pace.awaited.and_then(Awaited::due) {
                 Some(_) => end.since(now),
@@ -172,10 +182,14 @@ impl Model {
             0.0
         } else if pace.is_slowed(now) {
             WRITE_SPEED
+        } else if is_learner && self.is_holding() {
+            HOLD_SPEED
         } else if is_learner || !is_working {
             1.0
         } else if self.watched_election().is_some() {
             ELECTION_SPEED
+        } else if is_stepping {
+            (WORK_SPEED * (pace.idle_ms / DOUBLING_MS).exp2()).min(HURRIED_SPEED)
         } else if pace.idle_ms < ROUTINE_AFTER_MS {
             WORK_SPEED
         } else {
@@ -198,7 +212,8 @@ impl Model {
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
-        if self.guide.pace.skip_to.is_some() {
+        let is_hurried = self.sitting().is_some_and(|sitting| sitting.is_hurried);
+        if self.guide.pace.skip_to.is_some() || is_hurried || self.is_concealed() {
             return self.runs.shown.work(goal, playing);
         }
         let (now, worlds) = (self.run().now(), self.run().worlds());

@@ -1,0 +1,70 @@
+// Packs the app and a lesson into one HTML file that fetches nothing. `unpack-lab.js` opens it.
+
+const root = new URL("..", import.meta.url);
+const REFERENCE = /"(?:\.|\.\.\/assets)\/([\w-]+\.[0-9a-f]{12}\.\w+)"/g;
+const POLICY =
+  "default-src 'none'; script-src data: 'wasm-unsafe-eval'; style-src data:; img-src data: blob:; " +
+  "connect-src data:; worker-src data:; base-uri 'none'; form-action 'none'";
+
+/** @type {(address: URL) => Promise<Blob>} */
+const download = async (address) => {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address}: ${response.status}`);
+  return response.blob();
+};
+
+/** @type {(content: Blob) => Promise<string>} */
+const base64 = (content) =>
+  new Promise((resolve) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).split(",").at(-1) ?? "");
+    reader.readAsDataURL(content);
+  });
+
+/** @type {(content: Blob) => Promise<string>} */
+const pack = async (content) =>
+  base64(await new Response(content.stream().pipeThrough(new CompressionStream("deflate"))).blob());
+
+/**
+ * Packs the files that a page or script refers to, each after those that it needs.
+ * @param {string} text
+ * @param {Map<string, string>} files The packed files by their paths.
+ * @returns {Promise<void>}
+ */
+const packReferences = async (text, files) => {
+  for (const [, name] of text.matchAll(REFERENCE)) {
+    const path = `assets/${name}`;
+    if (files.has(path)) continue;
+    const content = await download(new URL(path, root));
+    if (name.endsWith(".js")) await packReferences(await content.text(), files);
+    files.set(path, await pack(content));
+  }
+};
+
+/**
+ * @param {string} run The lesson as a link, from `v2.` on.
+ * @param {string} title
+ * @returns {Promise<string>} The HTML file.
+ */
+const packLesson = async (run, title) => {
+  const lab = await (await download(new URL("lab/index.html", root))).text();
+  // The slots hold the poster and the dialogs, which need the site.
+  const app = lab.replace(/<!--(\w+)-->.*?<!--\/\1-->/gs, "").replace('data-mode="lab"', 'data-mode="course"');
+  /** @type {Map<string, string>} */
+  const files = new Map();
+  await packReferences(app, files);
+  files.set("lab/index.html", await pack(new Blob([app])));
+  const unpack = await base64(await download(new URL("./unpack-lab.js", import.meta.url)));
+
+  // The DOM escapes the author's title.
+  const page = document.implementation.createHTMLDocument(title);
+  page.documentElement.dataset.run = run;
+  page.head.insertAdjacentHTML("afterbegin", `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${POLICY}">`);
+  page.body.innerHTML =
+    `<script type="text/plain" id="packed-lab">${JSON.stringify([...files])}</script>` +
+    `<script src="data:text/javascript;base64,${unpack}"></script>`;
+  return `<!doctype html>\n${page.documentElement.outerHTML}\n`;
+};
+
+// The app calls it.
+Object.assign(window, { packLesson });

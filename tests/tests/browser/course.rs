@@ -1,0 +1,179 @@
+//! The course as a learner and a trainer use it. Its logic is tested natively, in `web`.
+
+use anyhow::{Context, Result, ensure};
+use course::{HandIn, Lesson};
+use scenario::{Run, Saved, Target};
+use serde_json::json;
+use tests::browser::Browser;
+use tests::keys::{ENTER, TAB};
+use tests::page::{ensure_no_errors, enter, part, text_of, wait_for_text};
+
+use crate::access::Axe;
+
+/// Presses Tab until an element has the focus, and then Enter.
+fn press(browser: &Browser, selector: &str) -> Result<()> {
+    browser.find(selector)?;
+    for _ in 0..40 {
+        let script = "return document.activeElement.matches(arguments[0])";
+        if browser.execute(script, &[json!(selector)])? == true {
+            return browser.press(ENTER);
+        }
+        browser.press(TAB)?;
+    }
+    anyhow::bail!("Tab does not lead to {selector}")
+}
+
+fn id(name: &str) -> String {
+    format!("[data-testid={name}]")
+}
+
+fn link(browser: &Browser) -> Result<String> {
+    Ok(serde_json::from_value(browser.test_id("course-link")?.property("value")?)?)
+}
+
+/// Takes the steps of the open lesson with `select`, which presses an element.
+fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<usize> {
+    let mut predictions = 0;
+    let stage = "const { stage } = document.querySelector('[data-stage]')?.dataset ?? {};
+        if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]').click();
+        return ['before', 'after', 'task'].includes(stage) ? stage : '';";
+    loop {
+        let mut name = json!("");
+        browser.wait_until("a stage that waits for the learner", || {
+            browser.settle()?;
+            name = browser.execute(stage, &[])?;
+            Ok(name != "")
+        })?;
+        if name == "task" {
+            return Ok(predictions);
+        }
+        if name == "before" && 0 < browser.count(".choice")? {
+            select(&id("choice-0"))?;
+            predictions += 1;
+        }
+        select("#act button")?;
+    }
+}
+
+#[test]
+fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
+    let (browser, axe) = (Browser::blank("course")?, Axe::load()?);
+    let scenario = Lesson::built_in("majority").context("no lesson")?.scenario(0)?;
+    let solution = scenario.steps[scenario.solution().context("no solution")?].lines[0].clone();
+    let solution = solution.request.to_string();
+    let store = solution.strip_prefix("start store ").context("it starts no store")?;
+    let switch = part(0, &format!("switch:{store}"));
+    let solve = || {
+        browser.wait_until("the solved task", || {
+            browser.execute("document.querySelector('[data-testid=skip]')?.click()", &[])?;
+            Ok(text_of(&browser, &id("exercise-outcome"))?.contains("Solved with 1 command"))
+        })
+    };
+
+    browser.visit("../course/")?;
+    press(&browser, "a[href='?lesson=majority']")?;
+    ensure!(0 < take_steps(&browser, |selector| press(&browser, selector))?, "no prediction");
+    browser.test_id("exercise-outcome")?;
+    ensure!(!browser.test_id("lesson")?.text()?.contains(&solution), "the solution is shown");
+    press(&browser, &id("exercise-hint"))?;
+    browser.find(".hints li")?;
+    axe.look(&browser, "task")?;
+    browser.focus(&switch)?;
+    browser.press(ENTER)?;
+    solve()?;
+    press(&browser, &id("next-lesson"))?;
+    wait_for_text(&browser, ".kicker", "lesson 3")?;
+
+    browser.resize(390, 844)?;
+    browser.visit("../zh/course/")?;
+    browser.wait_for_count(".overview .done", 1)?;
+    axe.look(&browser, "overview")?;
+    browser.visit("../course/?lesson=majority")?;
+    browser.tap(&id("restart-lesson"))?;
+    browser.find("[data-stage=before]")?;
+    axe.look(&browser, "step")?;
+    take_steps(&browser, |selector| browser.tap(selector))?;
+    browser.test_id("exercise-outcome")?;
+    browser.tap(&switch)?;
+    solve()?;
+    let fits = "return document.documentElement.scrollWidth <= 390";
+    ensure!(browser.execute(fits, &[])? == true, "the page is wider than the phone");
+
+    browser.visit("../course/?drill=1")?;
+    browser.test_id("alarm")?;
+    ensure!(browser.count(".picture, .verdict, .time-labels")? == 0, "the drill shows its cluster");
+    axe.look(&browser, "drill")?;
+    browser.tap(&id("finish-drill"))?;
+    browser.test_id("debrief")?;
+    browser.find("svg.picture")?;
+    axe.look(&browser, "debrief")?;
+    ensure_no_errors(&browser)
+}
+
+/// A learner's answer: the lesson's solution, typed, or without its last command.
+fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<String> {
+    let scenario = lesson.for_learner(name)?;
+    let lines = &scenario.steps[scenario.solution().context("no solution")?].lines;
+    let mut run = Run::at_task(scenario.clone());
+    for line in &lines[..if is_whole { lines.len() } else { 1 }] {
+        run.issue(line.request.clone(), Target::All);
+        run.finish_script();
+    }
+    run.settle_attempt(0);
+    let saved = Saved { scenario, record: run.record().clone(), looked_at: None };
+    let hand_in = HandIn { learner: name.to_owned(), ..HandIn::default() };
+    let link = course::answer_link(&saved, &hand_in).map_err(|why| anyhow::anyhow!(why.en))?;
+    Ok(format!("https://example.org/lab/#{link}"))
+}
+
+#[test]
+fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()> {
+    const TITLE: &str = "Replace a store <img src=x>";
+    let (browser, axe) = (Browser::blank("trainer")?, Axe::load()?);
+    browser.visit("?incident=own-cluster&a=8.5.8")?;
+    browser.find("[data-testid=live] svg.picture")?;
+    browser.type_all("speed", "7")?;
+    for line in ["add store 9 tikv", "pd-ctl store delete 3", "wait until store 3 is Tombstone"] {
+        enter(&browser, line)?;
+    }
+    browser.find("[data-testid=play][aria-label=Play]")?;
+    browser.test_id("open-share")?.click()?;
+    browser.execute("window.open = (address) => location.assign(address)", &[])?;
+    browser.test_id("make-lesson")?.click()?;
+
+    browser.type_all("draft-title", TITLE)?;
+    browser.type_all("draft-task", "Retire store 3")?;
+    let goal = "[data-testid=goals] input[value='store 3 is Tombstone']";
+    if browser.find(goal)?.property("checked")? == false {
+        browser.find(goal)?.click()?;
+    }
+    browser.within("#preview", || wait_for_text(&browser, ".lesson h1", TITLE))?;
+    browser.test_id("check-lesson")?.click()?;
+    wait_for_text(&browser, &id("editor-status"), "its solution passes")?;
+    axe.look(&browser, "editor")?;
+    browser.test_id("to-class")?.click()?;
+    browser.test_id("answers")?;
+    let (class, page) = (link(&browser)?, browser.execute("return location.href", &[])?);
+
+    browser.go(&class)?;
+    browser.test_id("learner")?.send_keys(&format!("=Li Ming{ENTER}"))?;
+    browser.test_id("exercise-outcome")?;
+    browser.find(".to-try:has(.hand-in) summary")?.click()?;
+    browser.test_id("exercise-link")?.click()?;
+    let mut chat = format!("[10:01] lm: not done {}\n", link(&browser)?);
+    let lesson = Lesson::from_link(&class).map_err(|why| anyhow::anyhow!(why.en))?;
+    for number in 2..20 {
+        let link = answer(&lesson, &format!("Learner {number}"), number != 2)?;
+        chat += &format!("[10:{number:02}] user{number}: {link}\n");
+    }
+    chat += &format!("[10:20] late: {}\n", &answer(&lesson, "Late", true)?[..90]);
+
+    browser.go(page.as_str().context("no address")?)?;
+    browser.type_all("answers", &chat)?;
+    browser.test_id("check-answers")?.click()?;
+    wait_for_text(&browser, &id("class-status"), "17 of 20 solved")?;
+    ensure!(text_of(&browser, "tbody tr")?.contains("=Li Ming"), "the first row has no name");
+    ensure!(browser.count("tbody a")? == 19 && browser.count("main img")? == 0);
+    axe.look(&browser, "class")?;
+    ensure_no_errors(&browser)
+}

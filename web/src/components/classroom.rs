@@ -1,0 +1,107 @@
+//! The pages of the course, and the parts that several of them have.
+
+mod drill;
+mod editor;
+mod editor_form;
+mod lesson;
+mod overview;
+mod trainer;
+
+use text::text;
+use yew::{Callback, Event, Html, html};
+
+use super::sends;
+use crate::effects::share as files;
+use crate::model::classroom::Page;
+use crate::model::{ClassroomMsg, Mode, Model, Msg};
+pub(super) use drill::terminal;
+pub(super) use lesson::next_lesson;
+
+/// The page's content, or the panel beside its cluster.
+pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
+    match &model.classroom.page {
+        None => Html::default(),
+        Some(Page::Overview) => overview::overview(model, send),
+        Some(Page::Name) => overview::name(model, send),
+        Some(Page::Lesson(sitting)) => lesson::panel(model, sitting, send),
+        Some(Page::Drill(on_call)) => drill::panel(model, on_call, send),
+        Some(Page::Trainer(trainer)) => trainer::page(model, trainer, send),
+        Some(Page::Editor(editor)) => editor::page(model, editor, send),
+    }
+}
+
+/// Whether the page can link to the others. A frame and a single file hold one lesson.
+fn has_site(model: &Model) -> bool {
+    model.screen.root.is_some() && model.mode != Mode::Embed
+}
+
+/// The link to the overview.
+fn all_lessons(model: &Model) -> Html {
+    html! {
+        if has_site(model) {
+            <a class="screen-link" href="index.html">{ model.lang.text("overview-all") }</a>
+        }
+    }
+}
+
+/// The learner's name, and the button that changes it.
+fn learner(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, name) = (model.lang, &model.classroom.progress.learner);
+    html! {
+        if !name.is_empty() {
+            <p class="learner">
+                <span>{ text!(lang, "name-shown", name) }</span>
+                <button type="button" class="screen-link" data-testid="change-name"
+                    onclick={sends(send, ClassroomMsg::AskName.into())}>
+                    { lang.text("name-change") }
+                </button>
+            </p>
+        }
+    }
+}
+
+/// Why an address or a file was not opened, or the progress is not stored.
+fn problem(model: &Model) -> Html {
+    html! {
+        if let Some(why) = &model.classroom.problem {
+            <p class="problem" role="alert" data-testid="course-problem">{ why.get(model.lang) }</p>
+        }
+    }
+}
+
+/// A link in a field, where it is selected if the browser refuses to copy it.
+pub(super) fn link_field(model: &Model, link: &str, label: &'static str) -> Html {
+    let lang = model.lang;
+    let status = model.share.copied.map(|is_copied| match is_copied {
+        true => lang.text("handin-copied"),
+        false => lang.text("share-not-copied"),
+    });
+    html! {
+        <>
+            // The Share dialog has the same ID while it is open.
+            <input id={(!model.share.is_open).then_some("share-link")} class="link-field"
+                type="text" readonly=true value={link.to_owned()} aria-label={lang.text(label)}
+                data-testid="course-link" />
+            <p class="mute" role="status">{ status.unwrap_or_default() }</p>
+        </>
+    }
+}
+
+/// A button that opens files. `chosen` gets the name and the text of each.
+fn file_button(
+    label: &'static str,
+    id: &'static str,
+    multiple: bool,
+    chosen: Callback<(String, Option<String>)>,
+) -> Html {
+    let onchange = move |event: Event| {
+        let chosen = chosen.clone();
+        files::read_files(&event, move |name, text| chosen.emit((name, text)));
+    };
+    html! {
+        <label class="file-button">
+            { label }
+            <input type="file" accept=".scn,.txt,text/plain" {multiple} {onchange} data-testid={id} />
+        </label>
+    }
+}

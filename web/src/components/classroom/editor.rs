@@ -1,0 +1,173 @@
+//! The author's page: the form or the text, its problems and its results, beside the preview.
+
+use text::{Lang, text};
+use yew::{Callback, Html, InputEvent, classes, html};
+
+use super::editor_form::form;
+use super::{all_lessons, file_button, link_field};
+use crate::components::sends;
+use crate::effects::share as files;
+use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed};
+use crate::model::{ClassroomMsg, Model, Msg};
+
+/// The page.
+pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
+    let (lang, problems) = (model.lang, editor.problems(model.lang));
+    html! {
+        <main class="course-page editor">
+            <div class="editor-head">
+                <h1 id="course-title" tabindex="-1">{ lang.text("editor-title") }</h1>
+                { tools(model, editor, send) }
+            </div>
+            <div class="editor-body">
+                if let Some(draft) = editor.draft.as_ref().filter(|_| !editor.shows_text) {
+                    { form(model, draft, &editor.offered, send) }
+                } else {
+                    <p class="mute">
+                        { lang.text(if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" }) }
+                    </p>
+                    { source(model, editor, &problems, send) }
+                }
+            </div>
+            <div class="editor-foot">
+                <div role="status" data-testid="editor-status">
+                    { status(model, editor, &problems, send) }
+                </div>
+                if let Ok(parsed) = &editor.parsed {
+                    { results(model, editor, parsed, send) }
+                } else {
+                    <div class="button-row">{ save(model, send) }</div>
+                }
+            </div>
+            <iframe id="preview" title={lang.text("embedding-preview")}></iframe>
+        </main>
+    }
+}
+
+fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let view = |shows_text: bool, key: &'static str| {
+        let is_on = shows_text == editor.shows_text;
+        html! {
+            <button type="button" class={classes!(is_on.then_some("on"))} data-testid={key}
+                aria-pressed={is_on.to_string()}
+                onclick={sends(send, EditorMsg::ShowText(shows_text).into())}>
+                { lang.text(key) }
+            </button>
+        }
+    };
+    let chosen = send.reform(|(_, text)| EditorMsg::Replace(text).into());
+    html! {
+        <div class="button-row">
+            if editor.draft.is_some() {
+                <div class="segments">{ view(false, "editor-form") }{ view(true, "editor-text") }</div>
+            }
+            { file_button(lang.text("editor-open"), "open-lesson", false, chosen) }
+            if !editor.before.is_empty() {
+                <button type="button" class="screen-link" data-testid="restore-draft"
+                    onclick={sends(send, EditorMsg::Replace(Some(editor.before.clone())).into())}>
+                    { lang.text("editor-restore") }
+                </button>
+            }
+            { all_lessons(model) }
+        </div>
+    }
+}
+
+/// The field lies over an invisible copy of its text, which numbers and marks the lines.
+fn source(
+    model: &Model,
+    editor: &Editor,
+    problems: &[(usize, String)],
+    send: &Callback<Msg>,
+) -> Html {
+    let oninput = send.reform(|event: InputEvent| EditorMsg::Input(files::text_of(&event)).into());
+    let lines = editor.text.split('\n').zip(1..).map(|(line, number)| {
+        let is_wrong = problems.iter().any(|(at, _)| *at == number);
+        html! { <div class={classes!(is_wrong.then_some("bad"))}>{ line }</div> }
+    });
+    html! {
+        <div class="source-box">
+            <div class="source-lines" aria-hidden="true">{ for lines }</div>
+            <textarea id="source" spellcheck="false" autocapitalize="off" value={editor.text.clone()}
+                {oninput} aria-label={model.lang.text("editor-text")} data-testid="source"
+                aria-invalid={editor.parsed.is_err().to_string()} />
+        </div>
+    }
+}
+
+fn status(
+    model: &Model,
+    editor: &Editor,
+    problems: &[(usize, String)],
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    html! {
+        <>
+            { for editor.problem.iter().map(|why| html! { <p class="problem">{ why.get(lang) }</p> }) }
+            { for problems.iter().map(|(line, why)| html! {
+                <button type="button" class="problem" data-testid="line-problem"
+                    onclick={sends(send, EditorMsg::GoToLine(*line).into())}>
+                    { text!(lang, "editor-at-line", line, why) }
+                </button>
+            }) }
+            { match &editor.checked {
+                Checked::Running => html! { <p>{ lang.text("editor-checking") }</p> },
+                Checked::Found(findings) if findings.is_empty() => {
+                    html! { <p class="met">{ lang.text("editor-checked") }</p> }
+                }
+                Checked::No | Checked::Found(_) => Html::default(),
+            } }
+        </>
+    }
+}
+
+fn save(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <button type="button" data-testid="save-lesson"
+            onclick={sends(send, EditorMsg::SaveText.into())}>
+            { model.lang.text("editor-save") }
+        </button>
+    }
+}
+
+/// The check, and the lesson as a link, a file, an embed and a single HTML file.
+fn results(model: &Model, editor: &Editor, parsed: &Parsed, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let address = |link: &str| format!("{}#{link}", model.share.page);
+    html! {
+        <>
+            <div class="button-row">
+                <button type="button" class="primary" data-testid="check-lesson"
+                    onclick={sends(send, EditorMsg::BeginCheck.into())}>
+                    { lang.text("editor-check") }
+                </button>
+                { save(model, send) }
+                if let Ok(link) = &parsed.link {
+                    <button type="button" data-testid="copy-lesson-link"
+                        onclick={sends(send, ClassroomMsg::Copy(address(link)).into())}>
+                        { lang.text("share-copy-link") }
+                    </button>
+                    <button type="button" data-testid="save-html"
+                        aria-disabled={editor.is_packing.then_some("true")}
+                        onclick={sends(send, EditorMsg::SaveHtml.into())}>
+                        { lang.text("editor-save-html") }
+                    </button>
+                    // The site's embed dialog reads these attributes.
+                    <button type="button" aria-haspopup="dialog" data-embed="" data-lesson=""
+                        data-run={link.clone()} data-en={parsed.title.get(Lang::En).to_owned()}
+                        data-zh={parsed.title.get(Lang::Zh).to_owned()} data-testid="embed-lesson">
+                        { lang.text("editor-embed") }
+                    </button>
+                    <a class="screen-link" href={format!("?page=trainer#{link}")}
+                        data-testid="to-class">{ lang.text("editor-hand-out") }</a>
+                }
+            </div>
+            { match &parsed.link {
+                Ok(link) => link_field(model, &address(link), "editor-link"),
+                Err(why) => html! { <p class="problem">{ why.get(lang) }</p> },
+            } }
+        </>
+    }
+}

@@ -1,0 +1,343 @@
+//! A lesson in the live picture: each step is read, predicted, played and explained, and then
+//! comes the task. Between steps the clock stands and the cluster accepts only the step's action,
+//! so that the lesson's texts are true of what the learner sees.
+
+use std::collections::BTreeMap;
+
+use course::Lesson;
+use scenario::story::{InputMode, Look, Subject};
+use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
+use sim::Millis;
+use view::guide::{Allowed, written_region};
+
+use super::{ClassroomMsg, Page};
+use crate::model::console::answers;
+use crate::model::menu::{Note, Place};
+use crate::model::session::{OnReady, Session};
+use crate::model::{Effect, Mode, Model, Msg, Update};
+
+/// The ID of the element that holds the current stage, and gets the focus when that changes.
+pub(crate) const STAGE: &str = "stage";
+
+/// A message of a lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LessonMsg {
+    /// Predict this choice.
+    Predict(usize),
+    /// Play the step, finish it quickly, or go on to the next.
+    Continue,
+    /// Go to the task without the remaining steps.
+    ToTask,
+    Restart,
+}
+
+/// The learner's place in a lesson. The numbers are those of steps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    /// A saved run is replayed.
+    Loading,
+    Before(usize),
+    Playing(usize),
+    /// The step's result is shown.
+    After(usize),
+    Task,
+    /// The steps are done, and no task has begun.
+    End,
+}
+
+/// What a lesson remembers beside its run.
+#[derive(Debug, Default)]
+pub(crate) struct Sitting {
+    pub(crate) is_built_in: bool,
+    /// The predicted choice of each step.
+    pub(crate) predictions: BTreeMap<usize, usize>,
+    /// Whether the step that plays is to end as soon as possible.
+    pub(crate) is_hurried: bool,
+    /// The steps before this one need no more attention: their results were read, or are skipped.
+    read: usize,
+    is_at_task: bool,
+    /// Whether the learner has used the lesson. Until then it leaves the focus alone.
+    is_touched: bool,
+    /// The stage at the end of the last frame.
+    stage: Option<Stage>,
+    /// The number of requests whose answers are in the console, once the run is replayed.
+    echoed: Option<usize>,
+}
+
+/// The steps that come before the task, with their numbers.
+pub(crate) fn lesson_steps(scenario: &Scenario) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
+    let steps = scenario.steps[..scenario.exercise_step()].iter().enumerate();
+    steps.filter(|(_, step)| !step.optional)
+}
+
+/// The sentence that follows a step: its `result`, or else what its figure says.
+pub(crate) fn result_of(step: &Step) -> Option<&Text> {
+    let said = step.looks.iter().take(1).map(|look| &look.sentence);
+    [&step.result].into_iter().chain(said).find(|text| **text != Text::default())
+}
+
+/// Whether a step has nothing to read or do before it plays.
+fn is_silent(step: &Step) -> bool {
+    let has_words = step.text != Text::default() || !step.terms.is_empty();
+    !has_words && step.prediction.is_none() && step.act.is_none()
+}
+
+fn beginning(scenario: Scenario) -> Saved {
+    let mut saved = Saved::opening(scenario);
+    saved.record.worlds.truncate(1);
+    if lesson_steps(&saved.scenario).next().is_some() {
+        (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
+    }
+    saved
+}
+
+impl Model {
+    pub(crate) fn sitting(&self) -> Option<&Sitting> {
+        if let Some(Page::Lesson(sitting)) = &self.classroom.page { Some(sitting) } else { None }
+    }
+
+    fn sitting_mut(&mut self) -> Option<&mut Sitting> {
+        if let Some(Page::Lesson(it)) = &mut self.classroom.page { Some(it) } else { None }
+    }
+
+    pub(super) fn open_lesson(
+        &mut self,
+        lesson: &Lesson,
+        is_built_in: bool,
+    ) -> Result<Update, Text> {
+        let scenario = lesson.for_learner(&self.classroom.progress.learner);
+        let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
+        if scenario.input == InputMode::Commands {
+            // The switches stand for the machines. The rest is typed.
+            self.allowed = Allowed::parse("switch,region");
+        } else if self.mode != Mode::Embed {
+            self.allowed = Allowed::default();
+        }
+        // The editor's preview stays at its step while the text changes.
+        let read = match self.stage().filter(|_| self.mode == Mode::Embed) {
+            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => step,
+            Some(Stage::Task) => usize::MAX,
+            Some(Stage::Loading) => self.sitting().map_or(0, |sitting| sitting.read),
+            Some(Stage::End) | None => 0,
+        };
+        if self.mode == Mode::Embed {
+            self.begin_with(beginning(scenario));
+        } else {
+            self.resume(beginning(scenario));
+        }
+        let record = self.runs.shown.record();
+        let is_started =
+            |step| record.inputs.iter().any(|it| it.action == RunInput::StartStep(step));
+        let scenario = &self.runs.shown.scenario;
+        let is_at_task = scenario.exercise.is_some()
+            && !record.inputs.is_empty()
+            && lesson_steps(scenario).all(|(step, _)| is_started(step));
+        let is_task_begun =
+            is_at_task && Saved::task((**scenario).clone()).record.is_within(&record);
+        let sitting =
+            Sitting { is_built_in, read, is_at_task: is_task_begun, ..Sitting::default() };
+        self.classroom.page = Some(Page::Lesson(sitting));
+        self.play_freely();
+        Ok(Update { redraw: true, effects: self.follow_lesson() })
+    }
+
+    /// The learner's place, if a lesson is open.
+    pub(crate) fn stage(&self) -> Option<Stage> {
+        let (sitting, run) = (self.sitting()?, self.run());
+        let steps = || lesson_steps(run.scenario());
+        let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
+        Some(match steps().rfind(|(at, _)| run.is_started(*at)) {
+            _ if sitting.is_at_task => Stage::Task,
+            _ if self.runs.shown.is_replaying() => Stage::Loading,
+            Some((at, _)) if !run.is_done(at) => Stage::Playing(at),
+            Some((at, step)) if sitting.read <= at && has_result(step) => Stage::After(at),
+            Some(_) | None => match steps().find(|(at, _)| !run.is_started(*at)) {
+                Some((at, _)) => Stage::Before(at),
+                None => Stage::End,
+            },
+        })
+    }
+
+    /// Whether the lesson keeps the clock from running.
+    pub(crate) fn is_between_steps(&self) -> bool {
+        matches!(self.stage(), Some(Stage::Before(_) | Stage::After(_) | Stage::End))
+    }
+
+    /// Whether a step of a lesson is playing.
+    pub(crate) fn is_in_step(&self) -> bool {
+        matches!(self.stage(), Some(Stage::Playing(_)))
+    }
+
+    /// Whether a step may play: it asks nothing, or the learner has answered.
+    pub(crate) fn is_predicted(&self, step: usize) -> bool {
+        self.run().scenario().steps[step].prediction.is_none()
+            || self.sitting().is_some_and(|sitting| sitting.predictions.contains_key(&step))
+    }
+
+    /// The part of the picture that the step's result speaks of. Address caches need room, which
+    /// they get for the whole step.
+    pub(crate) fn lesson_look(&self) -> Option<&Look> {
+        let stage = self.stage()?;
+        let (Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) = stage else {
+            return None;
+        };
+        let look = self.run().scenario().steps[step].looks.first();
+        look.filter(|look| stage == Stage::After(step) || look.subject == Subject::Lookups)
+    }
+
+    pub(super) fn use_lesson(&mut self, msg: LessonMsg) -> Update {
+        let Some(stage) = self.stage() else { return Update::nothing() };
+        let may_play = matches!(stage, Stage::Before(step) if self.is_predicted(step));
+        let sitting = self.sitting_mut().expect("it has a stage");
+        sitting.is_touched = true;
+        let mut effects = Vec::new();
+        match (msg, stage) {
+            (LessonMsg::Predict(choice), Stage::Before(step)) => {
+                sitting.predictions.insert(step, choice);
+                effects.push(Effect::Focus("act".into()));
+            }
+            (LessonMsg::Continue, Stage::Before(step)) if may_play => {
+                effects = self.play_step(step)
+            }
+            (LessonMsg::Continue, Stage::Playing(_)) => {
+                sitting.is_hurried = true;
+                self.playback.cursor = None;
+                self.play_freely();
+            }
+            (LessonMsg::Continue, Stage::After(step)) => sitting.read = step + 1,
+            (LessonMsg::ToTask, _) => sitting.read = usize::MAX,
+            (LessonMsg::Restart, _) => {
+                let is_built_in = sitting.is_built_in;
+                *sitting = Sitting { is_built_in, is_touched: true, ..Sitting::default() };
+                self.begin_with(beginning((*self.runs.shown.scenario).clone()));
+                self.exercise.answer = None;
+            }
+            (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
+        }
+        effects.extend(self.follow_lesson());
+        Update { redraw: true, effects }
+    }
+
+    fn play_step(&mut self, step: usize) -> Vec<Effect> {
+        self.playback.cursor = None;
+        self.play_freely();
+        self.perform_now(vec![RunInput::StartStep(step)]).effects
+    }
+
+    /// Does what a new stage asks for: notes the progress, plays a step that needs no learner, and
+    /// begins the task.
+    pub(crate) fn follow_lesson(&mut self) -> Vec<Effect> {
+        let Some(mut stage) = self.stage() else { return Vec::new() };
+        let scenario = self.runs.shown.scenario.clone();
+        let is_skipped = self.sitting().is_some_and(|sitting| sitting.read == usize::MAX);
+        if scenario.exercise.is_some()
+            && stage != Stage::Task
+            && (stage == Stage::End || is_skipped)
+        {
+            self.begin_task();
+            stage = Stage::Task;
+        }
+        let sitting = self.sitting_mut().expect("it has a stage");
+        if sitting.stage.replace(stage) == Some(stage) {
+            return Vec::new();
+        }
+        let mut effects = Vec::from_iter(sitting.is_touched.then(|| Effect::Focus(STAGE.into())));
+        let (is_built_in, read) = (sitting.is_built_in, sitting.read);
+        let reached = match stage {
+            Stage::Before(at) => {
+                let step = &scenario.steps[at];
+                sitting.is_hurried = at < read || at == 0 && is_silent(step);
+                if let Some(look) = step.looks.first() {
+                    self.screen.open = look.open;
+                }
+                if at < read || is_silent(step) {
+                    effects.extend(self.play_step(at));
+                }
+                Some(at)
+            }
+            Stage::Task => Some(scenario.exercise_step()),
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => None,
+        };
+        if let Some(step) = reached.filter(|_| is_built_in) {
+            self.classroom.progress.reach(&scenario.id, step);
+            effects.push(Effect::KeepProgress);
+        }
+        self.playback.redraw();
+        effects
+    }
+
+    /// The task starts from the state that the judge expects, however the steps were played.
+    fn begin_task(&mut self) {
+        let scenario = self.runs.shown.scenario.clone();
+        let record = Saved::task((*scenario).clone()).record;
+        let session = Session::open(scenario, record, OnReady::default());
+        self.change_run(|runs| runs.replace(session));
+        let sitting = self.sitting_mut().expect("a lesson is open");
+        (sitting.is_at_task, sitting.is_hurried) = (true, false);
+        self.screen.open = None;
+        self.play_freely();
+    }
+
+    /// Handles requests during the steps: the step's action plays it, queries are answered, and
+    /// anything else is refused, at the click's `place` or in the console.
+    pub(crate) fn intercept(
+        &mut self,
+        requests: &[&Request],
+        place: Option<&Place>,
+    ) -> Option<Update> {
+        let stage = self.stage().filter(|stage| *stage != Stage::Task)?;
+        let key = match stage {
+            Stage::Before(step) if !self.is_predicted(step) => "lesson-predict-first",
+            Stage::Before(step) => match self.run().scenario().steps[step].action() {
+                Some(action) if requests.contains(&action) => {
+                    return Some(self.use_lesson(LessonMsg::Continue));
+                }
+                Some(_) => "lesson-other-action",
+                None => "lesson-not-now",
+            },
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::Task | Stage::End => {
+                "lesson-not-now"
+            }
+        };
+        let request = requests.iter().find(|it| !matches!(it, Request::Query(_)))?;
+        let lang = self.lang;
+        Some(match place {
+            Some(place) => {
+                let name = lang.text("lesson-refused").to_owned();
+                self.show_note(name, Note::plain(lang.text(key)), place.clone())
+            }
+            None => self.refuse_line(request, key),
+        })
+    }
+
+    /// Shows the answers to the lines that a step or the solution has carried out since the last
+    /// call. Returns whether one of them was a write, which is shown in slow motion.
+    pub(crate) fn echo_steps(&mut self) -> bool {
+        let (count, is_replaying) = (self.run().issued().len(), self.runs.shown.is_replaying());
+        let Some(sitting) = self.sitting_mut() else { return false };
+        let from = std::mem::replace(&mut sitting.echoed, (!is_replaying).then_some(count));
+        let mut has_written = false;
+        for at in from.filter(|_| !is_replaying).unwrap_or(count)..count {
+            let issued = &self.run().issued()[at];
+            if issued.origin.step().is_none() || matches!(issued.request, Request::Wait(_)) {
+                continue;
+            }
+            let written = written_region(&issued.request);
+            let entries = answers(self.run(), at, self.lang);
+            self.note_outcome(Some(at), &entries);
+            self.console.begin_answer();
+            entries.into_iter().for_each(|entry| self.console.answer(entry));
+            if let Some(region) = written {
+                self.open_region(region);
+                has_written = true;
+            }
+        }
+        has_written
+    }
+}
+
+impl From<LessonMsg> for Msg {
+    fn from(msg: LessonMsg) -> Self {
+        ClassroomMsg::Lesson(msg).into()
+    }
+}

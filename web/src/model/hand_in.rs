@@ -1,0 +1,87 @@
+//! The end of an exercise: the progress that it makes, the help that was taken, and the answer that
+//! a learner hands in.
+
+use course::HandIn;
+
+use super::share::file_name;
+use super::{Effect, Mode, Model};
+
+/// The name under which the browser remembers the help taken in the last exercise.
+pub(crate) const HELP: &str = "exercise-help";
+
+impl Model {
+    /// The effects of a solved exercise. In the lab, the address bar then holds the answer.
+    pub(super) fn note_solved(&mut self) -> Vec<Effect> {
+        let Some(attempt) = self.attempt() else { return Vec::new() };
+        if self.sitting().is_some_and(|sitting| sitting.is_built_in) {
+            self.classroom.progress.finish(&self.runs.shown.scenario.id, attempt.is_played);
+            return vec![Effect::KeepProgress];
+        }
+        let link = (!self.is_in_course()).then(|| self.answer_link().ok()).flatten();
+        Vec::from_iter(link.map(Effect::SetAddress))
+    }
+
+    fn help_subject(&self) -> String {
+        let scenario = &self.runs.shown.scenario;
+        format!("{} {} ", scenario.id, scenario.variant)
+    }
+
+    /// Remembers the hints and the look at the solution, so that a reload does not undo them.
+    pub(super) fn kept_help(&self) -> Effect {
+        let (hints, saw_solution) = (self.exercise.hints, self.exercise.saw_solution);
+        Effect::Remember(HELP, format!("{}{hints} {saw_solution}", self.help_subject()))
+    }
+
+    pub(super) fn recall_help(&mut self) {
+        let help = self.classroom.memory.help.strip_prefix(&self.help_subject());
+        if let Some((hints, saw_solution)) = help.and_then(|help| help.split_once(' ')) {
+            self.exercise.hints = hints.parse().unwrap_or_default();
+            self.exercise.saw_solution = saw_solution == "true";
+        }
+    }
+
+    /// Whether the exercise can be handed in. In the course, the name has selected the variant, so
+    /// it cannot be added afterwards.
+    pub(crate) fn can_hand_in(&self) -> bool {
+        let has_name = !self.classroom.progress.learner.is_empty();
+        self.mode != Mode::Embed && (has_name || !self.is_in_course())
+    }
+
+    fn hand_in(&self) -> HandIn {
+        let room = &self.classroom;
+        let learner = if self.is_in_course() { &room.progress.learner } else { &room.name };
+        let (hints, saw_solution) = (self.exercise.hints, self.exercise.saw_solution);
+        HandIn { learner: learner.trim().to_owned(), hints, saw_solution }
+    }
+
+    fn answer_link(&mut self) -> Result<String, scenario::Text> {
+        self.runs.shown.capture();
+        let link = course::answer_link(&self.saved(), &self.hand_in())?;
+        Ok(format!("{}#{link}", self.lab_address()))
+    }
+
+    pub(super) fn copy_answer(&mut self) -> Vec<Effect> {
+        let link = self.answer_link();
+        let mut effects = vec![self.kept()];
+        if let Ok(link) = &link {
+            effects.extend((!self.is_in_course()).then(|| Effect::SetAddress(link.clone())));
+            // Later, so that the link's field is there to be selected if copying fails.
+            effects.push(Effect::Later(super::ClassroomMsg::Copy(link.clone()).into()));
+        }
+        self.exercise.answer = Some(link);
+        effects
+    }
+
+    pub(super) fn save_answer(&mut self) -> Effect {
+        self.runs.shown.capture();
+        let (saved, hand_in) = (self.saved(), self.hand_in());
+        let letters = hand_in.learner.chars().filter(|c| c.is_alphanumeric());
+        let ending = format!("-answer-{}.scn", letters.take(30).collect::<String>());
+        let name = match self.on_call() {
+            // A drill's ID names its cause.
+            Some(on_call) => format!("regionscope-drill-{}{ending}", on_call.drill.seed),
+            None => file_name(&saved, &ending),
+        };
+        Effect::Save { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }
+    }
+}

@@ -1,0 +1,295 @@
+//! The course: lessons, progress, drills, a class and the editor.
+
+use course::class::Verdict;
+use course::{Lesson, Progress, Status};
+use scenario::story::InputMode;
+use view::guide::{fitting, switch};
+use view::picture::Target as Part;
+
+use super::*;
+use crate::model::classroom::Page;
+use crate::model::classroom::drill::DrillMsg;
+use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field};
+use crate::model::classroom::lesson::{LessonMsg, Stage};
+use crate::model::classroom::trainer::TrainerMsg;
+
+fn visit(model: &mut Model, query: &str, fragment: &str) {
+    (model.mode, model.classroom.page) = (Mode::Course, Some(Page::Overview));
+    let (page, query, fragment) = ("https://h/course/".into(), query.into(), fragment.into());
+    send(model, Msg::Address(AddressMsg::Open(Address { page, query, fragment })));
+    settle(model);
+}
+
+fn opened(query: &str, fragment: &str) -> Model {
+    let mut model = Model::new(library::load("own-cluster").unwrap(), &[Release::V8_5_8]);
+    visit(&mut model, query, fragment);
+    model
+}
+
+fn example_link() -> String {
+    Lesson::parse(EXAMPLE).unwrap().link().unwrap()
+}
+
+/// A tenth of a second, with the messages that its end asks for.
+fn tick(model: &mut Model) {
+    send(model, Msg::Frame(100.0));
+    while model.work() {}
+    for effect in model.end_frame().effects {
+        if let Effect::Then(msg) = effect {
+            send(model, msg);
+        }
+    }
+}
+
+fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
+    for _ in 0..3_000 {
+        if done(model) {
+            return;
+        }
+        tick(model);
+    }
+    panic!("{}: stuck at {:?}, {:?}", model.run().scenario().id, model.stage(), model.attempt());
+}
+
+/// Runs until the page waits for the learner.
+fn settle(model: &mut Model) {
+    let is_at_task = |model: &Model| model.is_in_exercise() && !model.is_replaying();
+    until(model, |model| !model.wants_frames() || is_at_task(model));
+}
+
+fn lesson(model: &mut Model, msg: LessonMsg) {
+    send(model, msg.into());
+    settle(model);
+}
+
+fn solve(model: &mut Model) {
+    let scenario = model.run().scenario().clone();
+    for line in &scenario.steps[scenario.solution().unwrap()].lines {
+        type_line(model, &line.request.to_string());
+        until(model, |model| model.run().is_idle());
+    }
+    until(model, |model| model.is_solved() && !model.wants_frames());
+}
+
+fn last_answer(model: &Model) -> &str {
+    &model.console.entries.last().unwrap().text
+}
+
+#[test]
+fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
+    let mut model = opened("", &example_link());
+    assert_eq!(model.stage(), Some(Stage::Before(1)), "the set-up has played by itself");
+    let (start, fingerprint) = (model.run().now(), model.world(0).fingerprint);
+    for msg in [LessonMsg::Continue.into(), Msg::TogglePlay, TICK, Msg::PlayAll] {
+        send(&mut model, msg);
+        settle(&mut model);
+    }
+    type_line(&mut model, "stop store 3");
+    assert_eq!(last_answer(&model), "First choose your prediction.");
+    assert_eq!((model.run().now(), model.world(0).fingerprint), (start, fingerprint));
+
+    lesson(&mut model, LessonMsg::Predict(0));
+    lesson(&mut model, LessonMsg::Continue);
+    assert_eq!((model.stage(), model.run().right_choice(1)), (Some(Stage::After(1)), Some(1)));
+    assert_eq!(model.run().now().since(start), 30_000);
+    assert_eq!(model.attempt(), None);
+    lesson(&mut model, LessonMsg::Continue);
+    assert_eq!(model.attempt().unwrap().met, [false, false]);
+    assert!(!model.can_undo(), "the steps cannot be undone");
+
+    let start = model.run().now();
+    (0..20).for_each(|_| tick(&mut model));
+    assert_eq!(model.run().now().since(start), 2_000, "the clock does not wait for the learner");
+    solve(&mut model);
+    assert!(!model.attempt().unwrap().is_played);
+    assert_eq!(model.classroom.progress, Progress::default(), "it is no lesson of the course");
+}
+
+/// Whether a switch, a menu of the picture or the action bar offers a request.
+fn is_clickable(model: &Model, request: &Request) -> bool {
+    let (view, allowed, lang) = (model.world(0), model.allowed, model.lang);
+    let stores = || view.matrix.lanes.iter().map(|lane| lane.store);
+    let regions = || view.matrix.rows.iter().map(|row| row.region);
+    let peers = regions().flat_map(|region| stores().map(move |it| EntityRef::Peer(region, it)));
+    let things = stores().map(EntityRef::Store).chain(regions().map(EntityRef::Region));
+    let things = Vec::from_iter(things.chain(peers).chain([EntityRef::Pd]));
+    let menus = things.iter().flat_map(|thing| fitting(view, Some(*thing), allowed, lang));
+    let bar = model.guide.bar.buttons.iter();
+    let bar = bar.flat_map(|it| it.choices(view, model.screen.open, allowed, lang)).flatten();
+    let mut choices = stores().filter_map(|it| switch(view, it, lang)).chain(menus).chain(bar);
+    let mut more = things.iter().flat_map(|thing| model.actions_on(Some(*thing)));
+    choices.any(|choice| choice.requests.contains(request)) || more.any(|it| it.request == *request)
+}
+
+#[test]
+fn each_lesson_of_the_course_can_be_taken_in_the_page() {
+    let mut model = opened("", "");
+    let mut count = 0;
+    while let Some(id) = model.classroom.progress.next() {
+        visit(&mut model, &format!("?lesson={id}"), "");
+        let scenario = model.run().scenario().clone();
+        while let Some(Stage::Before(step) | Stage::After(step)) = model.stage() {
+            send(&mut model, LessonMsg::Predict(0).into());
+            let action = scenario.steps[step].action();
+            match action.filter(|_| model.stage() == Some(Stage::Before(step))) {
+                Some(action) => {
+                    let is_typed = scenario.input == InputMode::Commands;
+                    assert!(is_typed || is_clickable(&model, action), "{id}: {action}");
+                    type_line(&mut model, &action.to_string());
+                    assert!(model.run().is_started(step), "{id}: {action}");
+                }
+                None => send(&mut model, LessonMsg::Continue.into()),
+            }
+            if model.is_in_step() {
+                send(&mut model, LessonMsg::Continue.into());
+            }
+            settle(&mut model);
+        }
+        assert_eq!(model.classroom.progress.lesson(id).status, Status::Begun);
+        send(&mut model, Msg::Step(scenario.solution()));
+        until(&mut model, |model| !model.wants_frames());
+        assert_eq!(model.classroom.progress.lesson(id).status, Status::Played, "{id}");
+        count += 1;
+    }
+    assert!(16 <= count, "{count}");
+}
+
+#[test]
+fn other_clicks_than_the_steps_action_are_refused() {
+    let text = EXAMPLE.replace("stop store {A},{B}", "stop store {A}\n    stop store {B}");
+    let text = text.replace("result en", "act en Stop it.\nresult en");
+    let mut model = opened("", &Lesson::parse(&text).unwrap().link().unwrap());
+    lesson(&mut model, LessonMsg::Predict(1));
+    for (store, stage) in [(2, Stage::Before(1)), (1, Stage::Playing(1))] {
+        send(&mut model, ScreenMsg::Touch(Part::Switch(sim::StoreId(store)), 0, None).into());
+        assert_eq!(model.stage(), Some(stage));
+        assert_eq!(model.overlays.menu.take().is_some(), store == 2, "a note says why");
+    }
+}
+
+#[test]
+fn reload_continues_the_task_and_remembers_the_help() {
+    let mut model = opened("", &example_link());
+    lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, "start store 1");
+    let effects = model.update(Msg::Exercise(ExerciseMsg::SawSolution)).effects;
+    let [Effect::Remember(_, help)] = effects.as_slice() else { panic!("{effects:?}") };
+
+    let mut again = opened("", "").restored(&model.runs.journal(&[]), Ended::Closed);
+    again.classroom.memory.help.clone_from(help);
+    visit(&mut again, "", &example_link());
+    assert_eq!((again.stage(), again.attempt().unwrap().commands), (Some(Stage::Task), 1));
+    assert!(again.exercise.saw_solution && again.notice.is_none());
+    lesson(&mut again, LessonMsg::Restart);
+    assert_eq!(again.stage(), Some(Stage::Before(1)));
+}
+
+#[test]
+fn progress_of_files_and_other_tabs_is_merged_and_a_newer_one_is_left_alone() {
+    let mut model = opened("", "");
+    let file = "regionscope progress 1\nlesson a solved 1\n";
+    send(&mut model, ClassroomMsg::LoadProgress(Some(file.into())).into());
+    let stored = model.classroom.merge_stored("regionscope progress 1\nlesson b begun 2\n");
+    assert_eq!(stored.unwrap(), format!("{file}lesson b begun 2\n"));
+    assert_eq!(model.classroom.merge_stored("regionscope progress 2\n"), None);
+    assert!(model.classroom.problem.take().is_some());
+    send(&mut model, ClassroomMsg::LoadProgress(Some("scenario x".into())).into());
+    assert!(model.classroom.problem.is_some() && !model.classroom.is_loaded);
+    assert_eq!(model.classroom.progress.lesson("a").status, Status::Solved);
+}
+
+#[test]
+fn wrong_address_opens_the_overview_with_the_reason() {
+    let drill = format!("?lesson={}", course::drill::causes()[0].0);
+    for (query, fragment) in
+        [("?lesson=x", ""), ("?drill=x", ""), ("?page=x", ""), (&drill, ""), ("", "v2.AAAA")]
+    {
+        let room = opened(query, fragment).classroom;
+        assert!(matches!(room.page, Some(Page::Overview)) && room.problem.is_some(), "{query}");
+    }
+}
+
+#[test]
+fn drill_hides_its_cause_until_the_debrief() {
+    let mut model = opened("?drill=7", "");
+    for line in ["faults", "faults | grep store", "precheck shop.orders"] {
+        type_line(&mut model, line);
+        assert!(last_answer(&model).starts_with("A real cluster has no"), "{line}");
+    }
+    let before = model.run().record().clone();
+    for msg in [Msg::Seek(Seek::Moment(Millis::ZERO)), Msg::Branch(BranchMsg::Undo)] {
+        send(&mut model, msg);
+    }
+    send(&mut model, menu::MenuMsg::OpenHeld.into());
+    assert_eq!((model.playback.cursor, model.run().record()), (None, &before));
+    assert_eq!((model.overlays.menu.is_some(), model.guide.pace.awaited), (false, None));
+
+    solve(&mut model);
+    let id = &model.run().scenario().id;
+    let (cause, _) = course::drill::causes().into_iter().find(|(it, _)| it == id).unwrap();
+    send(&mut model, DrillMsg::Name(cause).into());
+    assert!(model.is_concealed());
+    send(&mut model, DrillMsg::Finish.into());
+    assert!(!model.is_concealed());
+    assert_eq!(Vec::from_iter(model.classroom.progress.drills()), [(7, true)]);
+}
+
+#[test]
+fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
+    let mut model = opened("?class", &example_link());
+    assert!(matches!(model.classroom.page, Some(Page::Name)));
+    send(&mut model, ClassroomMsg::NameInput(" Li Ming ".into()).into());
+    send(&mut model, ClassroomMsg::SubmitName.into());
+    assert_eq!(model.run().scenario().variant, course::variant_of("Li Ming"));
+    lesson(&mut model, LessonMsg::ToTask);
+    let mut chat = String::new();
+    for _ in 0..2 {
+        send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
+        chat += &format!("10:02 lm: {}\n", model.exercise.answer.clone().unwrap().unwrap());
+        if !model.is_solved() {
+            solve(&mut model);
+        }
+    }
+
+    let mut model = opened("?page=trainer", &example_link());
+    send(&mut model, TrainerMsg::Input(chat).into());
+    send(&mut model, TrainerMsg::Check.into());
+    let Some(Page::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
+    assert_eq!(trainer.link("course/"), format!("course/?class#{}", example_link()));
+    let rows = Vec::from_iter(trainer.table.rows().iter().map(|it| (it.name.as_str(), it.result)));
+    assert_eq!(rows, [("Li Ming", Verdict::NotSolved), ("Li Ming", Verdict::Solved)]);
+}
+
+fn editor(model: &Model) -> &Editor {
+    let Some(Page::Editor(editor)) = &model.classroom.page else { panic!("another page") };
+    editor
+}
+
+fn findings(model: &mut Model) -> Vec<(usize, String)> {
+    send(model, EditorMsg::Check.into());
+    assert!(matches!(editor(model).checked, Checked::Found(_)), "{}", editor(model).text);
+    editor(model).problems(Lang::En)
+}
+
+#[test]
+fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
+    let mut run = Model::new(library::load("own-cluster").unwrap(), &[Release::V8_5_8]);
+    for line in ["wait 20s", "stop store 1", "wait 30s", "start store 1", "wait 30s"] {
+        type_line(&mut run, line);
+        until(&mut run, |model| model.run().is_idle());
+    }
+    let mut model = opened("?page=write", "");
+    assert_eq!(findings(&mut model), [], "the example is a good lesson");
+    let wrong = EXAMPLE.replace("    wait 15s", "    wait soon");
+    send(&mut model, EditorMsg::Input(wrong.clone()).into());
+    assert_eq!(editor(&model).problems(Lang::En)[0].0, 12);
+
+    let fragment = run.saved().link();
+    let address = Address { query: "?page=write".into(), fragment, ..Address::default() };
+    send(&mut model, Msg::Address(AddressMsg::Fragment(address)));
+    send(&mut model, EditorMsg::Fill(Field::Title, "<b>Restart</b>".into()).into());
+    send(&mut model, EditorMsg::TaskFrom(2).into());
+    assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
+    let parsed = editor(&model).parsed.as_ref().ok().unwrap();
+    assert_eq!((parsed.title.en.as_str(), &editor(&model).before), ("<b>Restart</b>", &wrong));
+}
