@@ -72,6 +72,13 @@ pub(crate) fn set_lang(lang: Lang) {
     set_on_document("lang", lang.tag());
 }
 
+/// Sets the title of the document.
+pub(crate) fn set_title(title: &str) {
+    if let Some(document) = gloo_document().filter(|document| document.title() != title) {
+        document.set_title(title);
+    }
+}
+
 /// Sets the colours of the document.
 pub(crate) fn set_theme(theme: Theme) {
     set_on_document("data-theme", theme.name());

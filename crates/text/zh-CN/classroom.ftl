@@ -135,6 +135,7 @@ editor-solution = 解法
 editor-goals = 目标（取自运行结束时的状态）
 editor-no-change = 解法没有带来任何可作为目标的变化。请让学员从其他步骤接手，或等运行得到结果后再生成课程。
 editor-kept-goals = 开始时就已成立的条件
+editor-typed = 学员在控制台中输入命令，而不是点击操作
 editor-varies = 为每位学员使用不同的 store ID
 editor-at-line = 第 { $line } 行：{ $why }
 editor-check = 检查课程

@@ -101,7 +101,8 @@ fn file_button(
     html! {
         <label class="file-button">
             { label }
-            <input type="file" accept=".scn,.txt,text/plain" {multiple} {onchange} data-testid={id} />
+            <input type="file" accept=".scn,.txt,text/plain" {multiple} {onchange}
+                data-testid={id} />
         </label>
     }
 }

@@ -150,7 +150,8 @@ pub(super) fn hint_button(model: &Model, attempt: &Attempt, send: &Callback<Msg>
     let (asked, all) = (model.exercise.hints, exercise.as_ref().map_or(0, |it| it.hints.len()));
     html! {
         if 0 < all && !attempt.is_solved() {
-            <button type="button" data-testid="exercise-hint" aria-disabled={(all <= asked).to_string()}
+            <button type="button" data-testid="exercise-hint"
+                aria-disabled={(all <= asked).to_string()}
                 onclick={(asked < all).then(|| sends(send, Msg::Exercise(ExerciseMsg::Hint)))}>
                 { model.lang.text("exercise-hint") }{ format!(" {}/{all}", all.min(asked + 1)) }
             </button>
@@ -272,7 +273,8 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
     }
     let mistake = attempt.useless_step.map(|step| run.scenario().steps[step].text.get(lang));
     if is_solved && !attempt.is_played {
-        return html! { <strong>{ text!(lang, "exercise-solved", count = attempt.commands) }</strong> };
+        let solved = text!(lang, "exercise-solved", count = attempt.commands);
+        return html! { <strong>{ solved }</strong> };
     }
     let states = [
         (is_solved, "lesson-played"),
@@ -287,7 +289,9 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
     };
     html! {
         <>
-            { for mistake.filter(|_| !attempt.is_met()).map(|it| html! { <p>{ with_code(it) }</p> }) }
+            { for mistake.filter(|_| !attempt.is_met()).map(|it| html! {
+                <p>{ with_code(it) }</p>
+            }) }
             if let Some((_, key)) = states.into_iter().find(|(applies, _)| *applies) {
                 <p>{ lang.text(key) }</p>
             } else if mistake.is_none() && !attempt.is_played {

@@ -75,10 +75,11 @@ fn fingerprints(model: &Model) -> Html {
 
 /// The offered actions. In an incident, its next step takes the place of the suggestion.
 fn actions(model: &Model, send: &Callback<Msg>) -> Html {
+    let has_button = matches!(model.mode, Mode::Playground | Mode::Lab);
     let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_course() && matches!(model.mode, Mode::Playground | Mode::Lab) && !is_exercise {
+            if model.has_course() && has_button && !is_exercise {
                 { next_button(model, send) }
             }
             { guide::actions(model, send) }

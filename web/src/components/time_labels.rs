@@ -18,8 +18,7 @@ const MOST_MARKS: usize = 40;
 pub(super) fn labels(model: &Model) -> Html {
     let timeline = model.runs.on_screen().timeline();
     let share = |at| timeline.place(at) as f64 / timeline.length().max(1) as f64;
-    // A lesson's step without a title only sets the cluster up, and is named after a command.
-    let is_named = |it: &&Rc<Taken>| !it.is_untitled || !model.is_in_course();
+    let is_named = |it: &&Rc<Taken>| !it.is_set_up || !model.is_in_course();
     let taken = model.guide.history.taken.iter().rev().filter(is_named).take(MOST_MARKS);
     let split = timeline.marks().iter().filter(|mark| mark.kind == MarkKind::Divergence);
     let split = split.map(|mark| (share(mark.at), model.lang.text("did-differ")));

@@ -242,7 +242,10 @@ impl Model {
     /// the steps of a lesson.
     fn last_action(&self, inputs: &[Input]) -> Option<usize> {
         let scenario = self.run().scenario();
-        let is_given = |input: &Input| matches!(input.action, RunInput::StartStep(step) if !scenario.steps[step].optional);
+        let is_given = |input: &Input| match input.action {
+            RunInput::StartStep(step) => !scenario.steps[step].optional,
+            RunInput::Issue { .. } | RunInput::SetKnobs { .. } => false,
+        };
         let first = match self.is_in_course() {
             true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
             false => usize::from(scenario.warm_up().is_some()),

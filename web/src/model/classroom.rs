@@ -233,6 +233,19 @@ impl Model {
         self.classroom.page.is_some()
     }
 
+    /// The document's title, on a page of the course.
+    pub(crate) fn course_title(&self) -> Option<String> {
+        let lang = self.lang;
+        let name = match self.classroom.page.as_ref()? {
+            Page::Overview | Page::Name => return Some(lang.text("course-page-title").to_owned()),
+            Page::Lesson(_) => self.run().scenario().title.get(lang),
+            Page::Drill(_) => lang.text("oncall-title"),
+            Page::Trainer(_) => lang.text("trainer-title"),
+            Page::Editor(_) => lang.text("editor-title"),
+        };
+        Some(format!("{} · RegionScope", name.replace('`', "")))
+    }
+
     /// Whether the page shows a run, as all but some of the course's pages do.
     pub(crate) fn shows_run(&self) -> bool {
         matches!(self.classroom.page, None | Some(Page::Lesson(_) | Page::Drill(_)))

@@ -4,6 +4,7 @@ mod renumber;
 
 use commands::words::Span;
 use commands::{Bound, Condition, Measure};
+use scenario::story::InputMode;
 use scenario::{Check, Origin, Outcome, Run, Scenario, Text, holds, measured};
 use sim::ids::SECOND;
 use sim::{Cluster, Millis};
@@ -32,6 +33,8 @@ pub struct Draft {
     pub goals: Vec<String>,
     /// Whether each learner gets other store IDs.
     pub varies: bool,
+    /// Whether learners click or type.
+    pub input: InputMode,
     /// The lines with the seed, the release and the cluster.
     cluster: String,
 }
@@ -82,6 +85,7 @@ impl Draft {
             hint: String::new(),
             goals: Vec::new(),
             varies: true,
+            input: run.scenario().input,
             cluster: cluster_lines(run),
         }
     }
@@ -113,6 +117,9 @@ impl Draft {
         let id = self.id.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
         let mut out = format!("scenario {}\n", if id.is_empty() { "my-lesson" } else { &id });
         out += &self.prose("title", &self.title);
+        if self.input == InputMode::Commands {
+            out += "input commands\n";
+        }
         out += &self.cluster;
         for step in shown {
             out += "\nstep\n";
@@ -162,6 +169,7 @@ fn cluster_lines(run: &Run) -> String {
         seed: run.seed(),
         variant: 0,
         minutes: None,
+        input: InputMode::Clicks,
         steps: Vec::new(),
         causes: Vec::new(),
         exercise: None,

@@ -59,6 +59,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
         (false, true) => ("bad", "oncall-harmed"),
         (false, false) => ("bad", "oncall-firing"),
     };
+    let finish = if attempt.is_solved() { "oncall-finish" } else { "oncall-give-up" };
     let is_ready = attempt.is_solved() && on_call.named.is_some();
     html! {
         <>
@@ -85,7 +86,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
                 { hint_button(model, &attempt, send) }
                 <button type="button" class={classes!(is_ready.then_some("primary"))}
                     data-testid="finish-drill" onclick={sends(send, DrillMsg::Finish.into())}>
-                    { lang.text(if attempt.is_solved() { "oncall-finish" } else { "oncall-give-up" }) }
+                    { lang.text(finish) }
                 </button>
             </div>
         </>
@@ -107,7 +108,8 @@ fn debrief(model: &Model, debrief: &Debrief, send: &Callback<Msg>) -> Html {
     let named = if debrief.is_named { "oncall-named" } else { "oncall-not-named" };
     html! {
         <>
-            <p class={classes!("answered", debrief.is_named.then_some("met"))} data-testid="debrief">
+            <p class={classes!("answered", debrief.is_named.then_some("met"))}
+                data-testid="debrief">
                 <b aria-hidden="true">{ if debrief.is_named { "✓" } else { "✗" } }</b>
                 <strong>{ lang.text(named) }</strong>{ " " }{ with_code(debrief.cause.get(lang)) }
             </p>

@@ -13,6 +13,7 @@ use crate::model::{ClassroomMsg, Model, Msg};
 /// The page.
 pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
     let (lang, problems) = (model.lang, editor.problems(model.lang));
+    let hint = if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" };
     html! {
         <main class="course-page editor">
             <div class="editor-head">
@@ -23,9 +24,7 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
                 if let Some(draft) = editor.draft.as_ref().filter(|_| !editor.shows_text) {
                     { form(model, draft, &editor.offered, send) }
                 } else {
-                    <p class="mute">
-                        { lang.text(if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" }) }
-                    </p>
+                    <p class="mute">{ lang.text(hint) }</p>
                     { source(model, editor, &problems, send) }
                 }
             </div>
@@ -60,7 +59,9 @@ fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
     html! {
         <div class="button-row">
             if editor.draft.is_some() {
-                <div class="segments">{ view(false, "editor-form") }{ view(true, "editor-text") }</div>
+                <div class="segments">
+                    { view(false, "editor-form") }{ view(true, "editor-text") }
+                </div>
             }
             { file_button(lang.text("editor-open"), "open-lesson", false, chosen) }
             if !editor.before.is_empty() {
@@ -89,9 +90,9 @@ fn source(
     html! {
         <div class="source-box">
             <div class="source-lines" aria-hidden="true">{ for lines }</div>
-            <textarea id="source" spellcheck="false" autocapitalize="off" value={editor.text.clone()}
-                {oninput} aria-label={model.lang.text("editor-text")} data-testid="source"
-                aria-invalid={editor.parsed.is_err().to_string()} />
+            <textarea id="source" spellcheck="false" autocapitalize="off" {oninput}
+                value={editor.text.clone()} aria-label={model.lang.text("editor-text")}
+                data-testid="source" aria-invalid={editor.parsed.is_err().to_string()} />
         </div>
     }
 }
@@ -105,7 +106,9 @@ fn status(
     let lang = model.lang;
     html! {
         <>
-            { for editor.problem.iter().map(|why| html! { <p class="problem">{ why.get(lang) }</p> }) }
+            { for editor.problem.iter().map(|why| html! {
+                <p class="problem">{ why.get(lang) }</p>
+            }) }
             { for problems.iter().map(|(line, why)| html! {
                 <button type="button" class="problem" data-testid="line-problem"
                     onclick={sends(send, EditorMsg::GoToLine(*line).into())}>

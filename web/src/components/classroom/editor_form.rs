@@ -2,6 +2,7 @@
 
 use course::author::{Draft, DraftStep};
 use scenario::Check;
+use scenario::story::InputMode;
 use text::text;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, html};
@@ -24,6 +25,8 @@ pub(super) fn form(
         let is_on = draft.goals.contains(&line);
         checkbox(label, line.clone(), is_on, EditorMsg::ToggleGoal(line), send)
     };
+    let is_typed = draft.input == InputMode::Commands;
+    let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
     let steps = draft.steps.iter().enumerate();
     let (shown, solution) = draft.steps.split_at(draft.task_from.min(draft.steps.len()));
     html! {
@@ -35,7 +38,8 @@ pub(super) fn form(
                     effects::value_of(&event).parse().ok().map(|it| EditorMsg::TaskFrom(it).into())
                 })}>
                     { for steps.map(|(at, step)| html! {
-                        <option key={format!("{at} {}", at == draft.task_from)} value={at.to_string()}
+                        <option key={format!("{at} {}", at == draft.task_from)}
+                            value={at.to_string()}
                             selected={at == draft.task_from}>
                             { format!("{}. {}", at + 1, step.lines.first().unwrap_or(&step.title)) }
                         </option>
@@ -48,7 +52,9 @@ pub(super) fn form(
                 { field(lang.text("editor-task"), Field::Task, &draft.task, send) }
                 { field(lang.text("exercise-hint"), Field::Hint, &draft.hint, send) }
                 <p>{ lang.text("editor-solution") }</p>
-                <pre>{ Vec::from_iter(solution.iter().map(|it| it.lines.join("\n"))).join("\n") }</pre>
+                <pre>
+                    { Vec::from_iter(solution.iter().map(|it| it.lines.join("\n"))).join("\n") }
+                </pre>
             </fieldset>
             <fieldset data-testid="goals">
                 <legend>{ lang.text("editor-goals") }</legend>
@@ -59,6 +65,8 @@ pub(super) fn form(
                     { for kept.iter().map(goal) }
                 </details>
             </fieldset>
+            { checkbox(lang.text("editor-typed").into(), "input".into(), is_typed,
+                EditorMsg::SetInput(other_input), send) }
             { checkbox(lang.text("editor-varies").into(), "vary".into(), draft.varies,
                 EditorMsg::ToggleVariants, send) }
         </div>
@@ -89,7 +97,8 @@ fn field(label: &'static str, field: Field, value: &str, send: &Callback<Msg>) -
     html! {
         <label class="field">
             { label }
-            <input type="text" value={value.to_owned()} oninput={send.reform(fill)} data-testid={id} />
+            <input type="text" value={value.to_owned()} oninput={send.reform(fill)}
+                data-testid={id} />
         </label>
     }
 }

@@ -9,7 +9,9 @@ use yew::{Callback, Html, classes, html};
 use super::{all_lessons, has_site, learner, problem};
 use crate::components::exercise::exercise;
 use crate::components::{sends, term, with_code};
-use crate::model::classroom::lesson::{LessonMsg, STAGE, Sitting, Stage, lesson_steps, result_of};
+use crate::model::classroom::lesson::{
+    LessonMsg, STAGE, Sitting, Stage, is_set_up, lesson_steps, result_of,
+};
 use crate::model::{Mode, Model, Msg};
 
 /// The panel.
@@ -21,8 +23,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
         Stage::Loading => 0,
         Stage::Task | Stage::End => usize::MAX,
     };
-    // A step without words only sets the cluster up.
-    let listed = || lesson_steps(scenario).filter(|(_, step)| is_listed(step));
+    let listed = || lesson_steps(scenario).filter(|(_, step)| !is_set_up(step));
     let task = scenario.exercise.as_ref().filter(|_| stage != Stage::Task);
     html! {
         <aside class="lesson" aria-labelledby="course-title" data-testid="lesson">
@@ -32,7 +33,8 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
             <ol class="steps-done">
                 { for listed().filter(|(at, _)| *at < current).map(|(_, step)| done(model, step)) }
             </ol>
-            <div id={STAGE} class="stage" tabindex="-1" data-testid="stage" data-stage={name(stage)}>
+            <div id={STAGE} class="stage" tabindex="-1" data-testid="stage"
+                data-stage={name(stage)}>
                 { match stage {
                     Stage::Loading => html! { <p class="mute">{ lang.text("replaying") }</p> },
                     Stage::Before(at) | Stage::Playing(at) | Stage::After(at) => {
@@ -69,13 +71,6 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
             </footer>
         </aside>
     }
-}
-
-fn is_listed(step: &Step) -> bool {
-    step.text != scenario::Text::default()
-        || step.prediction.is_some()
-        || step.act.is_some()
-        || result_of(step).is_some()
 }
 
 fn name(stage: Stage) -> &'static str {

@@ -108,7 +108,9 @@ fn saving(model: &Model, send: &Callback<Msg>) -> Html {
                 </button>
                 { file_button(lang.text("overview-load"), "load-progress", false, load) }
             </div>
-            <p role="status">{ for model.classroom.is_loaded.then(|| lang.text("overview-loaded")) }</p>
+            <p role="status">
+                { for model.classroom.is_loaded.then(|| lang.text("overview-loaded")) }
+            </p>
         </section>
     }
 }

@@ -19,7 +19,9 @@ pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Ht
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
             { problem(model) }
-            <div class="parts">{ hand_out(model, trainer, send) }{ answers(model, trainer, send) }</div>
+            <div class="parts">
+                { hand_out(model, trainer, send) }{ answers(model, trainer, send) }
+            </div>
             { table(model, trainer, send) }
         </main>
     }

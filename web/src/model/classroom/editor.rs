@@ -3,6 +3,7 @@
 
 use course::author::Draft;
 use course::{Finding, Lesson};
+use scenario::story::InputMode;
 use scenario::{Check, Opened, ParseError, Run, Text};
 use view::Lang;
 
@@ -38,6 +39,7 @@ pub(crate) enum EditorMsg {
     /// Add this goal, or remove it.
     ToggleGoal(String),
     ToggleVariants,
+    SetInput(InputMode),
     /// Show the text, or else the form.
     ShowText(bool),
     /// The text was edited.
@@ -188,6 +190,7 @@ impl Editor {
                 });
             }
             EditorMsg::ToggleVariants => return self.edit_form(|draft| draft.varies ^= true),
+            EditorMsg::SetInput(input) => return self.edit_form(|draft| draft.input = input),
             EditorMsg::ShowText(shows_text) => self.shows_text = shows_text,
             EditorMsg::Input(text) => {
                 self.draft = None;

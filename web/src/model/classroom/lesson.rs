@@ -76,10 +76,21 @@ pub(crate) fn result_of(step: &Step) -> Option<&Text> {
     [&step.result].into_iter().chain(said).find(|text| **text != Text::default())
 }
 
-/// Whether a step has nothing to read or do before it plays.
+/// Whether a step has a title of its own. Otherwise it is named after a command.
+fn is_titled(step: &Step) -> bool {
+    step.lines.iter().all(|line| line.request.to_string() != step.title.en)
+}
+
+/// Whether a step has nothing to read or do before it plays. A title is read with the result.
 fn is_silent(step: &Step) -> bool {
     let has_words = step.text != Text::default() || !step.terms.is_empty();
-    !has_words && step.prediction.is_none() && step.act.is_none()
+    let is_only_title = is_titled(step) && result_of(step).is_none();
+    !has_words && !is_only_title && step.prediction.is_none() && step.act.is_none()
+}
+
+/// Whether a step only sets the cluster up, so that the learner need not know of it.
+pub(crate) fn is_set_up(step: &Step) -> bool {
+    is_silent(step) && result_of(step).is_none()
 }
 
 fn beginning(scenario: Scenario) -> Saved {
@@ -246,7 +257,7 @@ impl Model {
         let reached = match stage {
             Stage::Before(at) => {
                 let step = &scenario.steps[at];
-                sitting.is_hurried = at < read || at == 0 && is_silent(step);
+                sitting.is_hurried = at < read || at == 0 && is_set_up(step);
                 if let Some(look) = step.looks.first() {
                     self.screen.open = look.open;
                 }
