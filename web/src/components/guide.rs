@@ -34,7 +34,7 @@ pub(crate) fn sentence(model: &Model, world: usize, send: &Callback<Msg>) -> Htm
 /// The action bar, and the commands of the last action.
 pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
-    let lines = model.guide.last.as_ref().map_or(&[][..], |taken| &taken.lines);
+    let lines = model.last_lines();
     html! {
         <div class="guide-row">
             { action_bar(&model.guide.bar, model.lang, Some(&press)) }

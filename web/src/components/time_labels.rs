@@ -6,6 +6,7 @@ use view::state::timeline::MarkKind;
 use yew::{Html, html};
 
 use crate::model::Model;
+use crate::model::classroom::lesson::is_set_up;
 use crate::model::guide::history::Taken;
 
 /// Labels are laid out for lines of these widths in em. The style sheet shows the set that fits.
@@ -18,7 +19,10 @@ const MOST_MARKS: usize = 40;
 pub(super) fn labels(model: &Model) -> Html {
     let timeline = model.runs.on_screen().timeline();
     let share = |at| timeline.place(at) as f64 / timeline.length().max(1) as f64;
-    let is_named = |it: &&Rc<Taken>| !it.is_set_up || !model.is_in_course();
+    let steps = &model.runs.on_screen().run().scenario().steps;
+    let is_named = |it: &&Rc<Taken>| {
+        !model.is_in_course() || !it.step.and_then(|step| steps.get(step)).is_some_and(is_set_up)
+    };
     let taken = model.guide.history.taken.iter().rev().filter(is_named).take(MOST_MARKS);
     let split = timeline.marks().iter().filter(|mark| mark.kind == MarkKind::Divergence);
     let split = split.map(|mark| (share(mark.at), model.lang.text("did-differ")));

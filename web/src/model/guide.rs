@@ -86,6 +86,20 @@ impl Model {
         self.guide.bar = self.bar();
     }
 
+    /// The commands of the last action. Of a lesson's step that is only the learner's part.
+    pub(crate) fn last_lines(&self) -> &[String] {
+        let Some(taken) = &self.guide.last else { return &[] };
+        let steps = &self.runs.on_screen().run().scenario().steps;
+        match taken.step.and_then(|step| steps.get(step)) {
+            Some(step) if self.is_in_course() && !step.optional => {
+                let action = step.action().map(ToString::to_string);
+                let is_done = action.is_some() && action.as_ref() == taken.lines.first();
+                &taken.lines[..usize::from(is_done)]
+            }
+            Some(_) | None => &taken.lines,
+        }
+    }
+
     /// Whether the moment that is shown is the newest of a run that is ready.
     pub(crate) fn is_live(&self) -> bool {
         self.playback.cursor.is_none() && !self.runs.shown.is_replaying()
@@ -111,7 +125,7 @@ impl Model {
         match &self.guide.last {
             None if scenario.warm_up().is_some() => self.lang.text("guide-intro").to_owned(),
             None => scenario.title.get(self.lang).to_owned(),
-            Some(taken) if taken.is_step => taken.label.clone(),
+            Some(taken) if taken.step.is_some() => taken.label.clone(),
             Some(taken) => {
                 let judged = |at| (self.world(at), self.guide.verdict(at), self.cluster_name(at));
                 let clusters: Vec<Judged<'_>> = (0..self.frame.worlds.len()).map(judged).collect();

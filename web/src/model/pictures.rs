@@ -56,7 +56,10 @@ impl Model {
         };
         let details: Vec<Detail> = (0..count).map(|it| detail(it).unwrap_or_default()).collect();
         let clusters: Vec<_> = self.frame.worlds.iter().zip(&details).collect();
-        let composed = compose(&clusters, &inputs.focus, size);
+        let mut composed = compose(&clusters, &inputs.focus, size);
+        if self.hides_caches() {
+            composed.iter_mut().for_each(|picture| picture.layout.cache_lines = 0);
+        }
         // An unchanged picture keeps its pointer, by which the drawing skips it.
         let mut old = std::mem::take(&mut self.pictures.composed).into_iter();
         let share = |new| old.next().filter(|old| **old == new).unwrap_or_else(|| Rc::new(new));

@@ -107,6 +107,7 @@ fn done(model: &Model, step: &Step) -> Html {
                 <summary>{ with_code(step.title.get(lang)) }</summary>
                 <p>{ with_code(step.text.get(lang)) }</p>
                 { terms(model, step) }
+                { for step.act.iter().map(|act| html! { <p>{ with_code(act.get(lang)) }</p> }) }
                 { for result_of(step).map(|it| html! { <p>{ with_code(it.get(lang)) }</p> }) }
             </details>
         </li>
@@ -221,12 +222,11 @@ fn act(model: &Model, step: &Step, send: &Callback<Msg>) -> Html {
         let key = if step.prediction.is_some() { "lesson-find-out" } else { "lesson-continue" };
         return go_on(model, key, send);
     };
-    let line = action.to_string();
     html! {
         <>
             <p class="kicker">{ lang.text("lesson-try") }</p>
             <p class="instruction">{ with_code(act.get(lang)) }</p>
-            if is_typed && !act.get(lang).contains(&line) { <pre>{ format!("» {line}") }</pre> }
+            if is_typed && !act.get(lang).contains('`') { <pre>{ format!("» {action}") }</pre> }
             { link(model, "lesson-do-it", send) }
         </>
     }

@@ -121,6 +121,9 @@ impl Model {
         if scenario.input == InputMode::Commands {
             // The switches stand for the machines. The rest is typed.
             self.allowed = Allowed::parse("switch,region");
+        } else if is_built_in {
+            // The course teaches unsafe recovery long after its lessons with clicks.
+            self.allowed = Allowed::parse("switch,fail,tiflash,scale,write,pd,region");
         } else if self.mode != Mode::Embed {
             self.allowed = Allowed::default();
         }
@@ -194,6 +197,14 @@ impl Model {
         };
         let look = self.run().scenario().steps[step].looks.first();
         look.filter(|look| stage == Stage::After(step) || look.subject == Subject::Lookups)
+    }
+
+    /// Whether the picture leaves out the address caches: a lesson of the course has them only if
+    /// it speaks of them.
+    pub(crate) fn hides_caches(&self) -> bool {
+        let mut looks = self.run().scenario().steps.iter().flat_map(|step| &step.looks);
+        self.sitting().is_some_and(|sitting| sitting.is_built_in)
+            && looks.all(|look| look.subject != Subject::Lookups)
     }
 
     pub(super) fn use_lesson(&mut self, msg: LessonMsg) -> Update {
@@ -321,8 +332,8 @@ impl Model {
         })
     }
 
-    /// Shows the answers to the lines that a step or the solution has carried out since the last
-    /// call. Returns whether one of them was a write, which is shown in slow motion.
+    /// Shows the answers to the action and the queries of a step, and to the solution, since the
+    /// last call. Returns whether a line was a write, which is shown in slow motion.
     pub(crate) fn echo_steps(&mut self) -> bool {
         let (count, is_replaying) = (self.run().issued().len(), self.runs.shown.is_replaying());
         let Some(sitting) = self.sitting_mut() else { return false };
@@ -330,14 +341,20 @@ impl Model {
         let mut has_written = false;
         for at in from.filter(|_| !is_replaying).unwrap_or(count)..count {
             let issued = &self.run().issued()[at];
-            if issued.origin.step().is_none() || matches!(issued.request, Request::Wait(_)) {
-                continue;
-            }
+            let is_wait = matches!(issued.request, Request::Wait(_));
+            let Some(step) = issued.origin.step().filter(|_| !is_wait) else { continue };
+            let step = &self.run().scenario().steps[step];
+            // The commands by which a step breaks the cluster would give the task away.
+            let is_shown = step.optional
+                || matches!(issued.request, Request::Query(_))
+                || step.action() == Some(&issued.request);
             let written = written_region(&issued.request);
             let entries = answers(self.run(), at, self.lang);
             self.note_outcome(Some(at), &entries);
-            self.console.begin_answer();
-            entries.into_iter().for_each(|entry| self.console.answer(entry));
+            if is_shown {
+                self.console.begin_answer();
+                entries.into_iter().for_each(|entry| self.console.answer(entry));
+            }
             if let Some(region) = written {
                 self.open_region(region);
                 has_written = true;

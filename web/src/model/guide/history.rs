@@ -7,7 +7,6 @@ use sim::Millis;
 use view::Lang;
 use view::guide::{action_label, continues};
 
-use crate::model::classroom::lesson::is_set_up;
 use crate::model::session::Session;
 
 /// An action of the user, or a step of the scenario.
@@ -17,9 +16,8 @@ pub(crate) struct Taken {
     pub(crate) label: String,
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
-    pub(super) is_step: bool,
-    /// Whether it is a step that a lesson does not mention.
-    pub(crate) is_set_up: bool,
+    /// The step that it is.
+    pub(crate) step: Option<usize>,
 }
 
 /// The actions of the run on the screen, oldest first.
@@ -57,8 +55,7 @@ fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
     let scenario = session.run().scenario();
     if let Some(step) = issued[0].origin.step() {
         let label = scenario.steps[step].title.get(lang).to_owned();
-        let is_set_up = is_set_up(&scenario.steps[step]);
-        let taken = Taken { at: issued[0].at, label, lines, is_step: true, is_set_up };
+        let taken = Taken { at: issued[0].at, label, lines, step: Some(step) };
         return scenario.warm_up().is_none().then_some(taken);
     }
     let at = done.clone().next()?.at;
@@ -67,7 +64,7 @@ fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
         Request::Query(_) | Request::Wait(_) => None,
     }));
     let label = action_label(&commands, &session.timeline().seek(at)?.worlds[0], lang)?;
-    Some(Taken { at, label, lines, is_step: false, is_set_up: false })
+    Some(Taken { at, label, lines, step: None })
 }
 
 fn is_joined((at, before): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {
