@@ -83,9 +83,16 @@ impl Model {
         }
     }
 
-    /// Whether the goals are met, and only have to keep holding.
-    pub(crate) fn is_holding(&self) -> bool {
-        self.attempt().is_some_and(|attempt| attempt.is_met() && !attempt.is_solved())
+    /// Whether time may pass quickly, since no waiting is left for the learner: the goals only
+    /// have to keep holding, or a played solution is taking effect.
+    pub(crate) fn is_settling(&self) -> bool {
+        let Some(attempt) = self.attempt() else { return false };
+        let run = self.runs.on_screen().run();
+        let step = run.issued().last().and_then(|issued| issued.origin.step());
+        let is_played = step.is_some_and(|step| run.scenario().steps[step].is_solution());
+        (attempt.is_met() || is_played && !attempt.is_idle)
+            && !attempt.is_solved()
+            && !attempt.is_lost()
     }
 
     /// Whether the exercise has begun, or the run is being replayed to where it begins.

@@ -91,7 +91,7 @@ impl Model {
         let run = self.run();
         let end = run.scenario().end;
         match self.playback.clock.playing {
-            Playing::Step if run.is_idle() && self.is_holding() => {
+            Playing::Step if run.is_idle() && self.is_settling() => {
                 self.play_freely();
                 Update::nothing()
             }

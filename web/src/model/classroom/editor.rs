@@ -104,13 +104,14 @@ fn draft_of(link: &str, lang: Lang) -> Result<Draft, Text> {
     Ok(draft)
 }
 
-/// The goals that a draft can have. It gets the first if it has none, so that it has a preview.
+/// The goals that a draft can have. It gets the first if it has none that the solution brings
+/// about, so that it has a preview and starts unsolved.
 fn offer_goals(draft: &mut Draft) -> (Vec<Check>, Vec<Check>) {
     let (new, kept) = draft.goals_by_change();
     let lines = Vec::from_iter(new.iter().chain(&kept).map(Check::to_string));
     draft.goals.retain(|goal| lines.contains(goal));
-    if draft.goals.is_empty() {
-        draft.goals.extend(lines.into_iter().next());
+    if !new.iter().any(|goal| draft.goals.contains(&goal.to_string())) {
+        draft.goals = Vec::from_iter(lines.into_iter().next());
     }
     (new, kept)
 }

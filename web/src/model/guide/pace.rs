@@ -24,8 +24,8 @@ const SKIP_SPEED: f64 = 120.0;
 const DOUBLING_MS: f64 = 1_500.0;
 /// The speed of a step that is skipped, and the highest of any other.
 const HURRIED_SPEED: f64 = 4_000.0;
-/// The speed while an exercise's goals only have to keep holding.
-const HOLD_SPEED: f64 = 40.0;
+/// The speed while an exercise settles without the learner.
+const SETTLE_SPEED: f64 = 40.0;
 /// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
 const WRITE_SPEED: f64 = 0.0008;
 const WRITE_MS: u64 = 6;
@@ -182,8 +182,8 @@ impl Model {
             0.0
         } else if pace.is_slowed(now) {
             WRITE_SPEED
-        } else if is_learner && self.is_holding() {
-            HOLD_SPEED
+        } else if is_learner && self.is_settling() {
+            SETTLE_SPEED
         } else if is_learner || !is_working {
             1.0
         } else if self.watched_election().is_some() {

@@ -245,7 +245,7 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut chat = String::new();
     for _ in 0..2 {
         send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
-        chat += &format!("10:02 lm: {}\n", model.exercise.answer.clone().unwrap().unwrap());
+        chat += &format!("10:02 Li Ming: {}\n", model.exercise.answer.clone().unwrap().unwrap());
         if !model.is_solved() {
             solve(&mut model);
         }
@@ -274,6 +274,7 @@ fn findings(model: &mut Model) -> Vec<(usize, String)> {
 #[test]
 fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     let mut run = Model::new(library::load("own-cluster").unwrap(), &[Release::V8_5_8]);
+    replay(&mut run);
     for line in ["wait 20s", "stop store 1", "wait 30s", "start store 1", "wait 30s"] {
         type_line(&mut run, line);
         until(&mut run, |model| model.run().is_idle());
