@@ -11,6 +11,7 @@ use web_sys::{
 };
 
 pub(crate) mod crash;
+pub(crate) mod editor;
 mod overlays;
 pub(crate) mod share;
 pub(crate) mod storage;
@@ -69,6 +70,13 @@ fn when_settled(promise: &js_sys::Object, callback: impl FnOnce(JsValue) + 'stat
 /// Sets the language of the document.
 pub(crate) fn set_lang(lang: Lang) {
     set_on_document("lang", lang.tag());
+}
+
+/// Sets the title of the document.
+pub(crate) fn set_title(title: &str) {
+    if let Some(document) = gloo_document().filter(|document| document.title() != title) {
+        document.set_title(title);
+    }
 }
 
 /// Sets the colours of the document.

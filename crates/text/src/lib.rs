@@ -73,7 +73,9 @@ impl Lang {
         macro_rules! files_in {
             ($folder:literal) => {
                 concat!(
+                    include_str!(concat!("../", $folder, "/classroom.ftl")),
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/course.ftl")),
                     include_str!(concat!("../", $folder, "/diagnosis.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),
                     include_str!(concat!("../", $folder, "/findings.ftl")),

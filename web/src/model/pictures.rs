@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use figure::story::focus_of;
 use scenario::Run;
 use sim::Millis;
 use view::picture::{Detail, Dot, Focus, Picture, Size, Traffic, compose};
@@ -55,7 +56,10 @@ impl Model {
         };
         let details: Vec<Detail> = (0..count).map(|it| detail(it).unwrap_or_default()).collect();
         let clusters: Vec<_> = self.frame.worlds.iter().zip(&details).collect();
-        let composed = compose(&clusters, &inputs.focus, size);
+        let mut composed = compose(&clusters, &inputs.focus, size);
+        if self.hides_caches() {
+            composed.iter_mut().for_each(|picture| picture.layout.cache_lines = 0);
+        }
         // An unchanged picture keeps its pointer, by which the drawing skips it.
         let mut old = std::mem::take(&mut self.pictures.composed).into_iter();
         let share = |new| old.next().filter(|old| **old == new).unwrap_or_else(|| Rc::new(new));
@@ -65,12 +69,16 @@ impl Model {
 
     fn picture_focus(&self) -> Focus {
         let has_selection = self.mode == Mode::Lab || self.overlays.menu.is_some();
+        let stores = self.world(0).matrix.lanes.iter().map(|lane| lane.store);
+        let look = self.lesson_look();
+        let meant = look.map(|look| focus_of(&look.subject, look.stores.clone(), stores));
+        let meant = meant.unwrap_or_default();
         Focus {
             open: self.screen.open,
-            selected: self.hovered.or(self.selected).filter(|_| has_selection),
+            selected: self.hovered.or(self.selected).filter(|_| has_selection).or(meant.selected),
             only: self.graph.only.clone().filter(|_| self.mode == Mode::Lab),
             wanted: self.wanted(0),
-            ..Focus::default()
+            ..meant
         }
     }
 
