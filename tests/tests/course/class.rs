@@ -50,7 +50,16 @@ fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
     for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
         table.add(&Submission::file(query, query));
     }
-    expect![""].assert_eq(&printed(&table));
+    expect![[r#"
+        1 | solved-with-reworded-title.scn | solved | 1 | 0
+        2 | verify-changed-knob.scn | not solved | 0 | 0 |  |  | The exercise has to begin in 8.5.8, with its behavior unchanged
+        3 | verify-dropped-table.scn | not solved | 2 | 0 |  | Table shop.orders was dropped
+        4 | verify-fixed-release.txt | not solved | 1 | 0 |  | Store 503 is stopped | The exercise has to begin in 8.5.2, with its behavior unchanged
+        5 | verify-renamed-release.scn | not solved | 0 | 0 |  |  | The exercise has to begin in 8.5.2, with its behavior unchanged
+        6 | verify-upgrade-first.scn | not solved | 0 | 0 |  |  | `tiup cluster upgrade regionscope v8.5.8` was run before the exercise began
+        7 | ?incident=pd-10924&at=7200000 | not solved | 0 | 0 |  | The goals were not reached within 15m
+        8 | ?incident=pd-10350&at=700000&cure=1 | solution played | 1 | 0
+    "#]].assert_eq(&printed(&table));
     Ok(())
 }
 
@@ -73,7 +82,11 @@ fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
 #[test]
 fn a_cut_link_has_its_own_row() {
     let pasted = include_str!("../../inputs/answers/class-with-a-cut-link.txt");
-    expect![""].assert_eq(&printed(&table(None, pasted)));
+    expect![[r#"
+        1 |  | solution played | 1 | 0
+        2 |  | cannot be opened |  |  |  |  | Line 2: The link is incomplete or has been changed. Copy the whole link again
+        3 |  | solution played | 1 | 0 | 1
+    "#]].assert_eq(&printed(&table(None, pasted)));
 }
 
 #[test]

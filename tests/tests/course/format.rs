@@ -39,7 +39,12 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
         let title = lesson(text).for_learner(name)?.title.en;
         lines += &format!("{name}: {} {title}\n", variant_of(name));
     }
-    expect![""].assert_eq(&lines);
+    expect![[r#"
+        : 0 1 2 1 2 1 2 1 {H} {"a":1}
+        Ann Lee: 883 18 78 3 88 88 89 78 {H} {"a":18}
+        Bob: 9051 25 4 25 87 30 31 25 {H} {"a":25}
+        李明: 2169 93 92 19 47 30 31 92 {H} {"a":93}
+    "#]].assert_eq(&lines);
     assert_eq!(variant_of(" ann\u{200b}  LEE\n"), variant_of("Ann Lee"));
     Ok(())
 }
@@ -101,7 +106,23 @@ fn an_error_names_its_line() {
         let error = Lesson::parse(&LESSON.replace(from, to)).expect_err(to);
         errors += &format!("{}: {}\n", error.line, error.problem);
     }
-    expect![""].assert_eq(&errors);
+    expect![[r#"
+        8: expected at least as many values as names, but found `1..2`
+        8: more than 10000 values after `from`
+        8: expected names in capital letters, such as `A,B`, but found `A,B,c`
+        9: `A` is specified twice
+        8: expected `a row`, as in `vary A,B from 1..9 in order`, but found `turn`
+        6: expected the number of a variant, such as `17`, but found `-1`
+        7: expected `clicks` or `commands`, but found `voice`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
+    "#]].assert_eq(&errors);
 }
 
 #[test]
