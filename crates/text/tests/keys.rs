@@ -134,7 +134,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
     ];
     for path in of_page.iter().flat_map(|part| sources_in(root().join(part).join("src"))) {
         let name = path.strip_prefix(root()).unwrap_or(&path).display().to_string();
-        if name.contains("test") {
+        if name.contains("test") || READERS_OF_PROSE.iter().any(|part| name.contains(part)) {
             continue;
         }
         let is_ours = !NOT_OURS.iter().any(|part| name.contains(part));
@@ -158,6 +158,9 @@ fn no_sentence_stands_in_the_code_of_the_page() {
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
+
+/// These look for words of both languages in other people's text.
+const READERS_OF_PROSE: [&str; 2] = ["course/src/author/renumber.rs", "course/src/class/chat.rs"];
 
 /// Lines with these speak to programmers only.
 const FOR_PROGRAMMERS: [&str; 5] = ["expect(", "panic!", "unreachable!", "assert", "reason = "];

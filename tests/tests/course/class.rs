@@ -3,12 +3,11 @@
 use anyhow::Result;
 use course::class::{Submission, Table, Verdict, split};
 use course::{HandIn, Lesson, answer_file, answer_link};
-use expect_test::expect;
 use scenario::Run;
 use tests::project;
 use view::Lang;
 
-use super::{LESSON, answer, changed, lesson, saved};
+use super::{LESSON, answer, assert_recorded, changed, lesson, saved};
 
 fn table(exercise: Option<Lesson>, pasted: &str) -> Table {
     let mut table = Table::new(exercise);
@@ -50,16 +49,7 @@ fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
     for query in ["?incident=pd-10924&at=7200000", "?incident=pd-10350&at=700000&cure=1"] {
         table.add(&Submission::file(query, query));
     }
-    expect![[r#"
-        1 | solved-with-reworded-title.scn | solved | 1 | 0
-        2 | verify-changed-knob.scn | not solved | 0 | 0 |  |  | The exercise has to begin in 8.5.8, with its behavior unchanged
-        3 | verify-dropped-table.scn | not solved | 2 | 0 |  | Table shop.orders was dropped
-        4 | verify-fixed-release.txt | not solved | 1 | 0 |  | Store 503 is stopped | The exercise has to begin in 8.5.2, with its behavior unchanged
-        5 | verify-renamed-release.scn | not solved | 0 | 0 |  |  | The exercise has to begin in 8.5.2, with its behavior unchanged
-        6 | verify-upgrade-first.scn | not solved | 0 | 0 |  |  | `tiup cluster upgrade regionscope v8.5.8` was run before the exercise began
-        7 | ?incident=pd-10924&at=7200000 | not solved | 0 | 0 |  | The goals were not reached within 15m
-        8 | ?incident=pd-10350&at=700000&cure=1 | solution played | 1 | 0
-    "#]].assert_eq(&printed(&table));
+    assert_recorded("no-repair", &printed(&table));
     Ok(())
 }
 
@@ -82,11 +72,7 @@ fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
 #[test]
 fn a_cut_link_has_its_own_row() {
     let pasted = include_str!("../../inputs/answers/class-with-a-cut-link.txt");
-    expect![[r#"
-        1 |  | solution played | 1 | 0
-        2 |  | cannot be opened |  |  |  |  | Line 2: The link is incomplete or has been changed. Copy the whole link again
-        3 |  | solution played | 1 | 0 | 1
-    "#]].assert_eq(&printed(&table(None, pasted)));
+    assert_recorded("cut-link", &printed(&table(None, pasted)));
 }
 
 #[test]
@@ -104,7 +90,7 @@ fn an_answer_to_a_trainers_exercise_needs_that_exercise() -> Result<()> {
         result(Some(LESSON.to_owned())),
         result(None),
     ];
-    expect![""].assert_eq(&results.concat());
+    assert_recorded("own-exercise", &results.concat());
     Ok(())
 }
 
@@ -130,7 +116,7 @@ fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
     ];
     let mut table = table(Some(lesson.clone()), &pasted.join("\n"));
     table.add(&Submission::file("a.scn", &answer_file(&saved(&solved(&lesson, "Di")), &helped)));
-    expect![""].assert_eq(&printed(&table));
+    assert_recorded("copies", &printed(&table));
     let replay = scenario::Saved::from_link(table.rows()[0].replay.as_ref().expect("it has one"))?;
     assert_eq!((&replay.record, &replay.scenario.title), (ann.record(), &ann.scenario().title));
     Ok(())
@@ -155,7 +141,7 @@ fn names_and_links_are_found_as_chats_show_them() {
          {url}{code} Ida\n"
     );
     let line = |it: &Submission| format!("{} {:?} {}\n", it.line, it.sender, it.opened.is_ok());
-    expect![""].assert_eq(&split(&pasted).iter().map(line).collect::<String>());
+    assert_recorded("chat", &split(&pasted).iter().map(line).collect::<String>());
     assert_eq!(split("no links here, only v8.5.8"), []);
 }
 
@@ -167,5 +153,5 @@ fn names_stay_text_in_csv() {
     let csv = table(Some(lesson), &links.join("\n")).csv(Lang::En, "https://example.org/");
     assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
     let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
-    expect![""].assert_eq(&lines.collect::<Vec<_>>().join("\n"));
+    assert_recorded("csv", &lines.collect::<Vec<_>>().join("\n"));
 }

@@ -2,17 +2,16 @@
 
 use anyhow::Result;
 use course::{Lesson, check, variant_of};
-use expect_test::expect;
 use scenario::revision::script;
 use scenario::{Run, Saved, Scenario};
 
-use super::{LESSON, changed, lesson};
+use super::{LESSON, assert_recorded, changed, lesson};
 
 #[test]
 fn a_lesson_is_printed_with_all_its_parts() -> Result<()> {
     let printed = lesson(LESSON).scenario(7)?.to_string();
     assert_eq!(Scenario::parse("printed", &printed)?.to_string(), printed);
-    expect![""].assert_eq(&printed);
+    assert_recorded("printed", &printed);
     Ok(())
 }
 
@@ -39,12 +38,13 @@ fn names_and_numbers_keep_their_variants() -> Result<()> {
         let title = lesson(text).for_learner(name)?.title.en;
         lines += &format!("{name}: {} {title}\n", variant_of(name));
     }
-    expect![[r#"
-        : 0 1 2 1 2 1 2 1 {H} {"a":1}
-        Ann Lee: 883 18 78 3 88 88 89 78 {H} {"a":18}
-        Bob: 9051 25 4 25 87 30 31 25 {H} {"a":25}
-        李明: 2169 93 92 19 47 30 31 92 {H} {"a":93}
-    "#]].assert_eq(&lines);
+    let pinned = [
+        r#": 0 1 2 1 2 1 2 1 {H} {"a":1}"#,
+        r#"Ann Lee: 883 18 78 3 88 88 89 78 {H} {"a":18}"#,
+        r#"Bob: 9051 25 4 25 87 30 31 25 {H} {"a":25}"#,
+        r#"李明: 2169 93 92 19 47 30 31 92 {H} {"a":93}"#,
+    ];
+    assert_eq!(Vec::from_iter(lines.lines()), pinned);
     assert_eq!(variant_of(" ann\u{200b}  LEE\n"), variant_of("Ann Lee"));
     Ok(())
 }
@@ -84,6 +84,17 @@ fn prose_rules_and_mistakes_are_no_part_of_the_script() -> Result<()> {
 }
 
 #[test]
+fn a_lesson_opens_as_editors_save_it() -> Result<()> {
+    let (_, uncommented) = LESSON.split_once('\n').expect("it has lines");
+    let windows = format!("\u{feff}{}", uncommented.replace('\n', "\r\n"));
+    assert_eq!(lesson(&windows).scenario(3)?, lesson(uncommented).scenario(3)?);
+    let emoji = "👩\u{200d}💻";
+    assert_eq!(changed("Two stores stop", emoji).scenario(3)?.title.en, emoji);
+    assert!(Lesson::parse(&LESSON.replace("wait 10s", "wait\u{200d} 10s")).is_err());
+    Ok(())
+}
+
+#[test]
 fn an_error_names_its_line() {
     let mut errors = String::new();
     for (from, to) in [
@@ -106,23 +117,7 @@ fn an_error_names_its_line() {
         let error = Lesson::parse(&LESSON.replace(from, to)).expect_err(to);
         errors += &format!("{}: {}\n", error.line, error.problem);
     }
-    expect![[r#"
-        8: expected at least as many values as names, but found `1..2`
-        8: more than 10000 values after `from`
-        8: expected names in capital letters, such as `A,B`, but found `A,B,c`
-        9: `A` is specified twice
-        8: expected `a row`, as in `vary A,B from 1..9 in order`, but found `turn`
-        6: expected the number of a variant, such as `17`, but found `-1`
-        7: expected `clicks` or `commands`, but found `voice`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-        17: expected a rate per Region, such as `1/s` or `30/min`, or `off`, but found `10/m`
-    "#]].assert_eq(&errors);
+    assert_recorded("errors", &errors);
 }
 
 #[test]
@@ -146,5 +141,5 @@ fn the_check_finds_each_kind_of_flaw() {
             found += &format!("{}: {}: {message}\n", to.trim().replace('\n', ";"), finding.line);
         }
     }
-    expect![""].assert_eq(&found);
+    assert_recorded("flaws", &found);
 }

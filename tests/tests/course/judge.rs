@@ -129,6 +129,7 @@ fn hints_and_mistakes_respond_to_what_was_tried() {
     assert_eq!(said("pd-ctl store 3 / start store 1 / wait 5s"), (vec![], None));
     assert_eq!(said("start store 3"), (vec!["That was refused.".into()], None));
     assert_eq!(said("start store 2"), (vec![], Some(5)));
+    assert_eq!(said("start store 1 / start store 2"), (vec![], None));
 }
 
 #[test]

@@ -12,6 +12,12 @@ use scenario::{Attempt, Run, Saved, Scenario, Target};
 
 const LESSON: &str = include_str!("../../inputs/answers/lesson.scn");
 
+/// Compares a text with its file in `recorded`.
+fn assert_recorded(name: &str, text: &str) {
+    let path = tests::project::root().join(format!("tests/tests/course/recorded/{name}.golden"));
+    expect_test::expect_file![path].assert_eq(text);
+}
+
 fn lesson(text: &str) -> Lesson {
     Lesson::parse(text).expect("it is a lesson")
 }

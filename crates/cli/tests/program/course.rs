@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::Result;
-use expect_test::expect;
+use expect_test::expect_file;
 use scenario::library;
 
 use crate::{CAPS, outcome, regionscope};
@@ -35,7 +35,7 @@ fn check_reports_flaws_and_unmet_checks_with_their_lines() -> Result<()> {
     let flawed = lesson.replace("start store {A},{B}", "start store {B}\n    check refused");
     let (status, text) = outcome(&mut regionscope(CAPS, "check - --variant 4", &flawed));
     assert_eq!(status, Some(1));
-    expect![""].assert_eq(&text);
+    expect_file!["check.golden"].assert_eq(&text);
     Ok(())
 }
 
@@ -54,7 +54,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     let pasted = format!("李明: {link}\nBob\u{1b}[2J: {}\nlost.scn\nCy: {link}\n", &link[..80]);
     let (status, table) = verify("", &pasted);
     assert_eq!(status, Some(1));
-    expect![""].assert_eq(&table);
+    expect_file!["verify.golden"].assert_eq(&table);
     let (_, csv) = verify("--csv --page https://example.org/", &pasted);
     assert_eq!(csv.matches("\"https://example.org/#v2.").count(), 3, "{csv}");
     Ok(())

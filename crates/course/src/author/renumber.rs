@@ -1,4 +1,4 @@
-//! Replaces the store IDs in a draft by names that vary.
+//! Replaces the store IDs and addresses in a draft by names that vary.
 
 use std::collections::BTreeSet;
 
@@ -10,11 +10,8 @@ const SHIFTS: u64 = 90;
 /// The draft with `{S3}` for store 3, and a `vary` line. Variant 0 has the author's IDs. The others
 /// keep their order and neighbours, so a store that a learner adds gets the expected ID.
 pub(super) fn with_varied_stores(draft: &str) -> String {
-    let is_code = |line: &&str| !is_prose(line);
-    let in_code = draft.lines().filter(is_code).flat_map(|line| {
-        numbers(line).filter(|(at, _)| is_store(line, *at)).map(|(_, number)| number)
-    });
-    let ids: BTreeSet<u64> = in_code.filter_map(|number| number.parse().ok()).collect();
+    let stores = Vec::from_iter(draft.lines().filter_map(declared));
+    let ids: BTreeSet<u64> = stores.iter().flat_map(|(ids, _)| ids).copied().collect();
     let Some(last) = ids.last() else { return draft.to_owned() };
     let names = Vec::from_iter(ids.iter().map(|id| format!("S{id}")));
     let (own, more) = (Vec::from_iter(&ids), format!("{}..{}", last + 1, last + SHIFTS));
@@ -32,7 +29,39 @@ pub(super) fn with_varied_stores(draft: &str) -> String {
         }
         out.extend([&line[copied..], "\n"]);
     }
+    // TiUP names a store by its address, so that has to vary too.
+    for (ids, address) in stores {
+        if let ([id], Some((engine, address))) = (ids.as_slice(), address) {
+            let port = address.rsplit(':').next().unwrap_or_default();
+            out = replace_word(&out, address, &format!("{engine}-{{S{id}}}:{port}"));
+        }
+    }
     out
+}
+
+/// A store's engine and address.
+type Address<'a> = (&'a str, &'a str);
+
+/// The stores of a `store` or `add store` line. PD chooses the IDs of all others.
+fn declared(line: &str) -> Option<(Vec<u64>, Option<Address<'_>>)> {
+    let mut words = line.strip_prefix("store ").or(line.strip_prefix("    add store "))?.split(' ');
+    let ids = words.next()?.split(',').filter_map(|id| id.parse().ok()).collect();
+    let engine = words.next()?;
+    Some((ids, words.skip_while(|word| *word != "address").nth(1).map(|at| (engine, at))))
+}
+
+/// Replaces `from` where it is not part of a longer name or number.
+fn replace_word(text: &str, from: &str, to: &str) -> String {
+    let (mut out, mut copied) = (String::new(), 0);
+    for (at, _) in text.match_indices(from) {
+        let is_part = text[..at].ends_with(|c: char| c.is_ascii_alphanumeric() || ".-".contains(c))
+            || text[at + from.len()..].starts_with(|c: char| c.is_ascii_digit());
+        if !is_part {
+            out.extend([&text[copied..at], to]);
+            copied = at + from.len();
+        }
+    }
+    out + &text[copied..]
 }
 
 fn is_prose(line: &str) -> bool {

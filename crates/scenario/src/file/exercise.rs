@@ -198,7 +198,7 @@ impl Rules {
                 words.keyword("writes", "allow lost writes")?;
                 self.lost_writes = u64::MAX;
                 if !words.is_empty() {
-                    words.keyword("at most", "allow lost writes at most 10")?;
+                    words.keyword("at most", "at most 10")?;
                     self.lost_writes = words.count("expect-number")?;
                 }
             }

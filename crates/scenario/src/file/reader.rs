@@ -32,7 +32,7 @@ pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
     let mut reader = Reader { variant, ..Reader::default() };
     let mut lines = content(&expanded).peekable();
     while let Some((number, line)) = lines.next() {
-        Words::check(number, line)?;
+        check_line(number, line)?;
         let mut words = Words::of(number, line);
         // A definition goes on over the indented lines after it.
         while is_definition(line) {
@@ -47,6 +47,14 @@ pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
     }
     let end = (text.lines().count().max(1), 1);
     reader.finish(end)
+}
+
+/// Refuses invisible characters. Prose may have the joiners, which emoji and some scripts need.
+pub(super) fn check_line(number: usize, line: &str) -> Result<(), ParseError> {
+    match line.split_whitespace().nth(1) {
+        Some("en" | "zh") => Words::check(number, &line.replace(['\u{200c}', '\u{200d}'], " ")),
+        Some(_) | None => Words::check(number, line),
+    }
 }
 
 /// The lines that are neither empty nor comments, with their numbers.

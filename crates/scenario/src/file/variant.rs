@@ -13,7 +13,7 @@ use std::borrow::Cow;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
 
-use super::reader::{check_size, twice};
+use super::reader::{check_line, check_size, twice};
 
 /// The most values of one `vary` line, and the most names of a file.
 const MOST_VALUES: usize = 10_000;
@@ -41,6 +41,7 @@ fn is_line_of(keyword: &str, line: &str) -> bool {
 
 /// The text with the values of its variant, and that variant. Each line keeps its number.
 pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut variant = None;
     for (line, number) in text.lines().zip(1..).filter(|(line, _)| is_line_of("variant", line)) {
         let mut words = Words::of(number, line);
@@ -55,7 +56,9 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
     let mut values = Values { variant, draws: u64::from(variant) << 32, named: Vec::new() };
     let mut expanded = String::new();
     for (line, number) in text.lines().zip(1..) {
-        Words::check(number, line).or_else(|error| is_comment(line).then_some(()).ok_or(error))?;
+        if !is_comment(line) {
+            check_line(number, line)?;
+        }
         if is_line_of("vary", line) {
             values.declare(Words::of(number, &values.fill(line)))?;
         } else if !is_line_of("variant", line) && !is_comment(line) {
@@ -68,7 +71,7 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
 }
 
 fn is_comment(line: &str) -> bool {
-    line.trim_start_matches('\u{feff}').trim_start().starts_with('#')
+    line.trim_start().starts_with('#')
 }
 
 /// Reads the number of a variant.
@@ -96,9 +99,9 @@ impl Values {
         let from = words.word("expect-vary-values")?;
         let offered = values(from)?;
         let is_ordered = words.skip("in");
-        let is_row = is_ordered && !words.skip("order");
-        if is_row {
-            words.keyword("a row", "vary A,B from 1..9 in order")?;
+        let is_row = is_ordered && words.skip("a");
+        if is_ordered {
+            words.keyword(if is_row { "row" } else { "order" }, "vary A,B from 1..9 in order")?;
         }
         words.finish()?;
         if offered.len() < names.len() {

@@ -13,7 +13,7 @@ use sim::{Cluster, Command, Millis};
 
 use super::record::RunInput;
 use super::{Issued, Outcome, Run, holds, met};
-use crate::file::{Ban, Criterion, Exercise, Step, Text};
+use crate::file::{Ban, Criterion, Exercise, Role, Step, Text};
 pub use harm::{Foul, Harm};
 pub(super) use watch::Watch;
 
@@ -28,7 +28,7 @@ pub struct Attempt {
     pub foul: Option<Foul>,
     /// The number of commands that were carried out, beside those of the story.
     pub commands: usize,
-    /// The listed mistake whose commands were given last.
+    /// The listed mistake that the learner has made.
     pub useless_step: Option<usize>,
     /// Whether PD has had nothing to do for a while since the last command.
     pub is_idle: bool,
@@ -244,13 +244,18 @@ fn begins_with(request: &Request, words: &str) -> bool {
         && flags.iter().all(|flag| line.split([' ', '=']).any(|word| word == *flag))
 }
 
-/// The mistake that ends like the commands that were tried, or like those that were carried out.
+/// The mistake that matches the commands that were tried, or those that were carried out.
 fn listed_mistake(steps: &[Step], tried: &[&Issued], done: &[&Issued]) -> Option<usize> {
     let given = [tried, done].map(|issued| commands(issued.iter().map(|one| &one.request)));
     let mistakes = steps.iter().enumerate().filter(|(_, step)| step.is_mistake());
     let made = mistakes.filter_map(|(at, step)| {
         let own = commands(step.lines.iter().map(|line| &line.request));
-        let is_made = !own.is_empty() && given.iter().any(|given| given.ends_with(&own));
+        // A lesson's mistake is often the right command without its preparation.
+        let is_like = |given: &Vec<&Command>| match step.role {
+            Role::Mistake => *given == own,
+            Role::Plain | Role::Solution => given.ends_with(&own),
+        };
+        let is_made = !own.is_empty() && given.iter().any(is_like);
         is_made.then_some((own.len(), at))
     });
     // One mistake may end like another.
