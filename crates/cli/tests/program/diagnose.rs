@@ -139,3 +139,14 @@ fn a_script_can_ask_before_a_command() {
         1,
     );
 }
+
+#[test]
+fn the_example_in_the_manual_is_what_the_program_prints() {
+    let manual = include_str!("../../../../docs/diagnose.md");
+    let example = manual.split("```").find_map(|it| it.strip_prefix("text\n")).expect("it has one");
+    let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let answer = diagnose("inside-18440", &format!("{BOTH} tiflash_replica.txt tikv.log"), 1);
+    for part in example.split('…').map(words) {
+        assert!(words(&answer.text).contains(&part), "{part}\nis not in\n{}", answer.text);
+    }
+}
