@@ -129,8 +129,8 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
         }
         // These undo what an earlier event has left, or are done outside the cluster.
         StartStores { .. }
-        | RestartTikv
-        | ReloadTikv
+        | RestartTikv(_)
+        | ReloadTikv(_)
         | Upgrade(_)
         | RemoveTombstones
         | ResignLeader
