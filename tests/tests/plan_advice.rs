@@ -27,9 +27,10 @@ fn outputs(case: &str, files: &str, edit: fn(String) -> String) -> [String; 2] {
 fn page_and_ticket_give_no_harmful_advice() {
     let after = "store.json tiflash_replica.txt show.json";
     let (available, recover) = ("every region has its majority", "pd-ctl unsafe");
+    let mut faults = Vec::new();
     for (case, files, said, omitted) in [
         ("after-pd-recover", "store.json tiflash_replica.txt", "REPLICA 0;", "even if every"),
-        ("no-record", "store.json", "Check first whether stores 1, 2", recover),
+        ("no-record", "store.json", "start them, and they register again: 1, 2", recover),
         ("healthy-tiflash", after, "Healthy. No fault", "REPLICA 0"),
         ("dead-tiflash", after, "dead learners block", "Healthy"),
         ("last-replica-on-tiflash", "stores-jq.json", "taken for TiFlash", "writes may be lost"),
@@ -46,11 +47,13 @@ fn page_and_ticket_give_no_harmful_advice() {
         ("odd-addresses", "store.json names.tsv", "_OF_STORE_3", "--host secret;"),
     ] {
         for output in outputs(case, files, |text| text) {
-            assert!(output.contains(said), "{case} lacks {said:?}:\n{output}");
             let is_said = output.contains(omitted) || output.to_lowercase().contains(omitted);
-            assert!(!is_said, "{case} has {omitted:?}:\n{output}");
+            if !output.contains(said) || is_said {
+                faults.push(format!("{case} must say {said:?}, and not {omitted:?}:\n{output}"));
+            }
         }
     }
+    assert!(faults.is_empty(), "{}", faults.join("\n\n"));
 }
 
 #[test]

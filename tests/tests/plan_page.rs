@@ -105,7 +105,7 @@ fn each_offered_cure_finds_its_fault_in_the_playground_and_ends_it() {
 
 #[test]
 fn no_cure_is_offered_whose_fault_the_playground_would_lack() {
-    for name in ["down-peer", "hanging-recovery", "no-record", "witness", "cut-store-list"] {
+    for name in ["down-peer", "hanging-recovery", "witness", "keyspaces"] {
         assert_eq!(try_all(name, &case(name, &[])), [""; 0], "{name}");
     }
 }
@@ -195,6 +195,7 @@ fn store_that_would_help_comes_with_the_command_that_starts_it() {
 #[test]
 fn long_list_can_be_unfolded() {
     let text = html(&cluster("06-8.5.7"), Some(&BTreeSet::from([StoreId(1)])));
+    let (_, text) = text.split_once("IF MORE FAILS").expect("no majority is lost");
     let (_, rest) = text.split_once("<summary>… and ").expect("more stores could fail");
     let (count, rest) = rest.split_once(" more</summary>").expect("it says how many");
     let (rest, _) = rest.split_once("</details>").expect("they follow");
@@ -259,6 +260,7 @@ fn running_recovery_is_shown_once_and_beside_it_what_comes_afterwards() {
     let details = vec!["Failed stores 1, 4, 6, 8".to_owned()];
     snapshot.recovery.push(RecoveryStage { info, details, ..RecoveryStage::default() });
     let text = html(&snapshot, None);
+    let (text, _) = text.split_once("<h2>Findings").expect("the recovery is a finding, too");
     assert_eq!(text.matches("PD is collecting a report").count(), 1, "{text}");
     assert!(
         text.contains("AFTER A RECOVERY") && !text.contains("Only if the data of the failed"),

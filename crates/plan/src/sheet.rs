@@ -273,8 +273,9 @@ impl Page<'_> {
                 lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
             }
         }
-        let lost = plan.given_up();
-        if 0 < plan.regions.lost() && !lost.is_empty() {
+        // The command deletes data, so it names only stores that a recovery may give up.
+        let (lost, is_advised) = (plan.given_up(), Warning::against_recovery(plan).is_empty());
+        if 0 < plan.regions.lost() && !lost.is_empty() && (is_advised || self.has_begun()) {
             lines.push(text!(lang, "report-scale-in", command = shell::scale_in(snapshot, &lost)));
         }
         // Where the names are known, the commands check the tables.

@@ -71,8 +71,9 @@ pub(super) fn has_its_fault(report: &Report<'_>, id: CureId, cure: &Cure) -> boo
         Code::LimitZero,
     ];
     let changes_the_count = |step: &PlannedCommand| {
-        *step == PlannedCommand::ScaleOut
-            || matches!(step, PlannedCommand::SetTiflashReplica { count, before, .. } if count < before)
+        use PlannedCommand::{ScaleOut, SetTiflashReplica};
+        matches!(step, SetTiflashReplica { count, before, .. } if count < before)
+            || *step == ScaleOut
     };
     match id {
         CureId::Start(_) | CureId::Recovery => true,

@@ -119,7 +119,9 @@ impl Page<'_> {
                 <li>
                     <p>
                         { unchecked.text(lang) }
-                        if unchecked.is_essential { { " · " }<b>{ lang.text("diagnosis-needed") }</b> }
+                        if unchecked.is_essential {
+                            { " · " }<b>{ lang.text("diagnosis-needed") }</b>
+                        }
                     </p>
                     { block(&[command.to_owned()], tool, None, lang) }
                 </li>

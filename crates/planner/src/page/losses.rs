@@ -16,6 +16,7 @@ impl Page<'_> {
         let Page { plan, rows, lang, .. } = self;
         let hit = plan.tables.iter().filter(|table| 0 < table.hit).count();
         let forecasts = || self.report.forecasts.iter().filter(|forecast| forecast.has_tiflash());
+        let meanings = plan::sheet::repairs(self.snapshot, &self.report.forecasts, *lang);
         let release = |one: &Forecast| {
             text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
         };
@@ -65,9 +66,7 @@ impl Page<'_> {
                     </tbody>
                 </table>
                 <div class="meanings">
-                    { for plan::sheet::repairs(self.snapshot, &self.report.forecasts, *lang).iter().map(
-                        |meaning| html! { <p>{ terms::with_code(meaning) }</p> }
-                    ) }
+                    { for meanings.iter().map(|it| html! { <p>{ terms::with_code(it) }</p> }) }
                 </div>
             </div>
         }

@@ -43,6 +43,7 @@ impl<'a> Page<'a> {
     pub fn html(&self) -> Html {
         let is_lost = 0 < self.plan.regions.lost();
         let has_losses = is_lost && !advice::fails(self.report);
+        let has_plan = is_lost && !advice::is_only_what_if(self.report);
         let has_picture = !self.snapshot.stores.is_empty() || !self.snapshot.regions.is_empty();
         // Problems that may hide harm qualify the verdict. The others can wait.
         let is_complete = self.snapshot.is_complete();
@@ -61,9 +62,9 @@ impl<'a> Page<'a> {
                     { self.legend() }
                 }
                 { self.actions(has_picture) }
-                if is_lost { { self.recovery_plan() } }
+                if has_plan { { self.recovery_plan() } }
                 { self.findings() }
-                if !is_lost { { self.without_recovery() } }
+                if !has_plan { { self.without_recovery() } }
                 if is_complete && !self.report.problems.is_empty() {
                     <section class="part">
                         <h2>{ self.lang.text("diagnosis-problems") }</h2>

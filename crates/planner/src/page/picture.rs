@@ -164,7 +164,9 @@ impl Page<'_> {
                     if 0 < *hit {
                         <b class="broken">{ self.per_table(row, unavailable) }</b>
                     } else if let Some(code) = row.finding {
-                        <a href={format!("#{}", code.name())}>{ findings::name(code, self.lang) }</a>
+                        <a href={format!("#{}", code.name())}>
+                            { findings::name(code, self.lang) }
+                        </a>
                     }
                 </div>
             </th>

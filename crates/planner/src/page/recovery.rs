@@ -13,23 +13,17 @@ impl Page<'_> {
     /// The plan where a majority is lost. The risks come before the commands.
     pub(super) fn recovery_plan(&self) -> Html {
         let Page { report, snapshot, plan, lang, .. } = *self;
-        let course = sheet::course(snapshot, plan, &report.forecasts, lang);
+        let mut course = sheet::course(snapshot, plan, &report.forecasts, lang);
+        if report.recovery.iter().any(PlannedCommand::gives_up) {
+            course.push(lang.text("plan-page-cannot-tell").to_owned());
+        }
         html! {
             <section class="part" id="recovery-plan">
                 <h2>{ lang.text("plan-page-recovery-plan") }</h2>
                 { self.starts() }
                 { for sheet::remarks(report).iter().map(section) }
-                if let Some(cure) = advice::recovery(report) {
-                    if cure.gives_up.is_empty() {
-                        { self.cure(&cure, CureId::Recovery, lang.text("plan-page-to-check").into()) }
-                    } else {
-                        { notices([vec![lang.text("plan-page-cannot-tell").into()], course].concat()) }
-                        { self.cure(&cure, CureId::Recovery, lang.text("plan-page-only-if").into()) }
-                    }
-                    { self.tiup_ctl() }
-                } else {
-                    { notices(course) }
-                }
+                { notices(course) }
+                { self.recovery() }
             </section>
         }
     }
@@ -38,22 +32,30 @@ impl Page<'_> {
     /// further failures.
     pub(super) fn without_recovery(&self) -> Html {
         let Page { report, lang, .. } = *self;
-        let (remarks, checks) = (sheet::remarks(report), advice::recovery(report));
-        let starts = advice::starts(report);
+        let (remarks, starts) = (sheet::remarks(report), advice::starts(report));
+        let has_checks = !report.recovery.is_empty();
         html! {
-            if !remarks.is_empty() || checks.is_some() || !starts.is_empty() {
+            if !remarks.is_empty() || has_checks || !starts.is_empty() {
                 <section class="part">
                     <h2>{ lang.text("plan-page-good-to-know") }</h2>
                     { self.starts() }
                     { for remarks.iter().map(section) }
-                    if let Some(cure) = checks {
-                        <section class="more">
-                            <h3>{ lang.text("report-commands") }</h3>
-                            { self.cure(&cure, CureId::Recovery, lang.text("plan-page-to-check").into()) }
-                        </section>
-                    }
+                    { self.recovery() }
                 </section>
             }
+        }
+    }
+
+    /// The steps of the recovery, or the checks that remain after it.
+    fn recovery(&self) -> Html {
+        let Some(cure) = advice::recovery(self.report) else { return Html::default() };
+        let key = if cure.gives_up.is_empty() { "plan-page-to-check" } else { "plan-page-only-if" };
+        html! {
+            <section class="more">
+                <h3>{ self.lang.text("report-commands") }</h3>
+                { self.cure(&cure, CureId::Recovery, self.lang.text(key).to_owned()) }
+                { self.tiup_ctl() }
+            </section>
         }
     }
 
