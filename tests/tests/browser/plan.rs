@@ -114,18 +114,20 @@ fn cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it() -> Resu
     // Where no new tab may open, this one goes to the playground.
     let try_it = "window.open = () => null; document.querySelector('[data-do=cure]').click()";
     browser.execute(try_it, &[])?;
-    let verdict = |health: &str| {
+    let wait_until = |what: &str, is_over: bool| {
         let shown = format!(
-            "return document.body.innerText.includes('db.table_106')
-                && Boolean(document.querySelector('.world-verdict [data-verdict={health}]'))"
+            "return Boolean(document.querySelector(
+                    '[data-testid=next-step][aria-disabled={is_over}]'))
+                && document.body.textContent.includes('table_106')
+                && !document.querySelector('[data-mark=dead]') === {is_over}"
         );
-        browser.wait_longer(Duration::from_secs(60), health, || {
+        browser.wait_longer(Duration::from_secs(60), what, || {
             Ok(browser.execute(&shown, &[])? == json!(true))
         })
     };
-    verdict("degraded")?;
+    wait_until("dead learners in the playground", false)?;
     browser.find("[data-testid=next-step]")?.click()?;
-    verdict("healthy")
+    wait_until("no dead learner after the cure", true)
 }
 
 #[test]
