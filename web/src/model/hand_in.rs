@@ -3,6 +3,7 @@
 
 use course::HandIn;
 
+use super::classroom::lesson::STAGE;
 use super::share::file_name;
 use super::{Effect, Mode, Model};
 
@@ -13,9 +14,14 @@ impl Model {
     /// The effects of a solved exercise. In the lab, the address bar then holds the answer.
     pub(super) fn note_solved(&mut self) -> Vec<Effect> {
         let Some(attempt) = self.attempt() else { return Vec::new() };
-        if self.sitting().is_some_and(|sitting| sitting.is_built_in) {
-            self.classroom.progress.finish(&self.runs.shown.scenario.id, attempt.is_played);
-            return vec![Effect::KeepProgress];
+        if let Some(sitting) = self.sitting() {
+            // The keyboard is in the picture or the console, far from "Next lesson".
+            let mut effects = vec![Effect::Focus(STAGE.into())];
+            if sitting.is_built_in {
+                self.classroom.progress.finish(&self.runs.shown.scenario.id, attempt.is_played);
+                effects.push(Effect::KeepProgress);
+            }
+            return effects;
         }
         let link = (!self.is_in_course()).then(|| self.answer_link().ok()).flatten();
         Vec::from_iter(link.map(Effect::SetAddress))
