@@ -31,8 +31,8 @@ fn pages() -> Vec<(&'static str, &'static str)> {
         pages.map(|(path, page)| (&**path, str::from_utf8(page).expect("text"))).collect();
     assert_eq!(
         pages.len(),
-        20,
-        "the lab, 404, and per language: five pages, and two for each incident"
+        22,
+        "the lab, 404, and per language: six pages, and two for each incident"
     );
     pages
 }
