@@ -277,7 +277,10 @@ impl Model {
                 }
                 Some(at)
             }
-            Stage::Task => Some(scenario.exercise_step()),
+            Stage::Task => {
+                effects.push(self.kept());
+                Some(scenario.exercise_step())
+            }
             Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => None,
         };
         if let Some(step) = reached.filter(|_| is_built_in) {
