@@ -89,7 +89,8 @@ fn cure(cure: &Cure, lang: Lang) -> Value {
             "until": step.until().map(|until| until.text(lang)),
         })
     };
-    json!({"gives_up": stores(&cure.gives_up), "steps": Value::from_iter(cure.steps.iter().map(step))})
+    let steps = Value::from_iter(cure.steps.iter().map(step));
+    json!({"gives_up": stores(&cure.gives_up), "steps": steps})
 }
 
 fn stores(ids: &[StoreId]) -> Value {

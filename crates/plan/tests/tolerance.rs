@@ -24,7 +24,7 @@ fn snapshot() -> Snapshot {
 #[test]
 fn each_loss_costs_what_its_plan_says() {
     let snapshot = snapshot();
-    let levels = tolerance::levels(&snapshot, &[]);
+    let levels = Plan::of(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
     let labels: Vec<_> =
         levels.iter().map(|level| (level.label.as_deref(), level.groups)).collect();
     assert_eq!(labels, [(Some("zone"), 2), (None, 9)], "each store is a host of its own");
@@ -64,7 +64,7 @@ fn racks_of_the_same_name_in_two_zones_are_two() {
     for store in snapshot.stores.values_mut() {
         store.meta.labels.insert("rack".to_owned(), "r1".to_owned());
     }
-    let levels = tolerance::levels(&snapshot, &[]);
+    let levels = Plan::of(&snapshot, Some(&BTreeSet::new())).tolerance(&snapshot);
     let racks = levels.iter().find(|level| level.label.as_deref() == Some("rack"));
     let racks = racks.expect("the stores have racks");
     assert_eq!(racks.groups, 2);

@@ -73,7 +73,7 @@ cargo xtask sweep [--seeds N] [--tikv 8.5.2] [--from S] [--scripts] [--table FID
 cargo xtask fuzz [--seeds N] [--from S]
                                  damage everything that can be typed, linked or opened
 cargo xtask judge [--seeds N] [--from S]
-                                 diagnose random clusters with faults, and try each piece of advice";
+                                 diagnose random clusters with faults, and try the advice";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

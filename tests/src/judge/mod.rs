@@ -132,7 +132,10 @@ pub fn wait_out(run: &mut Run, findings: &[Finding], name: &str, score: &mut Sco
 /// The cure that an operator takes, who knows which disks are lost.
 fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
-    let starts_lost = |step: &PlannedCommand| matches!(step, PlannedCommand::StartStores { stores, .. } if stores.iter().any(is_lost));
+    let starts_lost = |step: &PlannedCommand| {
+        let PlannedCommand::StartStores { stores, .. } = step else { return false };
+        stores.iter().any(is_lost)
+    };
     finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
 }
 

@@ -8,9 +8,9 @@ use view::words::findings::{meaning, name};
 const INTRODUCTION: &str = "\
 # Finding codes
 
-Each finding of [`diagnose`](diagnose.md) has one of these codes. A code never changes its meaning, and later
-releases may add codes. The most severe finding gives the verdict; a note leaves the cluster healthy.
-The cure depends on the cause and the release, so only the report has it.
+Each finding of [`diagnose`](diagnose.md) has one of these codes. A code never changes its meaning,
+and later releases may add codes. The most severe finding gives the verdict; a note leaves the
+cluster healthy. The cure depends on the cause and the release, so only the report has it.
 
 | Code | Severity | Finding | Meaning |
 |---|---|---|---|

@@ -34,8 +34,12 @@ pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
     if !startable.is_empty() {
         explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
     }
-    // `store delete` does not help a Region without a majority, and a guess must not remove a store.
-    if plan.recovery.is_needed() || !facts.knows_stores || !facts.knows_regions {
+    // `store delete` helps no Region without a majority, and a guess must not remove a store.
+    if plan.recovery.is_needed()
+        || context.has(Code::NoMajority)
+        || !facts.knows_stores
+        || !facts.knows_regions
+    {
         return explanation;
     }
     let is_in_service =

@@ -131,8 +131,8 @@ pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
     report(covered, None);
 }
 
-/// Reports the keys that PD has heard nothing of since a recovery cleared its Region cache, with the
-/// Tombstones that the recovery did not name. See `docs/findings/live-store-tombstone.md`.
+/// Reports the keys that PD has heard nothing of since a recovery cleared its Region cache, with
+/// the Tombstones that the recovery did not name. See `docs/findings/live-store-tombstone.md`.
 fn unreported<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
     let shown = snapshot.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
     let Some(shown) = shown.filter(|_| snapshot.has_only_gaps) else { return };
