@@ -38,7 +38,7 @@ fn page_and_ticket_give_no_harmful_advice() {
         ("dead-offline-stores", "stores-jq.json", "If they are dead, 4 Regions", "can fail"),
         ("down-peer", "store.json", "store 2: one Region would lose", "any one of"),
         ("no-leaders", "store.json", "no leader for 8 Regions", available),
-        ("cut-store-list", "store.json", "is not complete", recover),
+        ("cut-store-list", "store.json", "may be cut or filtered", recover),
         ("witness", "store.json store-3.json", "Only witnesses", recover),
         ("short-dump", "store.json 3.json", "only 16 of its 41", "never come back"),
         ("hanging-recovery", "store.json show.json", "never times out", "admin/storage"),

@@ -58,8 +58,8 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
         writeln!(out)?;
     } else {
         print(&mut out, &Sheet::of(&report), lang)?;
-        // Where a majority is lost, the plan itself is the cure.
-        if report.plan.regions.lost() == 0 {
+        // Otherwise the plan itself has the next step: a recovery, or more files.
+        if report.keeps_majorities() {
             diagnose::print(&mut out, &plan::lines::findings(&report))?;
         }
     }

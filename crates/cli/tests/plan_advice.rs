@@ -121,7 +121,7 @@ fn only_tables_with_dead_tiflash_replicas_are_named() {
     assert_eq!(healthy.json["tiflash_missing"], json!([]));
     assert_eq!(healthy.json["verdict"], "no-majority-lost");
     let dead = Case::new("dead-tiflash").plan(files, 0);
-    dead.says("lack TiFlash replicas: tpcc.stock, tpcc.order_line. ");
+    dead.says("[dead-learner]").says("Tables: tpcc.stock, tpcc.order_line\n");
     assert_eq!(dead.json["tiflash_missing"], json!([106, 107]));
 }
 

@@ -40,6 +40,9 @@ fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
         let mut plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
         // Problems name their files.
         plan["read"]["problems"].take();
+        // Only the snapshot has PD's settings.
+        let findings = plan["findings"].as_array_mut().expect("it is a list");
+        findings.retain(|finding| finding["code"] != "schedule-limit-zero");
         plan
     };
     assert_eq!(plan(of_snapshot), plan(of_pd_ctl));

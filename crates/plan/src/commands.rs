@@ -25,6 +25,8 @@ pub enum PlannedCommand {
     RestartTikv(String),
     /// Restarts them one by one, each after its leaders have moved.
     ReloadTikv(String),
+    /// Restarts these TiFlash nodes one by one.
+    ReloadTiflash(String),
     /// Upgrades the cluster.
     Upgrade(Release),
     /// Keeps an Offline store in the cluster.
@@ -202,7 +204,9 @@ impl PlannedCommand {
         match self {
             Self::StartStores { command, .. } | Self::Save(command) => command.clone(),
             Self::RestartTikv(nodes) => format!("tiup cluster restart CLUSTER_NAME -N {nodes}"),
-            Self::ReloadTikv(nodes) => format!("tiup cluster reload CLUSTER_NAME -N {nodes}"),
+            Self::ReloadTikv(nodes) | Self::ReloadTiflash(nodes) => {
+                format!("tiup cluster reload CLUSTER_NAME -N {nodes}")
+            }
             Self::Upgrade(release) => format!("tiup cluster upgrade CLUSTER_NAME v{release}"),
             Self::CancelDelete { store, has_command: true } => {
                 format!("pd-ctl store cancel-delete {store}")
@@ -265,6 +269,7 @@ impl PlannedCommand {
             Self::StartStores { .. } => "step-start-stores",
             Self::RestartTikv(_) => "step-restart",
             Self::ReloadTikv(_) => "step-reload",
+            Self::ReloadTiflash(_) => "step-reload-tiflash",
             Self::Upgrade(_) => "step-upgrade",
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::Delete(_) => "step-delete",

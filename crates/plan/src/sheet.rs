@@ -268,10 +268,10 @@ impl Page<'_> {
         let Page { snapshot, plan, lang, .. } = *self;
         let mut lines = Vec::new();
         let finished = self.finished().filter(|_| plan.regions.lost() == 0);
-        if let Some(Progress { affected, .. }) = finished {
-            if !affected.is_empty() {
-                lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
-            }
+        if let Some(Progress { affected, .. }) = finished
+            && !affected.is_empty()
+        {
+            lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
         }
         // The command deletes data, so it names only stores that a recovery may give up.
         let (lost, is_advised) = (plan.given_up(), Warning::against_recovery(plan).is_empty());

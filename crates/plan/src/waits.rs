@@ -125,7 +125,7 @@ impl Wait {
             Wait::Up(_) | Wait::UpCount(_) => "wait-up",
             Wait::Tombstone(_) => "wait-tombstone",
             Wait::AllRegions => "step-await-regions",
-            Wait::NoLearners { .. } => "wait-no-learners",
+            Wait::NoLearners { .. } => "wait-learners-gone",
             Wait::TiflashReady(_) => "wait-tiflash",
             Wait::NoRecovery => "wait-no-recovery",
         })

@@ -11,7 +11,7 @@ use view::Lang;
 
 use super::Score;
 use super::cases::Case;
-use super::truth::Service;
+use super::truth::{self, Service};
 use crate::console::type_line;
 use crate::operator::{self, cluster};
 
@@ -55,12 +55,18 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
             (line.clone(), line, Goal::Tiflash(table))
         }
     };
+    let rates = truth::write_rates(&mut run);
+    let is_sound = truth::faults(cluster(&run)).is_empty();
     let input = operator::read(&operator::files(&mut run));
     let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
     let gate = Gate::of(&input, &intent, true, Lang::En);
     let before = Service::of(cluster(&run));
     let is_refused = operator::enter(&mut run, &typed).is_err();
     let harm = goal.harm(&mut run, &before, is_refused);
+    let now = truth::write_rates(&mut run);
+    // A table has at most three Regions, and one that stalls takes a third of the writes.
+    let slowed = rates.iter().find(|(table, rate)| 6 * now.get(*table).unwrap_or(&0) < 5 * **rate);
+    let harm = harm.or(slowed.map(|(table, _)| format!("writes to {table} stall")));
     let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
     match harm {
         Some(harm) if gate.safety == Safety::Safe => {
@@ -69,6 +75,11 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         Some(_) => score.count("a harmful command is unsafe", gate.safety == Safety::Unsafe, name),
         // In an outage, a command can make things worse without any change that clients notice.
         None if is_refused || !before.is_whole => {}
+        // The health check before a replica change is strict on purpose, as `precheck` is.
+        None if matches!(goal, Goal::Tiflash(_)) && !is_sound => {
+            let promise = "a harmless replica change in a faulty cluster is safe";
+            score.count(promise, gate.safety == Safety::Safe, name);
+        }
         None => score.count("a harmless command is safe", gate.safety == Safety::Safe, name),
     }
 }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenario::{Condition, holds};
+use scenario::{Condition, Run, holds};
 use sim::clients::ReadFrom;
 use sim::disk::DiskUsage;
 use sim::fault::Fault;
@@ -11,6 +11,9 @@ use sim::raftstore::Store;
 use sim::region::{Peer, PeerRole};
 use sim::store::{StoreState, StoreStatus};
 use sim::{Cluster, Halt, RegionId, StoreId};
+
+use crate::console::type_line;
+use crate::operator::cluster;
 
 /// What a cluster does for its clients at one moment.
 #[derive(Debug, PartialEq, Eq)]
@@ -70,6 +73,19 @@ impl Service {
         ];
         harms.into_iter().flatten().next()
     }
+}
+
+/// Writes to every Region for ten seconds, and counts the rows that each readable table has gained.
+pub fn write_rates(run: &mut Run) -> BTreeMap<String, u64> {
+    let before = Service::of(cluster(run)).tables;
+    for line in ["load all 1/s", "wait 10s", "load off", "wait 3s"] {
+        type_line(run, line);
+    }
+    let gain = |(name, rows): (String, u64)| {
+        let gain = rows.saturating_sub(*before.get(&name)?);
+        Some((name, gain))
+    };
+    Service::of(cluster(run)).tables.into_iter().filter_map(gain).collect()
 }
 
 /// Everything that keeps a cluster from being sound.

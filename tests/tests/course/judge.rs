@@ -114,7 +114,7 @@ fn a_broken_ban_stays_broken() {
     assert!(texts("forbid stop store 31", restart).is_empty());
     assert!(texts("forbid stop sto", restart).is_empty(), "only whole words match");
     assert!(texts("forbid stop store", "stop store 9").is_empty(), "it was refused");
-    let forced = "tiup cluster scale-in demo -N 10.0.1.3:20160 --force";
+    let forced = "tiup cluster scale-in demo -N tikv-3:20160 --force";
     assert_eq!(texts("forbid tiup cluster scale-in --force\ntext en No.", forced)[0], "No.");
 }
 

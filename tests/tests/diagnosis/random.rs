@@ -20,7 +20,7 @@ fn the_simulation_judges_the_diagnosis() {
     let setting = |name, default: u64| {
         std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
     };
-    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 60));
+    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
     let mut score = Score::default();
     (from..from + seeds).for_each(|seed| judge_seed(seed, &mut score));
     println!("{score}");

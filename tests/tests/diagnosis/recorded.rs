@@ -32,5 +32,21 @@ fn each_recorded_recovery_has_its_verdicts() {
             assert_ne!(report.health.name(), "unknown", "{verdicts}");
         }
     }
-    expect![[r#""#]].assert_eq(&verdicts);
+    expect![[r#"
+        01-8.5.7 store.json: unavailable no-majority few-replicas store-down
+        01-8.5.7 store-after.json: degraded few-replicas dead-peer
+        02-8.5.7 store.json: unavailable no-majority store-down
+        02-8.5.7 store-after.json: degraded dead-peer
+        04-8.5.7 store.json: unavailable no-majority few-replicas store-down
+        04-8.5.7 store-after.json: degraded dead-peer
+        06-8.5.7 store.json: unavailable no-majority few-replicas store-down
+        06-8.5.7 store-after.json: degraded few-replicas dead-peer
+        09-6.5.12 store.json: unavailable no-majority few-replicas store-down
+        09-6.5.12 store-after.json: degraded few-replicas dead-peer
+        12-7.1.6 store.json: unavailable no-majority few-replicas store-down
+        12-7.1.6 store-after.json: degraded few-replicas dead-peer
+        14-8.5.2 store.json: unavailable no-majority few-replicas store-down
+        14-8.5.2 store-after.json: degraded few-replicas dead-peer
+    "#]]
+    .assert_eq(&verdicts);
 }

@@ -253,6 +253,7 @@ impl Model {
 
     /// Handles the messages that mean something else in the course, or nothing: keys and menus
     /// must not lead out of a lesson, or show a drill's cluster.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
     pub(super) fn redirect(&mut self, msg: &Msg) -> Option<Update> {
         if !self.is_in_course() {
             return None;

@@ -100,7 +100,7 @@ fn a_failed_recovery_is_not_repeated_on_the_same_release() {
 fn a_recovery_adds_the_stores_that_a_placement_policy_needs() {
     let files = format!("{BOTH} tiflash_replica.txt rules.json");
     let answer = diagnose("policy-leaves-one-replica", &files, 1);
-    answer.says("tiup cluster scale-out").says("zone: z1");
+    answer.says("tiup cluster scale-out").says(r#"zone: "z1""#);
     assert_eq!(answer.json["verdict"], "unavailable");
     // A script that runs `commands` must not give up a store.
     assert!(!answer.finding("no-majority")["commands"].to_string().contains("unsafe"));

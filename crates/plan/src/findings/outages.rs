@@ -3,6 +3,7 @@
 use sim::StoreId;
 use sim::diagnosis::{Code, Finding};
 use sim::release::PdCommands;
+use sim::store::Engine;
 use text::text;
 use view::words::findings::{list, obstacle};
 
@@ -35,8 +36,10 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
         let is_blacklisted = bugs::BLACKLIST.if_in(input).is_some() && !plan.may_return.is_empty();
-        let restart =
-            context.living_tikv().filter(|_| is_blacklisted).map(PlannedCommand::RestartTikv);
+        let restart = context
+            .living(Engine::TiKv)
+            .filter(|_| is_blacklisted)
+            .map(PlannedCommand::RestartTikv);
         explanation = explanation
             .cured_by(PlannedCommand::start(input, &returning).into_iter().chain(restart));
     }
@@ -67,7 +70,7 @@ pub(super) fn unreported(context: Context<'_>, found: &Finding) -> Explanation {
 fn readmit(context: Context<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
     let mut steps = vec![PlannedCommand::RemoveTombstones];
     steps.extend(PlannedCommand::start(context.input, stores));
-    steps.extend(context.living_tikv().map(PlannedCommand::RestartTikv));
+    steps.extend(context.living(Engine::TiKv).map(PlannedCommand::RestartTikv));
     steps
 }
 

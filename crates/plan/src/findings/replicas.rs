@@ -176,6 +176,9 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Finding) -> Explanation {
 }
 
 pub(super) fn down_peer(context: Context<'_>, found: &Finding) -> Explanation {
+    if !context.facts.knows_stores {
+        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+    }
     if context.has(Code::NetworkFault) || context.has(Code::StoreBlacklisted) {
         return Explanation::new(Course::WithOthers);
     }

@@ -115,7 +115,7 @@ pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
     let is_safe = before::is_rolling_restart_safe(context.facts);
     let restart = if is_safe { PlannedCommand::ReloadTikv } else { PlannedCommand::RestartTikv };
     Explanation::new(Course::Stays)
-        .cured_by(context.living_tikv().map(restart))
+        .cured_by(context.living(Engine::TiKv).map(restart))
         .with_bug(&bugs::BLACKLIST)
 }
 
@@ -146,16 +146,21 @@ pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
         }
     }
     match before::is_rolling_restart_safe(facts) {
-        true => explanation.cured_by(context.living_tikv().map(PlannedCommand::ReloadTikv)),
+        true => {
+            // A log does not say whose it is, and TiFlash's proxy has the same resolver.
+            let tiflash = context.living(Engine::TiFlash).map(PlannedCommand::ReloadTiflash);
+            let tikv = context.living(Engine::TiKv).map(PlannedCommand::ReloadTikv);
+            explanation.cured_by(tikv.into_iter().chain(tiflash))
+        }
         false => explanation.because([text!(lang, "cause-restart-unsafe")]),
     }
 }
 
 impl<'a> Context<'a> {
-    /// TiUP's nodes of the TiKV stores that run. Its topology may still have removed stores: with
+    /// TiUP's nodes of the stores that run. Its topology may still have removed stores: with
     /// `-R tikv`, `reload` would fail at them, and `restart` would start them with their old data.
-    pub(super) fn living_tikv(self) -> Option<String> {
-        let stores = self.facts.stores.values().filter(|it| it.meta.engine == Engine::TiKv);
+    pub(super) fn living(self, engine: Engine) -> Option<String> {
+        let stores = self.facts.stores.values().filter(|it| it.meta.engine == engine);
         let ids = Vec::from_iter(stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id));
         (!ids.is_empty()).then(|| shell::nodes(self.input, &ids))
     }

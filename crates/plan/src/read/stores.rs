@@ -81,7 +81,8 @@ impl FoundStores {
         snapshot.problems.extend(assume_engines(&mut snapshot.stores, &snapshot.regions));
         let stores = &mut snapshot.stores;
         let has_up = stores.values().any(|store| store.status == Some(StoreStatus::Up));
-        if !(self.has_whole_list && has_up) && !stores.is_empty() {
+        let is_whole = self.has_whole_list && has_up;
+        if !is_whole && !stores.is_empty() {
             // Absence from a partial list does not make a store dead.
             for peer in snapshot.regions.iter().flat_map(|region| &region.peers) {
                 let unknown = || pd::labeled_store(peer.store, String::new(), None);

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
+use sim::diagnosis::log::Message;
+use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;
 
@@ -81,7 +83,7 @@ fn reported_down(snapshot: &Snapshot) -> Option<Problem> {
     for peer in peers.filter(votes).filter(|peer| is_up(snapshot, peer.store)).filter(is_down) {
         *down.entry(peer.store).or_default() += 1;
     }
-    down.retain(|_, count| 1 < *count);
+    down.retain(|store, count| 1 < *count && !is_cut_off(snapshot, *store));
     if down.is_empty() {
         return None;
     }
@@ -99,8 +101,20 @@ fn reported_down(snapshot: &Snapshot) -> Option<Problem> {
             *working += u64::from(reports && !is_down(&peer));
         }
     }
-    down.retain(|store, down| 4 * counts[store].1 <= *down && counts[store].0 <= 3 * *down);
+    down.retain(|store, down| 4 * counts[store].1 <= *down && counts[store].0 <= 5 * *down);
     (!down.is_empty()).then(|| Problem::ReportedDown { stores: down.into_keys().collect() })
+}
+
+/// Whether a log shows that connections to a store were failing when the list of stores was saved.
+/// Then the list is not old: the store reaches PD, and the others do not reach the store.
+fn is_cut_off(snapshot: &Snapshot, store: StoreId) -> bool {
+    let Some(now) = snapshot.now_ms else { return false };
+    // A connection is tried every 5 s, and a heartbeat is at most 10 s old.
+    let then = now.saturating_sub(MINUTE)..=now.saturating_add(10 * SECOND);
+    snapshot.sightings.iter().any(|it| {
+        let failed_before = it.count > 20 && it.last_ms.is_some_and(|last| then.contains(&last));
+        it.message == Message::ConnectFailed(store) && failed_before
+    })
 }
 
 fn peers_by_store(snapshot: &Snapshot) -> BTreeMap<StoreId, u64> {

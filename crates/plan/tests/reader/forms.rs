@@ -197,10 +197,10 @@ fn a_dropped_column_or_row_never_looks_complete() {
         };
         let whole = snapshot(&results);
         for (which, rows) in results.iter().enumerate() {
-            for column in 0..rows[0].len() {
+            for (column, name) in rows[0].iter().enumerate() {
                 let mut fewer = results.clone();
                 fewer[which].iter_mut().for_each(|row| drop(row.remove(column)));
-                let (found, name) = (snapshot(&fewer), &rows[0][column]);
+                let found = snapshot(&fewer);
                 assert!(!found.is_complete() || members(&found) == members(&whole), "{name}");
                 let is_whole = found.tiflash_replicas == whole.tiflash_replicas;
                 assert!(!found.has_tiflash_replicas || is_whole, "{name}");

@@ -93,10 +93,10 @@ pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
 fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
     use PlannedCommand::{
         AddLearner, AutoDetect, Await, CancelDelete, CheckNetwork, CheckTable, Delete,
-        DescribeStores, Display, Forget, FreeDisk, PauseWrites, ReloadTikv, RemoveEvictLeader,
-        RemoveFailedStores, RemovePeer, RemoveTiflashReplicas, RemoveTombstones, ResignLeader,
-        RestartTikv, Save, ScaleOut, Set, SetTiflashReplica, Show, ShowOperators, StartStores,
-        Upgrade,
+        DescribeStores, Display, Forget, FreeDisk, PauseWrites, ReloadTiflash, ReloadTikv,
+        RemoveEvictLeader, RemoveFailedStores, RemovePeer, RemoveTiflashReplicas, RemoveTombstones,
+        ResignLeader, RestartTikv, Save, ScaleOut, Set, SetTiflashReplica, Show, ShowOperators,
+        StartStores, Upgrade,
     };
     let input = report.input;
     let set = |name: &str, count: u64| {
@@ -132,6 +132,7 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
         StartStores { .. }
         | RestartTikv(_)
         | ReloadTikv(_)
+        | ReloadTiflash(_)
         | Upgrade(_)
         | RemoveTombstones
         | ResignLeader

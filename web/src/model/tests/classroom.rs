@@ -21,13 +21,14 @@ fn visit(model: &mut Model, query: &str, fragment: &str) {
 }
 
 fn opened(query: &str, fragment: &str) -> Model {
-    let mut model = Model::new(library::load("own-cluster").unwrap(), &[Release::V8_5_8]);
+    let mut model =
+        Model::new(library::load("own-cluster").expect("it is in the library"), &[Release::V8_5_8]);
     visit(&mut model, query, fragment);
     model
 }
 
 fn example_link() -> String {
-    Lesson::parse(EXAMPLE).unwrap().link().unwrap()
+    Lesson::parse(EXAMPLE).expect("the example is a lesson").link().expect("it has a link")
 }
 
 /// A tenth of a second, with the messages that its end asks for.
@@ -64,7 +65,7 @@ fn lesson(model: &mut Model, msg: LessonMsg) {
 
 fn solve(model: &mut Model) {
     let scenario = model.run().scenario().clone();
-    for line in &scenario.steps[scenario.solution().unwrap()].lines {
+    for line in &scenario.steps[scenario.solution().expect("it has a solution")].lines {
         type_line(model, &line.request.to_string());
         until(model, |model| model.run().is_idle());
     }
@@ -72,7 +73,7 @@ fn solve(model: &mut Model) {
 }
 
 fn last_answer(model: &Model) -> &str {
-    &model.console.entries.last().unwrap().text
+    &model.console.entries.last().expect("something was typed").text
 }
 
 #[test]
@@ -94,14 +95,14 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     assert_eq!(model.run().now().since(start), 30_000);
     assert_eq!(model.attempt(), None);
     lesson(&mut model, LessonMsg::Continue);
-    assert_eq!(model.attempt().unwrap().met, [false, false]);
+    assert_eq!(model.attempt().expect("the task has begun").met, [false, false]);
     assert!(!model.can_undo(), "the steps cannot be undone");
 
     let start = model.run().now();
     (0..20).for_each(|_| tick(&mut model));
     assert_eq!(model.run().now().since(start), 2_000, "the clock does not wait for the learner");
     solve(&mut model);
-    assert!(!model.attempt().unwrap().is_played);
+    assert!(!model.attempt().expect("the task has begun").is_played);
     assert_eq!(model.classroom.progress, Progress::default(), "it is no lesson of the course");
 }
 
@@ -158,7 +159,8 @@ fn each_lesson_of_the_course_can_be_taken_in_the_page() {
 fn other_clicks_than_the_steps_action_are_refused() {
     let text = EXAMPLE.replace("stop store {A},{B}", "stop store {A}\n    stop store {B}");
     let text = text.replace("result en", "act en Stop it.\nresult en");
-    let mut model = opened("", &Lesson::parse(&text).unwrap().link().unwrap());
+    let mut model =
+        opened("", &Lesson::parse(&text).expect("it is a lesson").link().expect("it has a link"));
     lesson(&mut model, LessonMsg::Predict(1));
     for (store, stage) in [(2, Stage::Before(1)), (1, Stage::Playing(1))] {
         send(&mut model, ScreenMsg::Touch(Part::Switch(sim::StoreId(store)), 0, None).into());
@@ -178,7 +180,10 @@ fn reload_continues_the_task_and_remembers_the_help() {
     let mut again = opened("", "").restored(&model.runs.journal(&[]), Ended::Closed);
     again.classroom.memory.help.clone_from(help);
     visit(&mut again, "", &example_link());
-    assert_eq!((again.stage(), again.attempt().unwrap().commands), (Some(Stage::Task), 1));
+    assert_eq!(
+        (again.stage(), again.attempt().expect("the task has begun").commands),
+        (Some(Stage::Task), 1)
+    );
     assert!(again.exercise.saw_solution && again.notice.is_none());
     lesson(&mut again, LessonMsg::Restart);
     assert_eq!(again.stage(), Some(Stage::Before(1)));
@@ -190,7 +195,7 @@ fn progress_of_files_and_other_tabs_is_merged_and_a_newer_one_is_left_alone() {
     let file = "regionscope progress 1\nlesson a solved 1\n";
     send(&mut model, ClassroomMsg::LoadProgress(Some(file.into())).into());
     let stored = model.classroom.merge_stored("regionscope progress 1\nlesson b begun 2\n");
-    assert_eq!(stored.unwrap(), format!("{file}lesson b begun 2\n"));
+    assert_eq!(stored.expect("it was stored"), format!("{file}lesson b begun 2\n"));
     assert_eq!(model.classroom.merge_stored("regionscope progress 2\n"), None);
     assert!(model.classroom.problem.take().is_some());
     send(&mut model, ClassroomMsg::LoadProgress(Some("scenario x".into())).into());
@@ -226,7 +231,10 @@ fn drill_hides_its_cause_until_the_debrief() {
 
     solve(&mut model);
     let id = &model.run().scenario().id;
-    let (cause, _) = course::drill::causes().into_iter().find(|(it, _)| it == id).unwrap();
+    let (cause, _) = course::drill::causes()
+        .into_iter()
+        .find(|(it, _)| it == id)
+        .expect("it is a kind of drill");
     send(&mut model, DrillMsg::Name(cause).into());
     assert!(model.is_concealed());
     send(&mut model, DrillMsg::Finish.into());
@@ -245,7 +253,10 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut chat = String::new();
     for _ in 0..2 {
         send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
-        chat += &format!("10:02 Li Ming: {}\n", model.exercise.answer.clone().unwrap().unwrap());
+        chat += &format!(
+            "10:02 Li Ming: {}\n",
+            model.exercise.answer.clone().expect("it was handed in").expect("it has a link")
+        );
         if !model.is_solved() {
             solve(&mut model);
         }
@@ -273,7 +284,8 @@ fn findings(model: &mut Model) -> Vec<(usize, String)> {
 
 #[test]
 fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
-    let mut run = Model::new(library::load("own-cluster").unwrap(), &[Release::V8_5_8]);
+    let mut run =
+        Model::new(library::load("own-cluster").expect("it is in the library"), &[Release::V8_5_8]);
     replay(&mut run);
     for line in ["wait 20s", "stop store 1", "wait 30s", "start store 1", "wait 30s"] {
         type_line(&mut run, line);
@@ -291,6 +303,6 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, EditorMsg::Fill(Field::Title, "<b>Restart</b>".into()).into());
     send(&mut model, EditorMsg::TaskFrom(2).into());
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
-    let parsed = editor(&model).parsed.as_ref().ok().unwrap();
+    let parsed = editor(&model).parsed.as_ref().ok().expect("the text is a lesson");
     assert_eq!((parsed.title.en.as_str(), &editor(&model).before), ("<b>Restart</b>", &wrong));
 }
