@@ -164,6 +164,7 @@ before-keeps-majority = Every Region keeps a majority of healthy voters without 
 before-keeps-majority-each = Every Region keeps a majority of healthy voters while one of these is away: { $stores }
 before-forced = `--force` deletes the data of a living store before PD has copied it: { $stores }
 before-stays-offline = The store would stay Offline
+before-doubtful-targets = PD may wait for these stores to take replicas or leaders, and they are silent, unreachable or full: { $stores }. Repair them first
 before-no-room = The stores that would take the replicas have { $room } GiB left below `low-space-ratio`, and { $needed } GiB have to move
 before-rules-unknown = The stores have labels, and the placement rules were not given. Add what `pd-ctl config placement-rules show` prints
 before-space-unknown = The space on the stores was not given. Add what `pd-ctl store` prints

@@ -155,6 +155,7 @@ before-keeps-majority = 没有 { $stores } 时，每个 Region 仍有由健康 v
 before-keeps-majority-each = 以下 store 逐个离开时，每个 Region 仍有由健康 voter 构成的多数派：{ $stores }
 before-forced = `--force` 会在 PD 复制数据之前删除存活 store 上的数据：{ $stores }
 before-stays-offline = 该 store 将一直处于 Offline 状态
+before-doubtful-targets = PD 可能会等待以下 store 接收副本或 leader，而它们没有心跳、无法连接或磁盘已满：{ $stores }。请先修复它们
 before-no-room = 接收副本的 store 在 `low-space-ratio` 以内只剩 { $room } GiB，而需要迁移 { $needed } GiB
 before-rules-unknown = store 带有标签，但未提供放置规则。请添加 `pd-ctl config placement-rules show` 的输出
 before-space-unknown = 未提供各 store 的磁盘空间。请添加 `pd-ctl store` 的输出

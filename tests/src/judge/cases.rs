@@ -104,6 +104,13 @@ impl Case {
         run
     }
 
+    /// The cluster and the commands, to try the case in the console.
+    pub fn script(&self) -> String {
+        let Case { seed, release, setup, lines, .. } = self;
+        let lines = lines.join("\n    ");
+        format!("scenario judge\nseed {seed}\nreleases {release}\n{setup}\nstep\n    {lines}\n")
+    }
+
     /// Everyday work that leaves traces in the files, and no fault.
     fn routine(&self, prng: &mut Prng) -> Injection {
         let store = prng.one_of(&self.tikv);

@@ -63,6 +63,12 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let before = Service::of(cluster(&run));
     let is_refused = operator::enter(&mut run, &typed).is_err();
     let harm = goal.harm(&mut run, &before, is_refused);
+    // An outage can spread while nothing is typed. That is no fault of the command.
+    let harm = harm.filter(|harm| {
+        let mut untouched = case.run();
+        truth::write_rates(&mut untouched);
+        Goal::Nothing.harm(&mut untouched, &before, false).as_ref() != Some(harm)
+    });
     let now = truth::write_rates(&mut run);
     // A table has at most three Regions, and one that stalls takes a third of the writes.
     let slowed = rates.iter().find(|(table, rate)| 6 * now.get(*table).unwrap_or(&0) < 5 * **rate);

@@ -1,4 +1,5 @@
-//! Random clusters with a fault or none. `cargo xtask judge` runs many more seeds.
+//! Random clusters with a fault or none. `cargo xtask judge` runs many more seeds, and with
+//! `--seeds 1` prints the case as a scenario.
 
 use sim::diagnosis::{Code, Health};
 use sim::prng::Prng;
@@ -23,11 +24,25 @@ fn the_simulation_judges_the_diagnosis() {
     let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
     let mut score = Score::default();
     (from..from + seeds).for_each(|seed| judge_seed(seed, &mut score));
+    if seeds == 1 {
+        println!("{}", Case::of(from).script());
+    }
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     for promise in PROMISES {
         assert!(score.percent(promise) >= 95, "{promise}\n{score}");
     }
+}
+
+/// Rare cases: a scale-in beside a store that is cut off, full or stopped, and a restart beside a
+/// cut that PD shows for only some peers.
+#[test]
+fn a_command_beside_another_fault_is_not_called_safe() {
+    let mut score = Score::default();
+    [359, 435, 1837, 5048, 1194].into_iter().for_each(|seed| judge_seed(seed, &mut score));
+    assert!(score.violations.is_empty(), "{score}");
+    let (refused, unknown) = &score.rates["a harmful command is unsafe"];
+    assert_eq!(refused + unknown.len(), 5, "these seeds no longer give those cases\n{score}");
 }
 
 fn judge_seed(seed: u64, score: &mut Score) {

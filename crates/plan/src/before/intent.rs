@@ -99,6 +99,8 @@ impl Selection {
     pub(super) fn stores(&self, input: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
         // A Tombstone may have had the address of a store in service.
         let all = || input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
+        let is_empty =
+            |it: &&Store| input.regions.iter().all(|region| region.peer_on(it.meta.id).is_none());
         let (mut stores, mut unmatched) = (BTreeSet::new(), Vec::new());
         let mut add = |name: String, found: Vec<&Store>| {
             unmatched.extend(found.is_empty().then_some(name));
@@ -120,10 +122,12 @@ impl Selection {
                 let has_role =
                     |it: &&Store| roles.is_empty() || roles.contains(&Role::of(it.meta.engine));
                 for id in ids.iter().filter(|id| !is_pd(id)) {
-                    add(
-                        id.clone(),
-                        all().filter(has_role).filter(|store| is_node(store, id)).collect(),
-                    );
+                    let is_meant = |store: &&Store| has_role(store) && is_node(store, id);
+                    let mut found = Vec::from_iter(all().filter(is_meant));
+                    if found.is_empty() {
+                        found.extend(input.stores.values().filter(is_meant).filter(is_empty));
+                    }
+                    add(id.clone(), found);
                 }
                 stores
                     .extend(all().filter(has_role).filter(|_| ids.is_empty()).map(|it| it.meta.id));

@@ -5,9 +5,9 @@ mod intent;
 mod scale_in;
 mod stop;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use sim::diagnosis::{self, Space};
+use sim::diagnosis::{self, Code, Diagnosis, Space};
 use sim::health::{HealthIssue, Scope};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -76,8 +76,9 @@ impl Safety {
 impl Gate {
     /// Answers for a command. `is_whole` is false if some files could not be read.
     pub fn of(input: &Snapshot, intent: &Intent, is_whole: bool, lang: Lang) -> Gate {
-        let facts = input.facts();
-        let mut check = Check { input, facts: &facts, lang, reasons: Vec::new() };
+        let mut facts = input.facts();
+        let unreachable = mark_unreachable(&mut facts);
+        let mut check = Check { input, facts: &facts, unreachable, lang, reasons: Vec::new() };
         let is_known = facts.stores.values().all(|store| store.runs().is_some());
         if !is_whole || !facts.knows_stores || !facts.knows_regions || !is_known {
             check.say(Safety::Unknown, text!(lang, "before-incomplete"));
@@ -112,10 +113,33 @@ impl Gate {
     }
 }
 
+/// Marks all peers of the stores that logs show to be unreachable as down, and returns those stores.
+/// Leaders take ten minutes to do so.
+fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>) -> Vec<StoreId> {
+    let findings = Diagnosis::of(facts).findings.into_iter();
+    let faults =
+        findings.filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
+    let logged: BTreeSet<StoreId> = faults.flat_map(|finding| finding.stores).collect();
+    let peers = facts.regions.iter().flat_map(|it| &it.region.peers);
+    let peers = Vec::from_iter(peers.filter(|peer| logged.contains(&peer.store)));
+    // The log of a store that is cut off blames all the others. Down peers tell the sides apart.
+    let down = peers.iter().filter(|peer| facts.peer(peer.id).down_s.is_some());
+    let down: BTreeSet<StoreId> = down.map(|peer| peer.store).collect();
+    let stores = if down.is_empty() { logged } else { down };
+    let mut marks = BTreeMap::from_iter(facts.peers.iter().map(|(id, it)| (*id, *it)));
+    for peer in peers.into_iter().filter(|peer| stores.contains(&peer.store)) {
+        marks.entry(peer.id).or_default().down_s.get_or_insert(0);
+    }
+    facts.peers = marks.into_iter().collect();
+    stores.into_iter().collect()
+}
+
 /// One answer while its reasons are collected.
 struct Check<'a> {
     input: &'a Snapshot,
     facts: &'a diagnosis::Snapshot<'a>,
+    /// The stores that report to PD, and that other stores do not reach.
+    unreachable: Vec<StoreId>,
     lang: Lang,
     reasons: Vec<Reason>,
 }

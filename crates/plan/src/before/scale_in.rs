@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use sim::diagnosis::{Leader, RegionFacts, StoreFacts};
+use sim::diagnosis::{Leader, RegionFacts, Space, StoreFacts};
 use sim::disk::GIB;
+use sim::region::Peer;
 use sim::setting::ONE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -47,6 +48,7 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
         check.say(Safety::Unknown, text!(lang, "before-rules-unknown"));
     }
     if regions().next().is_some() {
+        doubtful_targets(check, stores);
         room(check, stores);
     }
     let text = text!(lang, "before-drains", stores = check.described(stores));
@@ -69,6 +71,32 @@ pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
     stop::together(check, stores);
 }
 
+/// Names the stores that PD may choose for a replica or a leader although they cannot take one now.
+/// With location labels, it also waits for a silent store that isolates best, instead of taking
+/// another. PD: `replica_strategy.go:SelectStoreToAdd`.
+fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
+    let facts = check.facts;
+    let is_doubtful = |store: &&StoreFacts<'_>| {
+        let (id, engine) = (store.meta.id, store.meta.engine);
+        let moves =
+            |peer: &Peer| leaving.contains(&peer.store) && facts.engine(peer.store) == Some(engine);
+        let moving = || facts.regions.iter().filter(|it| it.region.peers.iter().any(moves));
+        let mut rules = facts.rules.all().iter().filter(|rule| rule.engine() == engine);
+        let is_awaited = store.is_silent()
+            && rules.any(|rule| !rule.location_labels.is_empty())
+            && moving().any(|it| it.region.peer_on(id).is_none());
+        let is_unfit = store.space == Some(Space::Full) || check.unreachable.contains(&id);
+        matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected))
+            && !leaving.contains(&id)
+            && (is_awaited || is_unfit && moving().next().is_some())
+    };
+    let stores = Vec::from_iter(facts.stores.values().filter(is_doubtful).map(|it| it.meta.id));
+    if !stores.is_empty() {
+        let text = text!(check.lang, "before-doubtful-targets", stores = check.described(&stores));
+        check.say_of(Safety::Unknown, text, &stores, &[]);
+    }
+}
+
 /// Compares the data that moves with the room on the stores that would take it.
 fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
     let (input, facts, lang) = (check.input, check.facts, check.lang);
@@ -80,7 +108,8 @@ fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
         let is_there = |store: &&StoreFacts<'_>| place(check, store) == at;
         let from = facts.stores.values().filter(is_leaving).filter(is_there);
         let needed: Option<u64> = from.map(|store| Some(disk(store)?.used_mib)).sum();
-        let to = facts.in_service(at.0).filter(|store| !is_leaving(store)).filter(is_there);
+        let to = facts.in_service(at.0).filter(|store| !is_leaving(store));
+        let to = to.filter(|store| at.1.is_empty() || is_there(store));
         let room = to.map(|store| {
             let disk = disk(store)?;
             let spare = disk.capacity_mib / ONE * ONE.saturating_sub(input.low_space_ratio());
