@@ -95,6 +95,9 @@ fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<
     browser.test_id("exercise-link")?;
     reload(&browser)?;
     browser.test_id("exercise-link")?.click()?;
+    // The field with the link may take the focus, and keys are no shortcuts there.
+    browser.find(".hand-in [role=status]:not(:empty)")?;
+    browser.execute("document.activeElement.blur()", &[])?;
     browser.press('b')?;
     enter(&browser, PRECIOUS)?;
     reload(&browser)?;

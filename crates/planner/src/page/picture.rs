@@ -58,15 +58,15 @@ impl Page<'_> {
         html! {
             <tr class="zones">
                 <td></td>
-                { for zones.enumerate().map(|(at, zone)| html! {
-                    <th scope="colgroup" class={(0 < at).then_some("zone")}
-                        colspan={zone.len().to_string()}>
-                        { if zone[0].zone.is_empty() && zone[0].is_tiflash {
-                            "TiFlash".to_owned()
-                        } else {
-                            zone[0].zone.clone()
-                        } }
-                    </th>
+                { for zones.enumerate().map(|(at, zone)| {
+                    let (class, span) = ((0 < at).then_some("zone"), zone.len().to_string());
+                    let name = match zone[0].zone.as_str() {
+                        "" if zone[0].is_tiflash => "TiFlash",
+                        // A header without text means nothing to a screen reader.
+                        "" => return html! { <td {class} colspan={span}></td> },
+                        name => name,
+                    };
+                    html! { <th scope="colgroup" {class} colspan={span}>{ name }</th> }
                 }) }
             </tr>
         }
