@@ -327,7 +327,7 @@ plan-page-unavailable = { $count ->
 }
 plan-page-available = every Region has its majority
 plan-page-unavailable-of = { $hit } of { $all } unavailable
-plan-page-failed = failed stores
+plan-page-stores-row = stores
 plan-page-failed-list = Failed stores:
 plan-page-no-record = PD has no record of store { $id }
 plan-page-and-more = { $name } and { $more } more

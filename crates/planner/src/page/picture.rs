@@ -77,7 +77,7 @@ impl Page<'_> {
         let columns = &self.rows.columns;
         html! {
             <tr class="ids">
-                <th scope="row">{ self.lang.text("plan-page-failed") }</th>
+                <th scope="row">{ self.lang.text("plan-page-stores-row") }</th>
                 { for columns.iter().enumerate().map(|(at, column)| html! {
                     <th scope="col" class={self.column(at)}>{ self.store(column) }</th>
                 }) }

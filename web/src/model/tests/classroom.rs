@@ -303,6 +303,6 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, EditorMsg::Fill(Field::Title, "<b>Restart</b>".into()).into());
     send(&mut model, EditorMsg::TaskFrom(2).into());
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
-    let parsed = editor(&model).parsed.as_ref().ok().expect("the text is a lesson");
+    let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
     assert_eq!((parsed.title.en.as_str(), &editor(&model).before), ("<b>Restart</b>", &wrong));
 }
