@@ -41,8 +41,9 @@ fn a_snapshot_gives_the_plan_that_pd_ctl_gives() {
         // Problems name their files.
         plan["read"]["problems"].take();
         // Only the snapshot has PD's settings.
+        let settings = ["schedule-limit-zero", "evict-leader"];
         let findings = plan["findings"].as_array_mut().expect("it is a list");
-        findings.retain(|finding| finding["code"] != "schedule-limit-zero");
+        findings.retain(|finding| !settings.iter().any(|code| finding["code"] == *code));
         plan
     };
     assert_eq!(plan(of_snapshot), plan(of_pd_ctl));

@@ -39,10 +39,10 @@ fn the_simulation_judges_the_diagnosis() {
 #[test]
 fn a_command_beside_another_fault_is_not_called_safe() {
     let mut score = Score::default();
-    [359, 435, 1837, 5048, 1194].into_iter().for_each(|seed| judge_seed(seed, &mut score));
+    [359, 435, 1837, 2855, 5048, 1194].into_iter().for_each(|seed| judge_seed(seed, &mut score));
     assert!(score.violations.is_empty(), "{score}");
     let (refused, unknown) = &score.rates["a harmful command is unsafe"];
-    assert_eq!(refused + unknown.len(), 5, "these seeds no longer give those cases\n{score}");
+    assert_eq!(refused + unknown.len(), 6, "these seeds no longer give those cases\n{score}");
 }
 
 fn judge_seed(seed: u64, score: &mut Score) {

@@ -113,8 +113,8 @@ impl Gate {
     }
 }
 
-/// Marks all peers of the stores that logs show to be unreachable as down, and returns those stores.
-/// Leaders take ten minutes to do so.
+/// Marks all peers of the stores that logs show to be unreachable as down, as leaders do only
+/// after ten minutes. Returns those stores.
 fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>) -> Vec<StoreId> {
     let findings = Diagnosis::of(facts).findings.into_iter();
     let faults =

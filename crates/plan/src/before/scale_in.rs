@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sim::diagnosis::{Leader, RegionFacts, Space, StoreFacts};
 use sim::disk::GIB;
-use sim::region::Peer;
+use sim::region::{Peer, PeerRole};
 use sim::setting::ONE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -82,9 +82,13 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
             |peer: &Peer| leaving.contains(&peer.store) && facts.engine(peer.store) == Some(engine);
         let moving = || facts.regions.iter().filter(|it| it.region.peers.iter().any(moves));
         let mut rules = facts.rules.all().iter().filter(|rule| rule.engine() == engine);
-        let is_awaited = store.is_silent()
-            && rules.any(|rule| !rule.location_labels.is_empty())
-            && moving().any(|it| it.region.peer_on(id).is_none());
+        let has_labels = rules.any(|rule| !rule.location_labels.is_empty());
+        // An operator that has added a learner there holds its Region until it times out.
+        let waits = |it: &RegionFacts<'_>| match it.region.peer_on(id) {
+            Some(peer) => engine == Engine::TiKv && peer.role != PeerRole::Voter,
+            None => has_labels,
+        };
+        let is_awaited = store.is_silent() && moving().any(waits);
         let is_unfit = store.space == Some(Space::Full) || check.unreachable.contains(&id);
         matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected))
             && !leaving.contains(&id)
