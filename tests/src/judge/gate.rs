@@ -1,6 +1,6 @@
 //! Judges the answers of `diagnose --before` by running the command.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use plan::before::{Gate, Intent, Safety};
 use scenario::Run;
@@ -69,10 +69,8 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         truth::write_rates(&mut untouched);
         Goal::Nothing.harm(&mut untouched, &before, false).as_ref() != Some(harm)
     });
-    let now = truth::write_rates(&mut run);
-    // A table has at most three Regions, and one that stalls takes a third of the writes.
-    let slowed = rates.iter().find(|(table, rate)| 6 * now.get(*table).unwrap_or(&0) < 5 * **rate);
-    let harm = harm.or(slowed.map(|(table, _)| format!("writes to {table} stall")));
+    // An election in some other Region can spoil one measurement, and not two.
+    let harm = harm.or_else(|| stall(&mut run, &rates).and_then(|_| stall(&mut run, &rates)));
     let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
     match harm {
         Some(harm) if gate.safety == Safety::Safe => {
@@ -88,6 +86,14 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         }
         None => score.count("a harmless command is safe", gate.safety == Safety::Safe, name),
     }
+}
+
+/// Whether a table takes fewer writes than before. It has at most three Regions, and one that
+/// stalls takes a third of them.
+fn stall(run: &mut Run, before: &BTreeMap<String, u64>) -> Option<String> {
+    let now = truth::write_rates(run);
+    let is_slower = |(table, rate): (&String, &u64)| 6 * now.get(table).unwrap_or(&0) < 5 * rate;
+    before.iter().any(is_slower).then(|| format!("writes stall, from {before:?} to {now:?}"))
 }
 
 /// What a command is meant to bring about.
