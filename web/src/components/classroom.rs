@@ -10,7 +10,7 @@ mod trainer;
 use text::text;
 use yew::{Callback, Event, Html, html};
 
-use super::sends;
+use super::{sends, term};
 use crate::effects::share as files;
 use crate::model::classroom::Page;
 use crate::model::{ClassroomMsg, Mode, Model, Msg};
@@ -33,6 +33,15 @@ pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
 /// Whether the page can link to the others. A frame and a single file hold one lesson.
 fn has_site(model: &Model) -> bool {
     model.screen.root.is_some() && model.mode != Mode::Embed
+}
+
+/// The button that opens the glossary.
+fn glossary(model: &Model) -> Html {
+    html! {
+        <button type="button" class="screen-link" popovertarget={term::SHEET}>
+            { model.lang.text("glossary") }
+        </button>
+    }
 }
 
 /// The link to the overview.

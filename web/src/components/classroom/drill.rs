@@ -5,12 +5,12 @@ use text::text;
 use view::words::clock::minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::{all_lessons, has_site, learner, problem};
+use super::{all_lessons, glossary, has_site, learner, problem};
 use crate::components::exercise::{hand_in, harms, hint_button, hints};
 use crate::components::instruments::console;
 use crate::components::side::log_panel;
 use crate::components::time_bar::clock_bar;
-use crate::components::{sends, term, with_code};
+use crate::components::{sends, with_code};
 use crate::model::classroom::drill::{DrillMsg, OnCall};
 use crate::model::classroom::lesson::STAGE;
 use crate::model::{Model, Msg};
@@ -38,9 +38,7 @@ pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Ht
                     onclick={sends(send, DrillMsg::Restart.into())}>
                     { lang.text("oncall-restart") }
                 </button>
-                <button type="button" class="screen-link" popovertarget={term::SHEET}>
-                    { lang.text("glossary") }
-                </button>
+                { glossary(model) }
                 { all_lessons(model) }
             </footer>
         </aside>

@@ -6,9 +6,9 @@ use text::text;
 use view::words::glossary::GLOSSARY;
 use yew::{Callback, Html, classes, html};
 
-use super::{all_lessons, has_site, learner, problem};
+use super::{all_lessons, glossary, has_site, learner, problem};
 use crate::components::exercise::exercise;
-use crate::components::{sends, term, with_code};
+use crate::components::{sends, with_code};
 use crate::model::classroom::lesson::{
     LessonMsg, STAGE, Sitting, Stage, is_set_up, lesson_steps, result_of,
 };
@@ -63,9 +63,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
                     { lang.text("lesson-restart") }
                 </button>
                 if model.mode != Mode::Embed {
-                    <button type="button" class="screen-link" popovertarget={term::SHEET}>
-                        { lang.text("glossary") }
-                    </button>
+                    { glossary(model) }
                 }
                 { all_lessons(model) }
             </footer>
