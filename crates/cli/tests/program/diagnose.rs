@@ -73,7 +73,7 @@ fn a_log_alone_is_explained_and_gets_the_next_command() {
     answer
         .says("PD has no record of store 502")
         .says("pd-ctl region")
-        .omits("pd-ctl unsafe remove-failed-stores 5");
+        .omits("remove-failed-stores");
     assert_eq!(answer.json["verdict"], "unknown");
     assert_ne!(answer.finding("address-lookup-fails")["commands"], json!([]));
 }
