@@ -10,7 +10,7 @@ use plan::{Reader, Snapshot};
 use crate::progress::Progress;
 use crate::snapshot::{self, Connection};
 
-/// What the files and PD say, and why some of it cannot be read.
+/// The snapshot from the files and PD, and an error message for each source that cannot be read.
 ///
 /// # Errors
 /// The address or the certificates for PD cannot be used.
@@ -33,7 +33,7 @@ pub(crate) fn read_with(files: &[PathBuf], pd: &Connection) -> Result<(Snapshot,
     Ok((reader.finish(), unread))
 }
 
-/// What the files say, and why some cannot be read.
+/// The snapshot from the files, and an error message for each that cannot be read.
 pub(crate) fn read(files: &[PathBuf]) -> (Snapshot, Vec<String>) {
     let mut reader = Reader::default();
     let unread = read_files(&mut reader, files);

@@ -1,4 +1,4 @@
-//! What the diagnosis and the plan of a million Regions take, for `cargo xtask bench`: one line a
+//! Time and memory of the report on a million Regions, for `cargo xtask bench`: one line a
 //! row, the row's name and what was measured, with a tab between.
 
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]

@@ -198,7 +198,7 @@ impl PlannedCommand {
         }
     }
 
-    /// What to type; empty for a manual step.
+    /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
         const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
         match self {
@@ -254,7 +254,7 @@ impl PlannedCommand {
         }
     }
 
-    /// What it is for, and for a wait the answer that ends it.
+    /// The step's purpose, and for a wait the answer that ends it.
     pub fn instruction(&self, lang: Lang) -> String {
         let note = self.note(lang);
         match self.until() {
@@ -396,7 +396,7 @@ pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
     steps.iter().map(line).collect()
 }
 
-/// What to say above such lines.
+/// The notice above commands of which some are commented out.
 pub fn on_comments(lines: &[(String, String)], lang: Lang) -> Option<&'static str> {
     let is_comment = |(line, _): &(String, String)| line.starts_with("# ");
     lines.iter().any(is_comment).then(|| lang.text("commands-wait"))

@@ -30,7 +30,7 @@ pub struct Finding {
     pub tables: Vec<String>,
     /// The IDs of those tables, or of their partitions.
     pub table_ids: Vec<TableId>,
-    /// What the files show of it.
+    /// The evidence from the files, in sentences.
     pub evidence: Vec<String>,
     /// Why it is so in this cluster. [`view::words::findings::meaning`] says what it means in any.
     pub causes: Vec<String>,

@@ -1,4 +1,4 @@
-//! What keeps PD from placing the replicas of many Regions, and the stores that would end that.
+//! Placement shortfalls across many Regions, and the new stores that would end them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
