@@ -15,6 +15,7 @@ mod exercises;
 mod fidelity;
 mod figure;
 mod fuzz;
+mod hibernation;
 mod incident;
 mod interrupt;
 mod knobs;

@@ -111,6 +111,8 @@ impl PeerFsm {
             Some(ticks) => {
                 let (phase, since) = (Phase::WaitTicks(ticks), ctx.now);
                 self.force_leader = Some(ForceLeader { phase, failed, since, cause });
+                // The wait counts from now, without the ticks that the peer has slept through.
+                self.hibernation.take_missing_ticks();
                 match self.is_leader() {
                     true => self.wake(ctx),
                     false => self.wake_to_chaos(ctx),

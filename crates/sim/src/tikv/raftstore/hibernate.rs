@@ -70,13 +70,15 @@ impl Hibernation {
 
 impl PeerFsm {
     /// Whether the peer sleeps through this tick. For the first few it only counts them: made up
-    /// for on waking, they let a follower campaign soon, but not at once.
+    /// for on waking, they let a follower campaign soon, but not before a living leader's next
+    /// heartbeat. TiKV: `fsm/peer.rs:on_raft_base_tick`.
     pub(super) fn sleeps_through_tick(&mut self, ctx: &mut Context) -> bool {
         if !self.hibernation.is_idle() {
             return false;
         }
-        let slept = self.hibernation.missing_ticks as usize + 1 + HEARTBEAT_TICKS;
-        if !self.is_leader() && slept < ELECTION_TICKS {
+        let on_waking =
+            self.node.raft.election_elapsed + self.hibernation.missing_ticks as usize + 1;
+        if !self.is_leader() && on_waking + HEARTBEAT_TICKS < ELECTION_TICKS {
             self.hibernation.missing_ticks += 1;
             self.arm_tick(ctx);
         }
@@ -184,12 +186,9 @@ impl PeerFsm {
 
     /// Back to ticking as usual. TiKV: `reset_raft_tick(GroupState::Ordered)`.
     pub(super) fn wake(&mut self, ctx: &mut Context) {
-        let was_idle = self.hibernation.is_idle();
         self.hibernation.state = GroupState::Ordered;
         self.hibernation.agreed.clear();
-        if was_idle && self.is_leader() {
-            self.hibernation.missing_ticks = 0;
-        }
+        self.hibernation.missing_ticks = 0;
         self.arm_tick(ctx);
         if self.is_leader() {
             self.arm_pd_tick(ctx);

@@ -273,6 +273,7 @@ impl PeerFsm {
             return;
         }
         if self.is_applying_snapshot() {
+            self.hibernation.take_missing_ticks();
             return self.arm_tick(ctx);
         }
         // Force leader counts in ticks, and has to look at the votes before raft-rs ends the

@@ -1,0 +1,18 @@
+//! Hibernated Regions in numbers: a wrong count of their ticks shows in only one of a hundred.
+
+use sim::ids::MINUTE;
+use sim::{EventKind, Release};
+use tests::world::World;
+
+/// A follower's stale check can fall into the seconds after its leader's ping. TiKV forgets the
+/// ticks that were slept through at each message of the leader, so that nobody campaigns then.
+#[test]
+fn an_idle_cluster_keeps_its_leaders() {
+    let mut world =
+        World::new("store 1,2,3 tikv\ntable db.t regions 600", Release::V8_5_8.knobs(), 1);
+    world.ask("pd-ctl config set merge-schedule-limit 0");
+    world.ask("pd-ctl config set leader-schedule-limit 0");
+    world.wait(20 * MINUTE);
+    assert_eq!(world.cluster.leaderless().count(), 0);
+    assert!(!world.has_seen(|event| matches!(event, EventKind::SteppedDown { .. })));
+}
