@@ -8,6 +8,7 @@ use crate::proto::command::{Command, MachineCommand};
 use crate::proto::fault::FaultRefusal;
 use crate::proto::health::HealthIssue;
 use crate::proto::refusal::Refusal;
+use crate::tikv::raftstore::{PeerFsm, has_quorum_without};
 
 impl Cluster {
     /// The space on a store's disk now. PD knows it only from the last heartbeat.
@@ -15,11 +16,16 @@ impl Cluster {
         Some(self.ctx.disks.space(store, self.stores.get(&store)?.used_mib()))
     }
 
-    /// Whether full disks keep a Region from taking writes, whichever of its voters leads.
+    /// Whether full disks keep a Region from taking writes, whichever of its voters leads. One is
+    /// enough where the majority needs it, because another voter is silent.
     pub fn refuses_writes_for_space(&self, region: RegionId) -> bool {
-        let disks = &self.ctx.disks;
-        disks.is_any_full()
-            && self.leader_of(region).is_some_and(|leader| !leader.has_quorum_with_space(disks))
+        let lacks_quorum = |leader: &PeerFsm| {
+            let mut out = self.silent_members(leader);
+            let answers = has_quorum_without(leader.region(), &out);
+            out.extend(self.full_stores());
+            answers && !has_quorum_without(leader.region(), &out)
+        };
+        self.ctx.disks.is_any_full() && self.leader_of(region).is_some_and(lacks_quorum)
     }
 
     /// The running stores that have found their disks full.

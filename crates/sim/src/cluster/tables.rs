@@ -13,7 +13,7 @@ use crate::proto::event::{EventKind, Subject};
 use crate::proto::refusal::{Refusal, TableFault};
 use crate::tidb::ddl::{GC_INTERVAL_MS, GC_LIFE_TIME_MS};
 use crate::tidb::{DroppedTable, SYSTEM_SCHEMAS};
-use crate::tikv::raftstore::{Store, has_quorum_without};
+use crate::tikv::raftstore::{PeerFsm, Store, has_quorum_without};
 use crate::world::event_queue::Scheduled;
 
 /// How long TiDB asks for a split. client-go: `splitRegionBackoff`.
@@ -214,16 +214,20 @@ impl Cluster {
     /// The store that leads a region, if what it proposes is committed soon.
     pub(crate) fn able_leader(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
+        let (store, silent) = (leader.store(), self.silent_members(leader));
+        let is_able = has_quorum_without(leader.region(), &silent) && !silent.contains(&store);
+        is_able.then_some(store)
+    }
+
+    /// The stores of a leader's members that acknowledge nothing that it sends.
+    pub(super) fn silent_members(&self, leader: &PeerFsm) -> Vec<StoreId> {
         let store = leader.store();
         let is_silent = |other: &StoreId| {
             let runs = self.stores.get(other).is_some_and(Store::is_running);
             let is_heard = *other == store || self.ctx.network.carries(store, *other);
             !runs || !is_heard || self.ctx.machines.is_stalled(*other)
         };
-        let members = leader.region().peers.iter().map(|peer| peer.store);
-        let silent: Vec<StoreId> = members.filter(is_silent).collect();
-        let is_able = has_quorum_without(leader.region(), &silent) && !silent.contains(&store);
-        is_able.then_some(store)
+        leader.region().peers.iter().map(|peer| peer.store).filter(is_silent).collect()
     }
 
     /// Schedules the next garbage collection: they come at full intervals.

@@ -42,20 +42,11 @@ impl Store {
 }
 
 impl PeerFsm {
-    /// Whether the voters on stores with space are a quorum.
-    pub(crate) fn has_quorum_with_space(&self, disks: &Disks) -> bool {
-        let full: Vec<StoreId> = self.full_members(disks).map(|peer| peer.store).collect();
-        has_quorum_without(self.region(), &full)
-    }
-
-    fn full_members(&self, disks: &Disks) -> impl Iterator<Item = Peer> {
-        let members = self.region().peers.iter().copied();
-        members.filter(|peer| disks.usage(peer.store) != DiskUsage::Normal)
-    }
-
     /// The stores of the full followers. A leader always counts on its own log.
     fn full_followers(&self, disks: &Disks) -> Vec<StoreId> {
-        self.full_members(disks).filter(|peer| peer.id != self.id).map(|peer| peer.store).collect()
+        let followers = self.region().peers.iter().filter(|peer| peer.id != self.id);
+        let stores = followers.map(|peer| peer.store);
+        stores.filter(|store| disks.usage(*store) != DiskUsage::Normal).collect()
     }
 
     /// Whether a leader may propose a write. If only its own disk is in the way, it hands the
