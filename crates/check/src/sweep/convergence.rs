@@ -334,6 +334,8 @@ impl Convergence {
             .map(|table| (table.name.clone(), table.replica_count))
             .collect();
         for (table, count) in forgotten {
+            // TiDB ignores the same number.
+            self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
             self.ask(Command::SetTiflashReplica { table, count });
         }
     }

@@ -154,8 +154,14 @@ impl Cluster {
         }
     }
 
-    /// Carries out a change of a table's replicas, or puts it off.
+    /// Carries out a change of a table's replicas, or puts it off. Asking for the same number again
+    /// does nothing, even if PD has lost the rule. TiDB: `executor.go:shouldModifyTiFlashReplica`.
     fn change_replicas(&mut self, table: TableId, count: u64, cause: EventId) {
+        let unchanged = (table, count, None);
+        if 0 < count && self.tidb.tables().any(|it| (it.id, it.replica_count, it.held) == unchanged)
+        {
+            return;
+        }
         let issues = self.reasons_to_hold(table, count);
         if issues.is_empty() {
             return self.write_rule(table, count, cause);
