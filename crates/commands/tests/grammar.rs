@@ -185,10 +185,18 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
     for line in real {
         let answer = parse(line).expect_err(line).to_string();
         let nearest =
-            answer.strip_prefix("Real, but not modelled here. The nearest command that is: ");
+            answer.strip_prefix("Real, but not modelled here. The nearest modelled command is ");
         let nearest = nearest.unwrap_or_else(|| panic!("{line}: {answer}"));
         let destroys = ["lose ", "DROP", "unsafe", "remove-tombstone", "delete", "pd-recover"];
         assert!(!destroys.iter().any(|word| nearest.contains(word)), "{line}: {nearest}");
+    }
+}
+
+#[test]
+fn a_typo_is_not_called_a_real_command() {
+    for line in ["tiup clutser display", "tiup cluster scaleout prod scale-out.yml"] {
+        let answer = parse(line).expect_err(line).to_string();
+        assert!(!answer.contains("Real"), "{line}: {answer}");
     }
 }
 
