@@ -20,6 +20,7 @@ impl Page<'_> {
         let release = |one: &Forecast| {
             text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
         };
+        let colspan = (1 + forecasts().count()).to_string();
         html! {
             <div class="summary losses">
                 <table>
@@ -36,13 +37,15 @@ impl Page<'_> {
                         } }</b>
                     </caption>
                     <thead>
-                        // As high as the zones beside it.
-                        <tr class="zones">
-                            <td></td>
-                            <th scope="colgroup" colspan={(1 + forecasts().count()).to_string()}>
-                                { lang.text("plan-page-afterwards") }
-                            </th>
-                        </tr>
+                        // As high as the zones beside it, so that the rows are level.
+                        if rows.has_zones() {
+                            <tr class="zones">
+                                <td></td>
+                                <th scope="colgroup" {colspan}>
+                                    { lang.text("plan-page-afterwards") }
+                                </th>
+                            </tr>
+                        }
                         <tr class="ids">
                             <td></td>
                             <th scope="col">{ lang.text("plan-page-column-writes") }</th>

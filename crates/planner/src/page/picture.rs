@@ -50,11 +50,10 @@ impl Page<'_> {
     }
 
     fn zones(&self) -> Html {
-        let columns = &self.rows.columns;
-        if columns.iter().all(|column| column.zone.is_empty()) {
+        if !self.rows.has_zones() {
             return html! {};
         }
-        let zones = columns.chunk_by(|a, b| a.zone == b.zone);
+        let zones = self.rows.columns.chunk_by(|a, b| a.zone == b.zone);
         html! {
             <tr class="zones">
                 <td></td>

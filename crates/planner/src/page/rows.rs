@@ -79,6 +79,11 @@ impl TableGroup {
 }
 
 impl Rows {
+    /// Whether the stores have zones, which take a line above them.
+    pub(super) fn has_zones(&self) -> bool {
+        self.columns.iter().any(|column| !column.zone.is_empty())
+    }
+
     pub(super) fn of(report: &Report<'_>) -> Rows {
         let Report { input: snapshot, plan, .. } = report;
         let columns = columns(snapshot, plan);
