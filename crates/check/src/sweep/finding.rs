@@ -329,10 +329,13 @@ fn is_kept_away(cluster: &Cluster, dead: &Broken) -> bool {
 /// epoch than the Region has now. PD keeps the other dead members while it waits for that one.
 fn meets_newer_tombstone(cluster: &Cluster, region: Option<RegionId>) -> bool {
     let Some(now) = region.and_then(|id| cluster.newest_region(id)) else { return false };
+    // A peer that is still listed is in the present epoch in any case.
     let was_member_later = |destroyed| {
+        let is_later =
+            |epoch| now.epoch < epoch || now.epoch == epoch && now.peer(destroyed).is_none();
         cluster.events().iter().any(|event| {
             matches!(&event.kind, EventKind::MembershipChanged { region, .. }
-                if region.id == now.id && now.epoch <= region.epoch
+                if region.id == now.id && is_later(region.epoch)
                     && region.peer(destroyed).is_some())
         })
     };
@@ -340,7 +343,7 @@ fn meets_newer_tombstone(cluster: &Cluster, region: Option<RegionId>) -> bool {
         let store = cluster.store(member.store).filter(|store| store.is_running());
         let store = store.filter(|store| store.peer(now.id).is_none());
         let destroyed = store.and_then(|store| store.tombstone_of(now.id));
-        destroyed.is_some_and(|destroyed| destroyed != member.id && was_member_later(destroyed))
+        destroyed.is_some_and(was_member_later)
     })
 }
 

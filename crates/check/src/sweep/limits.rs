@@ -176,7 +176,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
         source: "tikv: fsm/store.rs:check_msg; pd: rule_checker.go:{fixRulePeer, fixOrphanPeers}",
         sentence: "A recovery goes on from the epoch of the survivor, which may have missed many \
                    changes of members. A store that has destroyed a peer at a later epoch drops \
-                   the Region's messages as stale, so a peer that PD adds there is never created.",
+                   the Region's messages as stale, so a peer listed there is never created.",
     },
     KnownLimit {
         finding: Finding::RecoveryNeededRestart,

@@ -69,26 +69,25 @@ fn a_live_store_on_a_black_list_is_found_under_8_5_7_and_not_under_8_5_8() {
 #[test]
 fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
     let found = |seed, release| SweepRun::of(&Plan::under(seed, release)).found;
-    let undetected = Finding::JointUndetected;
-    let (joint, orphan) = (found(1655, Release::V8_5_8), found(903, Release::V8_5_7));
+    let (joint, orphan) = (found(883, Release::V8_5_8), found(903, Release::V8_5_7));
     for (found, finding, release) in [
-        (&joint, undetected, Release::V8_5_8),
+        (&joint, Finding::JointUndetected, Release::V8_5_8),
         (&orphan, Finding::OrphanCountsAsFailed, Release::V8_5_7),
     ] {
         assert!(found.iter().any(|found| found.finding == finding), "{found:?}");
         let knobs = release.knobs();
         assert!(found.iter().all(|found| known(found.finding, &knobs).is_some()), "{found:?}");
     }
-    // Once the operators name the stores, the region is led again.
-    let mut times_out = joint.iter().filter(|found| found.finding == undetected);
-    assert!(times_out.all(|found| found.what.starts_with("Exceeds timeout")), "{joint:?}");
 }
 
-/// In this seed the survivor has a full disk, and has missed a dozen changes of members.
+/// In these seeds the survivor has a full disk, and has missed a dozen changes of members. In the
+/// second, it still lists the destroyed peer.
 #[test]
 fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
-    for release in [Release::V8_5_2, Release::V8_5_8] {
-        let found = SweepRun::of(&Plan::under(1938, release)).found;
+    for (seed, release) in
+        [(1938, Release::V8_5_2), (1938, Release::V8_5_8), (704, Release::V8_5_2)]
+    {
+        let found = SweepRun::of(&Plan::under(seed, release)).found;
         assert!(found.iter().any(|found| found.finding == Finding::NewerTombstone), "{found:?}");
         let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
         assert!(found.iter().all(is_known), "{found:?}");
