@@ -119,7 +119,7 @@ fn wait(run: &mut Run, query: &str, until: Until) -> Result<(), String> {
         let has_ended = match until {
             Until::True => answer.trim() == "true",
             Until::Row => answer.contains("1 row in set"),
-            Until::Says(words) => answer.to_lowercase().contains(&words.to_lowercase()),
+            Until::Says(words) => answer.contains(words),
         };
         if has_ended {
             return Ok(());

@@ -1,8 +1,11 @@
 //! The diagnosis keeps its promises: in random clusters, in every incident, and on what a real PD
 //! printed.
 
+mod before;
 mod incidents;
 mod properties;
 mod random;
+mod rare;
 mod recorded;
 mod reference;
+mod situation;

@@ -10,6 +10,7 @@ use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot, Verdict};
 use scenario::{Run, Scenario};
 use sim::diagnosis::recovery::Obstacle;
 use sim::health::Scope;
+use sim::release::ShowWords;
 use sim::store::{Engine, StoreState};
 use sim::{Millis, Release, StoreId, TableId};
 use tests::console::type_line;
@@ -95,7 +96,11 @@ fn stores_without_a_record_are_detected() {
     let steps = recover(&mut run);
     assert_eq!(
         steps,
-        [PlannedCommand::ShowOperators, PlannedCommand::AutoDetect, PlannedCommand::Show]
+        [
+            PlannedCommand::ShowOperators,
+            PlannedCommand::AutoDetect,
+            PlannedCommand::Show(ShowWords::Capitals)
+        ]
     );
 }
 
@@ -110,9 +115,9 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
         [
             PlannedCommand::ShowOperators,
             named,
-            PlannedCommand::Show,
+            PlannedCommand::Show(ShowWords::Capitals),
             PlannedCommand::AutoDetect,
-            PlannedCommand::Show,
+            PlannedCommand::Show(ShowWords::Capitals),
             PlannedCommand::DescribeStores(vec![tikv()]),
             PlannedCommand::ScaleOut,
             Wait::UpCount(4).into(),

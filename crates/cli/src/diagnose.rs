@@ -45,11 +45,11 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     let intent = options.before.as_deref().map(|line| Intent::parse(line, lang)).transpose();
     let intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
     let (snapshot, unread) = input::read_with(&options.files, &options.connection)?;
-    let gate = intent.map(|intent| Gate::of(&snapshot, &intent, unread.is_empty(), lang));
     // Only the cluster's own release decides about a cure.
     let is_simulated = |it: &_| plan::not_simulated(*it, lang).is_none();
     let releases = plan::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
     let report = Report::of(&snapshot, &plan::Options { failed: None, releases, unread, lang });
+    let gate = intent.map(|intent| Gate::of(&report, &intent));
     let mut out = terminal::stdout();
     if options.json {
         serde_json::to_writer(&mut out, &plan::json::diagnosis(&report, gate.as_ref()))?;

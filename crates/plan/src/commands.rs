@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sim::release::ShowWords;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Role;
 use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 use view::words::findings::list;
 
+use crate::stores::LATEST;
 use crate::waits::{Until, Wait};
 use crate::{Snapshot, shell};
 
@@ -46,8 +48,8 @@ pub enum PlannedCommand {
     RemoveFailedStores(Vec<StoreId>),
     /// Gives up the stores that PD has no record of, which no command can name.
     AutoDetect,
-    /// Waits until the recovery has finished.
-    Show,
+    /// Waits until PD says, in these words, that the recovery has finished.
+    Show(ShowWords),
     /// Ends a recovery, which only the present leader of PD knows of.
     ResignLeader,
     /// Writes the topology file of new stores.
@@ -185,7 +187,13 @@ impl PlannedCommand {
         if let PlannedCommand::Await(wait) = self {
             return Some(wait.until());
         }
-        (*self == PlannedCommand::Show).then_some(Until::Says("Unsafe recovery finished"))
+        let PlannedCommand::Show(words) = self else { return None };
+        Some(Until::Says(words.finished()))
+    }
+
+    /// The wait for a recovery. Scripts compare the answer, and releases differ in a capital.
+    pub(crate) fn show(snapshot: &Snapshot) -> PlannedCommand {
+        PlannedCommand::Show(snapshot.release().unwrap_or(LATEST).knobs().show_words)
     }
 
     /// Where it is typed.
@@ -222,7 +230,7 @@ impl PlannedCommand {
                 format!("pd-ctl unsafe remove-failed-stores {}", stores.join(","))
             }
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
-            Self::Show => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+            Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => format!("echo '{}' > scale-out.yml", topology(stores)),
             Self::ScaleOut => "tiup cluster scale-out CLUSTER_NAME scale-out.yml".to_owned(),
@@ -277,7 +285,7 @@ impl PlannedCommand {
             Self::ShowOperators => "step-show-operators",
             Self::RemoveFailedStores(_) => "step-remove-failed-stores",
             Self::AutoDetect => "step-auto-detect",
-            Self::Show => "step-show",
+            Self::Show(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(_) => "step-topology",
             Self::ScaleOut => "step-scale-out",
@@ -342,6 +350,7 @@ fn topology(stores: &[NewStore]) -> String {
 }
 
 /// A table that SQL can name, with the IDs of its partitions.
+#[derive(Clone)]
 pub(crate) struct NamedTable {
     pub(crate) name: String,
     pub(crate) ids: Vec<TableId>,

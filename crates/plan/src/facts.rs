@@ -86,6 +86,7 @@ impl Snapshot {
             is_destroyed: store.is_destroyed,
             process: None,
             space: store.space.map(space),
+            slow_score: store.slow_score,
         }
     }
 

@@ -1,6 +1,8 @@
 //! The lines of a masked file that no tool of TiKV prints, such as `{"regionscope":…}`.
 //! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId, TableId};
 
@@ -29,6 +31,8 @@ pub(crate) struct End {
     pub(crate) has_all_rules: bool,
     pub(crate) logs_read: u32,
     pub(crate) settings: Stated,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) pd_members: BTreeMap<String, bool>,
 }
 
 #[derive(Serialize, Deserialize)]

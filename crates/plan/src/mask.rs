@@ -6,6 +6,7 @@ use std::slice;
 
 use sim::placement::Rule;
 use sim::region::Key;
+use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
 use crate::keys::{in_keyspace, keyspace_and_table};
@@ -59,6 +60,7 @@ impl Snapshot {
     #[must_use]
     pub fn masked(mut self) -> Snapshot {
         self.mask_recovery();
+        self.mask_pd_members();
         self.mask_stores();
         self.mask_keys();
         self.mask_tables();
@@ -86,6 +88,18 @@ impl Snapshot {
         }
         self.sightings.sort();
         self
+    }
+
+    /// A member on the machine of a store keeps a host in common with it.
+    fn mask_pd_members(&mut self) {
+        let mask = |((id, is_up), nth): ((&String, &bool), u64)| {
+            let (host, port) = host_and_port(id);
+            let port = port.parse::<u16>().unwrap_or_default();
+            let store = self.stores.values().find(|it| host_and_port(&it.meta.address).0 == host);
+            let host = store.map(|store| format!("HOST_OF_STORE_{}", store.meta.id));
+            (format!("{}:{port}", host.unwrap_or_else(|| format!("HOST_OF_PD_{nth}"))), *is_up)
+        };
+        self.pd_members = self.pd_members.iter().zip(1..).map(mask).collect();
     }
 
     /// A table and its partitions keep a name in common, which has the table's ID if that is known.
@@ -279,6 +293,7 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::UnknownStates { .. }
         | Problem::ReportedDown { .. }
         | Problem::OtherCounts { .. }
+        | Problem::StatesConflict { .. }
         | Problem::StoresDiffer { .. }
         | Problem::RegionsDiffer { .. }
         | Problem::Outdated { .. }

@@ -107,6 +107,12 @@ pub enum Problem {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
+    /// Only one of PD and `tiup cluster display` shows these stores as Up.
+    StatesConflict {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
     /// These stores were given without labels and have only learners. They are taken for TiFlash,
     /// which is the worse case: its replicas do not save a Region's data.
     UnknownEngines {
@@ -277,6 +283,9 @@ impl Problem {
             Problem::UnknownStates { stores } => {
                 text!(lang, "plan-unknown-states", stores = list(lang, stores))
             }
+            Problem::StatesConflict { stores } => {
+                text!(lang, "plan-states-conflict", stores = list(lang, stores))
+            }
             Problem::ErasedStores { stores } => {
                 text!(lang, "plan-erased-stores", stores = list(lang, stores))
             }
@@ -321,6 +330,7 @@ impl Problem {
         match self {
             Problem::NoStores
             | Problem::UnknownStates { .. }
+            | Problem::StatesConflict { .. }
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
             | Problem::UncheckedRows
@@ -370,6 +380,7 @@ impl Problem {
                 self,
                 Problem::NoStores
                     | Problem::UnknownStates { .. }
+                    | Problem::StatesConflict { .. }
                     | Problem::NoRoles { .. }
                     | Problem::Damaged { cause: Cause::Wrapped, .. }
             )
@@ -392,6 +403,7 @@ impl Problem {
             | Problem::NoRanges { .. }
             | Problem::NoRoles { .. }
             | Problem::UnknownStates { .. }
+            | Problem::StatesConflict { .. }
             | Problem::ReportedDown { .. }
             | Problem::OtherCounts { .. }
             | Problem::RegionsDiffer { .. } => true,

@@ -39,6 +39,8 @@ pub struct Report<'a> {
     pub unchecked: Vec<Unchecked>,
     /// What is wrong with the files, in words.
     pub problems: Vec<String>,
+    /// Whether every file could be read.
+    pub is_whole: bool,
     /// How the Regions stand without the failed stores.
     pub plan: Plan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
@@ -95,6 +97,7 @@ impl<'a> Report<'a> {
             findings,
             unchecked: diagnosis.unchecked.iter().map(unchecked).collect(),
             problems: options.unread.iter().cloned().chain(too_old).chain(problems).collect(),
+            is_whole: options.unread.is_empty(),
             plan,
             forecasts,
             recovery,
@@ -118,8 +121,7 @@ impl<'a> Report<'a> {
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
     pub fn plan_verdict(&self) -> Verdict {
         let verdict = self.plan.verdict(self.input);
-        let is_whole = self.problems.len() == self.input.problems.len();
-        if verdict == Verdict::NoMajorityLost && !is_whole {
+        if verdict == Verdict::NoMajorityLost && !self.is_whole {
             Verdict::NotEnoughData
         } else {
             verdict

@@ -22,6 +22,8 @@ pub struct Snapshot {
     pub stores: BTreeMap<StoreId, Store>,
     /// Whether the Tombstones were listed, which `pd-ctl store` leaves out.
     pub has_tombstones: bool,
+    /// PD's own members by TiUP's node ID, and whether each is Up. Empty if they were not given.
+    pub pd_members: BTreeMap<String, bool>,
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.
     pub now_ms: Option<u64>,
     /// The Regions in the order of their keys. None overlaps another: of those that did, the one
@@ -111,6 +113,8 @@ pub struct Store {
     pub space: Option<DiskSpace>,
     /// When its process started, in Unix milliseconds, if the time zone is known.
     pub started_ms: Option<u64>,
+    /// TiKV's measure of its disk's latency, from 1 to 100.
+    pub slow_score: Option<u64>,
 }
 
 impl Store {
@@ -130,6 +134,7 @@ impl Store {
             has_labels: false,
             space: None,
             started_ms: None,
+            slow_score: None,
         }
     }
 }

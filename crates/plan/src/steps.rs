@@ -50,7 +50,7 @@ impl PlannedCommand {
             if !steps.contains(&PlannedCommand::ShowOperators) {
                 steps.push(PlannedCommand::ShowOperators);
             }
-            steps.extend([command, PlannedCommand::Show]);
+            steps.extend([command, PlannedCommand::show(snapshot)]);
         }
         steps
             .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));

@@ -52,6 +52,7 @@ impl Snapshot {
             has_all_rules: self.has_all_rules,
             logs_read: self.logs_read.try_into().unwrap_or(u32::MAX),
             settings: Stated::of(self),
+            pd_members: self.pd_members.clone(),
         };
         write_mark(out, Mark::End(Box::new(end)))
     }
@@ -155,6 +156,7 @@ impl Snapshot {
             "used_size": size(|space| space.used_mib),
             "leader_count": store.leader_count,
             "region_count": store.region_count,
+            "slow_score": store.slow_score,
         });
         json!({ "store": without_nulls(fields), "status": without_nulls(status) })
     }
@@ -177,6 +179,7 @@ fn is_of_the_files(problem: &Problem) -> bool {
         | Problem::NoMarks { .. }
         | Problem::MissingRows { .. }
         | Problem::UncheckedRows
+        | Problem::StatesConflict { .. }
         | Problem::StoresDiffer { .. }
         | Problem::RegionsDiffer { .. }
         | Problem::TwoMoments { .. }

@@ -37,6 +37,7 @@ evidence-store-silent = { $store } is { $state }, and has sent no heartbeat for 
 evidence-store-removed = Store { $id } is not in PD’s list: it is Tombstone, or its record was erased
 evidence-store-erased = PD has no record of store { $id }
 evidence-space = { $store } has { $available } GiB of { $capacity } GiB available
+evidence-slow = { $store } has the slow score { $score }
 evidence-voters = The worst Region has { $count } of { $wanted } voters
 evidence-table = { $table } asks for { $count }: AVAILABLE { $available }, PROGRESS { $progress }
 evidence-setting = `{ $name }` is { $value }
@@ -64,7 +65,7 @@ log-tiflash-not-ready = TiDB waits for the TiFlash replica of { $table }
 
 ## Causes
 
-cause-few-stores = Too few { $engine } stores: rule { $rule } asks for { $count } replicas, each on a store of its own
+cause-few-stores = Too few { $engine } stores: each replica needs a store of its own, and rule { $rule } asks for { $count }
 cause-constraints = Rule { $rule } asks for { $count } replicas on stores with { $constraints }, and too few stores have these labels
 cause-isolation = Rule { $rule } has `isolation-level` { $level }: each of its { $count } replicas needs a { $level } of its own, and no store is left in another one
 cause-low-space = The only stores that could take the replicas are past `low-space-ratio`: { $stores }
@@ -73,6 +74,8 @@ cause-limit = `replica-schedule-limit` is 0, so PD adds and removes no replica
 cause-halted = `halt-scheduling` is set, so PD adds and removes no replica
 cause-unavailable = PD cannot change Regions without a leader: { $regions }
 cause-silent = These stores do not report to PD: { $stores }
+cause-may-serve = These files show what PD knows. If the silent stores run and only fail to reach PD, the Regions may still serve the clients that know their leaders
+cause-no-tiflash = Queries on TiFlash fail meanwhile for these tables: { $tables }
 cause-no-rule = PD has no placement rule for the TiFlash replicas of these tables: { $tables }
 cause-behind-offline = PD adds a TiFlash learner only after it has moved the Region’s peer off an Offline store
 cause-kept = PD keeps these members, since it does not find the Regions healthy
@@ -97,7 +100,7 @@ bug-open = { $issue } is fixed in no release
 
 cure-first = What to do
 cure-instead = Or instead
-cure-if-lost = Only if the data of these stores is lost for good: { $stores }
+cure-if-lost = Only if the data of these stores ({ $stores }) is lost for good
 wait-up = Wait until PD shows the stores as Up
 wait-tombstone = Wait until PD has moved all replicas
 wait-learners-gone = Wait until PD has removed every TiFlash learner of these tables. Going on earlier keeps the dead ones
@@ -134,7 +137,7 @@ step-forget = Delete PD’s copy of the Region. Stores keep their data, and a li
 step-forget-cached = Delete the Region from PD’s cache. Before 7.3, repeat this after each restart of PD
 step-erase-tombstones = Erase the Tombstone records, so that the store can register again. Never start the stores that the recovery named
 step-resign = End the recovery by moving PD’s leader. If PD has only one member, restart it instead
-step-free-disk = Free space on the disks of these stores, or enlarge them: { $stores }. Old logs are the usual candidates. Never delete files in the data directory
+step-free-disk = Free space on the disks of these stores ({ $stores }), or enlarge them. Old logs are the usual candidates. Never delete files in the data directory
 step-check-network = Check that the other stores reach these at their addresses, in both directions: { $stores }
 step-pause-writes = Pause the writes to these tables for a minute
 step-save = Save this, and diagnose it together with these files
@@ -149,8 +152,13 @@ before-unsupported = expected a command that stops or restarts stores or a host,
 before-incomplete = The files do not show all stores and all Regions with their down and pending peers
 before-no-such-node = No store in these files matches { $node }
 before-pd = The command also affects PD’s members, which are not checked
-before-host = Only the stores on the host are checked, not PD or TiDB
+before-pd-unlisted = The command also affects PD’s members. Add what `tiup cluster display` prints, which lists them
+before-pd-keeps-majority = PD keeps { $left } of its { $all } members
+before-pd-loses-majority = PD would have { $left } of its { $all } members, which is no majority. The command affects { $nodes }
+before-host = Only the stores on the host are checked. If it may run PD, add what `tiup cluster display` prints
 before-recovering = Unsafe recovery is running, and needs every living store
+before-crashed = A log shows that a store has crashed, and not which. Find that store and the cause first
+before-no-restart = It restarts nothing. The new files take effect when each node restarts
 before-loses-majority = { $count ->
     [one] One Region
    *[other] { $count } Regions
@@ -160,9 +168,12 @@ before-last-tiflash = { $count ->
    *[other] { $count } Regions
 } would have no TiFlash replica without { $stores }, so queries on TiFlash would fail: { $regions }
 before-changing = PD is changing the voters of these Regions, or knows no leader of them. Ask again when that is over: { $regions }
-before-keeps-majority = Every Region keeps a majority of healthy voters without { $stores }
+before-may-serve = PD does not hear from { $stores }, which may serve all the same. If no process runs there, the command does no harm. Otherwise these Regions need it: { $regions }
+before-keeps-majority = Without { $stores }, every Region keeps a majority of healthy voters, and a TiFlash replica if it has one
 before-keeps-majority-each = Every Region keeps a majority of healthy voters while one of these is away: { $stores }
 before-forced = `--force` deletes the data of a living store before PD has copied it: { $stores }
+before-forced-silent = `--force` deletes the data of { $stores }, which is not Down yet and may only fail to reach PD. Scale in without `--force`, or wait until it is Down
+before-forced-deletes = `--force` deletes the store’s data at once
 before-stays-offline = The store would stay Offline
 before-doubtful-targets = PD may wait for these stores to take replicas or leaders, and they are silent, unreachable or full: { $stores }. Repair them first
 before-no-room = The stores that would take the replicas have { $room } GiB left below `low-space-ratio`, and { $needed } GiB have to move
@@ -171,8 +182,10 @@ before-space-unknown = The space on the stores was not given. Add what `pd-ctl s
 before-drains = PD’s rule checker finds a place for every replica of { $stores }
 before-waits = It would have to wait. { $cause }
 before-members-on-tombstones = Regions still have members on these removed stores: { $stores }. Without the records, other stores look up their addresses without end
-before-no-members = No Region has a member on a Tombstone. Stop the Tombstones’ processes two minutes earlier, or other stores may keep looking up their addresses (tikv#17875)
+before-no-members = No Region has a member on a Tombstone
+before-stop-tombstones = Stop the Tombstones’ processes two minutes earlier, or other stores may keep looking up their addresses (tikv#17875)
 before-no-such-table = The files do not name exactly one table { $table }. Add what this prints: { $query }
 before-drops-replicas = Queries on TiFlash fail from then on, and new replicas have to be copied again
+before-no-change = It changes nothing: the table asks for { $count } already, and every replica is complete
 before-table-healthy = Every Region of the table has a leader, and all its members are healthy
-before-few-tiflash-stores = { $count } replicas need as many TiFlash stores with free space, and there are { $stores }
+before-few-tiflash-stores = Each replica needs a TiFlash store with free space. Replicas: { $count }. Such stores: { $stores }

@@ -210,6 +210,7 @@ plan-erased-stores = Regions have peers on stores that PD has no record of: { $s
 plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut or filtered. Use the whole output of `pd-ctl store`
 plan-unknown-engines = These stores were given without their labels, and have only learners: { $stores }. They are taken for TiFlash, whose replicas do not save a Region’s data
 plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest is used
+plan-states-conflict = PD and `tiup cluster display` disagree on whether these stores are Up: { $stores }. Save both again
 plan-two-moments = { $older } and { $newer } are of different moments: { $regions ->
     [one] one Region has changed
    *[other] { $regions } Regions have changed
@@ -286,9 +287,9 @@ plan-page-healthy = Every Region has its majority
 plan-page-partly = { $advice }, as far as these incomplete files show
 plan-page-with = With { $stores } back: { $advice }
 plan-page-what-if = { $count ->
-    [0] Without { $stores }, every Region would keep its majority
-    [one] Without { $stores }, one Region would lose its majority
-   *[other] Without { $stores }, { $count } Regions would lose their majority
+    [0] Every Region would keep its majority without { $stores }
+    [one] One Region would lose its majority without { $stores }
+   *[other] { $count } Regions would lose their majority without { $stores }
 }
 plan-page-next-step = Next step
 plan-page-see-steps = See the steps

@@ -141,6 +141,7 @@ plan-erased-stores = 有 Region 的副本位于 PD 没有记录的 store：{ $st
 plan-unknown-states = 缺少以下 store 的状态：{ $stores }。store 列表可能被截断或经过了筛选。请使用 `pd-ctl store` 的完整输出
 plan-unknown-engines = 以下 store 缺少 label 信息，且只有 learner：{ $stores }。它们按 TiFlash 处理，而 TiFlash 副本无法保住 Region 的数据
 plan-stores-differ = 这些 store 出现了多次，且状态或地址不同：{ $stores }。以最新的为准
+plan-states-conflict = PD 与 `tiup cluster display` 对以下 store 是否为 Up 的说法不一致：{ $stores }。请重新保存两者的输出
 plan-two-moments = { $older } 和 { $newer } 来自不同的时刻：其间有 { $regions } 个 Region 发生了变化，以较新的为准。请去掉不需要的那个文件
 plan-too-old = 未在 TiKV { $release } 上模拟：6.1 之前没有 `unsafe remove-failed-stores`，或只有同名的实验功能。请用 `--tikv` 指定更高的版本，或去掉该选项
 plan-reported-down = PD 显示以下 store 的状态为 Up，但许多 Region 报告其上的 peer 已失效：{ $stores }。store 列表可能是在故障之前保存的，请重新保存这两个文件

@@ -112,6 +112,19 @@ impl Case {
         format!("scenario judge\nseed {seed}\nreleases {release}\n{setup}\nstep\n    {lines}\n")
     }
 
+    /// Commands that give PD work, with `; ` between them. They end before PD has done it.
+    pub fn work(&self, prng: &mut Prng) -> String {
+        let stores = prng.some_of(&self.tikv, 2);
+        let (a, b) = (stores[0], stores[1]);
+        match prng.between(0, 2) {
+            0 => format!("pd-ctl store delete {a}; wait 1s"),
+            1 => format!("ALTER TABLE db.t1 SET TIFLASH REPLICA {}; wait 1s", prng.between(1, 2)),
+            _ => format!(
+                "stop store {a},{b}; wait 30s; pd-ctl unsafe remove-failed-stores {a},{b}; wait 5s"
+            ),
+        }
+    }
+
     /// Everyday work that leaves traces in the files, and no fault.
     fn routine(&self, prng: &mut Prng) -> Injection {
         let store = prng.one_of(&self.tikv);

@@ -59,7 +59,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let is_sound = truth::faults(cluster(&run)).is_empty();
     let input = operator::read(&operator::files(&mut run));
     let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
-    let gate = Gate::of(&input, &intent, true, Lang::En);
+    let gate = Gate::of(&super::report(&input), &intent);
     let before = Service::of(cluster(&run));
     let is_refused = operator::enter(&mut run, &typed).is_err();
     let harm = goal.harm(&mut run, &before, is_refused);

@@ -12,10 +12,12 @@ use std::fmt;
 
 use plan::commands::PlannedCommand;
 use plan::findings::{Course, Cure, Finding};
-use plan::{Options, Report};
+use plan::{Options, Report, Snapshot};
 use scenario::Run;
 use sim::diagnosis::{Code, Health};
+use sim::prng::Prng;
 
+use self::cases::Case;
 use self::truth::Service;
 use crate::console::type_line;
 use crate::operator::{self, cluster};
@@ -60,9 +62,14 @@ impl fmt::Display for Score {
 /// The verdict and the findings on what the tools print now.
 pub fn diagnose(run: &mut Run) -> (Health, Vec<Finding>) {
     let input = operator::read(&operator::files(run));
-    let releases = plan::releases(&input).into_iter().take(1).collect();
-    let report = Report::of(&input, &Options { releases, ..Options::default() });
+    let report = report(&input);
     (report.health, report.findings)
+}
+
+/// The report as `regionscope diagnose` makes it.
+pub fn report(input: &Snapshot) -> Report<'_> {
+    let releases = plan::releases(input).into_iter().take(1).collect();
+    Report::of(input, &Options { releases, ..Options::default() })
 }
 
 /// The codes of findings, for a message.
@@ -113,19 +120,23 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
     (!faults.is_empty()).then(|| format!("{advice} leave {faults:?}"))
 }
 
-/// Checks that a finding ends by itself if it says so.
-pub fn wait_out(run: &mut Run, findings: &[Finding], name: &str, score: &mut Score) {
+/// Starts some work, diagnoses while it is under way, and checks that a finding ends by itself if
+/// it says so.
+pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
+    let work = case.work(prng);
+    work.split("; ").for_each(|line| drop(type_line(&mut run, line)));
+    let (_, findings) = diagnose(&mut run);
     let is_promised =
         |it: &&Finding| it.course == Course::ByItself && it.code < Code::OperatorRunning;
     let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
     if promised.is_empty() {
         return;
     }
-    settle(run);
-    let (_, later) = diagnose(run);
+    settle(&mut run);
+    let (_, later) = diagnose(&mut run);
     let left = later.iter().find(|finding| promised.contains(&finding.code));
     score.count("a finding ends by itself if it says so", left.is_none(), || {
-        format!("{name}: {:?}", left.map(|it| it.code))
+        format!("{}: {work}: {:?} stays, in {:?}", case.name, left.map(|it| it.code), codes(&later))
     });
 }
 

@@ -39,9 +39,7 @@ fn outcome(files: &Files) -> Outcome {
     let cures = report.findings.iter().flat_map(|finding| &finding.cures);
     let faults =
         report.findings.iter().map(|it| it.code).filter(|it| it.severity() > Severity::Note);
-    let ask = |line| {
-        Gate::of(&input, &Intent::parse(line, Lang::En).expect("it is one"), true, Lang::En).safety
-    };
+    let ask = |line| Gate::of(&report, &Intent::parse(line, Lang::En).expect("it is one")).safety;
     Outcome {
         json: plan::json::diagnosis(&report, None),
         health: report.health,

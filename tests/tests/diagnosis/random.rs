@@ -8,11 +8,12 @@ use tests::judge::{self, Score, gate, truth};
 use tests::operator::cluster;
 
 /// The promises that have to be kept in 95 % of the cases.
-const PROMISES: [&str; 4] = [
+const PROMISES: [&str; 5] = [
     "a healthy cluster is healthy",
     "a harmless command is safe",
     "the fault is named",
     "its cure heals",
+    "a finding ends by itself if it says so",
 ];
 
 #[test]
@@ -68,9 +69,8 @@ fn judge_seed(seed: u64, score: &mut Score) {
         score.count("the first diagnosis is enough", rounds == Ok(1), || name.clone());
     }
     let mut prng = Prng::new(!seed);
-    let mut again = case.run();
     match prng.once_in(8) {
-        true => judge::wait_out(&mut again, &findings, name, score),
-        false => gate::check(&case, again, &mut prng, score),
+        true => judge::wait_out(&case, case.run(), &mut prng, score),
+        false => gate::check(&case, case.run(), &mut prng, score),
     }
 }

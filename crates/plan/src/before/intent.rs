@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use ::commands::Request;
+use ::commands::{Problem, Request};
 use sim::command::{MachineCommand, Nodes, TiupAction, TiupCommand};
 use sim::store::StoreStatus;
 use sim::tiup::{Role, host_and_port, is_pd, node_id};
@@ -28,6 +28,10 @@ pub(super) enum Action {
     ScaleIn(Selection),
     /// Deletes stores with their data at once.
     Destroy(Selection),
+    /// Stops members of PD, which the console does not tell apart.
+    StopPd,
+    /// Replaces programs or configuration files, and restarts nothing.
+    CopyFiles,
     RemoveTombstones,
     SetTiflashReplica {
         table: String,
@@ -60,6 +64,8 @@ impl Intent {
                 Ok(Intent { action: action(command).ok_or(unsupported)?, text })
             }
             Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
+            // The nearest command of the console is none that could be asked about.
+            Err(error) if matches!(error.problem, Problem::NotModelled(_)) => Err(unsupported),
             Err(error) => Err(format!("{unsupported}\n{error}")),
         }
     }
@@ -77,13 +83,16 @@ fn action(command: Command) -> Option<Action> {
         Command::Pd(PdCommand::DestroyStore(store)) => {
             Action::Destroy(Selection::Stores(vec![store]))
         }
+        Command::Pd(PdCommand::StopPd) => Action::StopPd,
         Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
         Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
         Command::Tiup(TiupCommand { action, nodes }) => {
             let nodes = Selection::Nodes(nodes);
             match action {
                 TiupAction::Stop | TiupAction::Restart => Action::Stop(nodes),
-                TiupAction::Reload(_) | TiupAction::Upgrade(..) => Action::Roll(nodes),
+                TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => {
+                    if rolling.skip_restart { Action::CopyFiles } else { Action::Roll(nodes) }
+                }
                 TiupAction::ScaleIn { force: false } => Action::ScaleIn(nodes),
                 TiupAction::ScaleIn { force: true } => Action::Destroy(nodes),
                 TiupAction::Prune { .. } => Action::RemoveTombstones,
@@ -99,8 +108,6 @@ impl Selection {
     pub(super) fn stores(&self, input: &Snapshot) -> (Vec<StoreId>, Vec<String>) {
         // A Tombstone may have had the address of a store in service.
         let all = || input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
-        let is_empty =
-            |it: &&Store| input.regions.iter().all(|region| region.peer_on(it.meta.id).is_none());
         let (mut stores, mut unmatched) = (BTreeSet::new(), Vec::new());
         let mut add = |name: String, found: Vec<&Store>| {
             unmatched.extend(found.is_empty().then_some(name));
@@ -111,11 +118,10 @@ impl Selection {
                 ids.iter().for_each(|id| add(id.to_string(), Vec::from_iter(input.stores.get(id))));
             }
             Selection::Host(host) => {
-                let is_there = |store: &&Store| {
-                    host_and_port(&store.meta.address).0.trim_matches(['[', ']'])
-                        == host.trim_matches(['[', ']'])
-                };
-                add(host.clone(), all().filter(is_there).collect());
+                let found = Vec::from_iter(all().filter(|it| is_on(host, &it.meta.address)));
+                if !found.is_empty() || !input.pd_members.keys().any(|id| is_on(host, id)) {
+                    add(host.clone(), found);
+                }
             }
             Selection::Nodes(nodes) => {
                 let (ids, roles) = nodes.filters();
@@ -125,7 +131,7 @@ impl Selection {
                     let is_meant = |store: &&Store| has_role(store) && is_node(store, id);
                     let mut found = Vec::from_iter(all().filter(is_meant));
                     if found.is_empty() {
-                        found.extend(input.stores.values().filter(is_meant).filter(is_empty));
+                        found.extend(input.stores.values().filter(is_meant));
                     }
                     add(id.clone(), found);
                 }
@@ -140,6 +146,19 @@ impl Selection {
     pub(super) fn includes_pd(&self) -> bool {
         matches!(self, Selection::Nodes(nodes) if nodes.includes_pd())
     }
+
+    /// Whether it includes the member of PD with this node ID.
+    pub(super) fn has_pd_member(&self, member: &str) -> bool {
+        match self {
+            Selection::Stores(_) => false,
+            Selection::Nodes(nodes) => nodes.includes(Role::Pd, |id| id == member),
+            Selection::Host(host) => is_on(host, member),
+        }
+    }
+}
+
+fn is_on(host: &str, address: &str) -> bool {
+    host_and_port(address).0.trim_matches(['[', ']']) == host.trim_matches(['[', ']'])
 }
 
 fn is_node(store: &Store, id: &str) -> bool {

@@ -2,12 +2,13 @@
 //! only what they do show.
 
 mod intent;
+mod pd;
 mod scale_in;
 mod stop;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::diagnosis::{self, Code, Diagnosis, Space};
+use sim::diagnosis::{self, Code, RegionFacts, Space, TableFacts};
 use sim::health::{HealthIssue, Scope};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -18,9 +19,9 @@ use view::words::findings::list;
 pub use self::intent::Intent;
 use self::intent::{Action, Selection};
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
-use crate::Snapshot;
-use crate::findings::settings;
+use crate::findings::{Finding, bugs, settings};
 use crate::plan::TABLE_NAMES;
+use crate::{Report, Snapshot};
 
 /// How many issues of a table are spelled out.
 const MOST_ISSUES: usize = 10;
@@ -74,10 +75,11 @@ impl Safety {
 }
 
 impl Gate {
-    /// Answers for a command. `is_whole` is false if some files could not be read.
-    pub fn of(input: &Snapshot, intent: &Intent, is_whole: bool, lang: Lang) -> Gate {
+    /// Answers for a command on the cluster of a report.
+    pub fn of(report: &Report<'_>, intent: &Intent) -> Gate {
+        let Report { input, lang, is_whole, .. } = *report;
         let mut facts = input.facts();
-        let unreachable = mark_unreachable(&mut facts);
+        let unreachable = mark_unreachable(&mut facts, &report.findings);
         let mut check = Check { input, facts: &facts, unreachable, lang, reasons: Vec::new() };
         let is_known = facts.stores.values().all(|store| store.runs().is_some());
         if !is_whole || !facts.knows_stores || !facts.knows_regions || !is_known {
@@ -86,11 +88,17 @@ impl Gate {
         if facts.is_recovering() {
             check.say(Safety::Unsafe, text!(lang, "before-recovering"));
         }
+        // A store that crashes again and again is mostly Up, and its log does not name it.
+        if report.findings.iter().any(|finding| finding.code == Code::StorePanic) {
+            check.say(Safety::Unknown, text!(lang, "before-crashed"));
+        }
         match &intent.action {
-            Action::Stop(nodes) => check.with_stores(nodes, stop::together),
-            Action::Roll(nodes) => check.with_stores(nodes, stop::one_by_one),
-            Action::ScaleIn(nodes) => check.with_stores(nodes, scale_in::drain),
-            Action::Destroy(nodes) => check.with_stores(nodes, scale_in::destroy),
+            Action::Stop(nodes) => check.on_nodes(nodes, stop::together, pd::together),
+            Action::Roll(nodes) => check.on_nodes(nodes, stop::one_by_one, pd::one_by_one),
+            Action::ScaleIn(nodes) => check.on_nodes(nodes, scale_in::drain, pd::unchecked),
+            Action::Destroy(nodes) => check.on_nodes(nodes, scale_in::destroy, pd::unchecked),
+            Action::StopPd => check.say(Safety::Unknown, text!(lang, "before-pd")),
+            Action::CopyFiles => check.say(Safety::Safe, text!(lang, "before-no-restart")),
             Action::RemoveTombstones => check.remove_tombstones(),
             Action::SetTiflashReplica { table, count } => check.set_tiflash(table, *count),
         }
@@ -115,11 +123,10 @@ impl Gate {
 
 /// Marks all peers of the stores that logs show to be unreachable as down, as leaders do only
 /// after ten minutes. Returns those stores.
-fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>) -> Vec<StoreId> {
-    let findings = Diagnosis::of(facts).findings.into_iter();
+fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>, findings: &[Finding]) -> Vec<StoreId> {
     let faults =
-        findings.filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
-    let logged: BTreeSet<StoreId> = faults.flat_map(|finding| finding.stores).collect();
+        findings.iter().filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
+    let logged: BTreeSet<StoreId> = faults.flat_map(|finding| &finding.stores).copied().collect();
     let peers = facts.regions.iter().flat_map(|it| &it.region.peers);
     let peers = Vec::from_iter(peers.filter(|peer| logged.contains(&peer.store)));
     // The log of a store that is cut off blames all the others. Down peers tell the sides apart.
@@ -132,6 +139,21 @@ fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>) -> Vec<StoreId> {
     }
     facts.peers = marks.into_iter().collect();
     stores.into_iter().collect()
+}
+
+/// Whether some tables want this many TiFlash replicas already, and are served by as many. Whoever
+/// repeats the statement for a replica that is missing has to learn why it will not come.
+fn has_replicas(facts: &diagnosis::Snapshot<'_>, ids: &[TableId], count: u64) -> bool {
+    let is_meant = |table: &&TableFacts| ids.contains(&table.id);
+    let is_ready =
+        |it: &TableFacts| (it.tiflash_replicas, it.is_tiflash_ready) == (Some(count), Some(true));
+    let is_served = |it: &RegionFacts<'_>| {
+        let serving = it.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
+        serving.count() as u64 >= count && has_healthy_majority(facts, it, &[])
+    };
+    let has_rows = |it: &&RegionFacts<'_>| facts.tiflash_tables_of(it).any(|it| is_meant(&it));
+    facts.tables.iter().filter(is_meant).filter(|table| is_ready(table)).count() == ids.len()
+        && facts.regions.iter().filter(has_rows).all(is_served)
 }
 
 /// One answer while its reasons are collected.
@@ -165,21 +187,21 @@ impl Check<'_> {
         list(self.lang, &stores.collect::<Vec<_>>())
     }
 
-    fn with_stores(&mut self, nodes: &Selection, check: fn(&mut Check<'_>, &[StoreId])) {
+    fn on_nodes(
+        &mut self,
+        nodes: &Selection,
+        check_stores: fn(&mut Check<'_>, &[StoreId]),
+        check_pd: fn(&mut Check<'_>, &Selection),
+    ) {
         let lang = self.lang;
         let (stores, unmatched) = nodes.stores(self.input);
         for node in unmatched {
             self.say(Safety::Unknown, text!(lang, "before-no-such-node", node));
         }
-        if nodes.includes_pd() {
-            self.say(Safety::Unknown, text!(lang, "before-pd"));
-        }
         if !stores.is_empty() {
-            check(self, &stores);
+            check_stores(self, &stores);
         }
-        if let Selection::Host(_) = nodes {
-            self.say(Safety::Safe, text!(lang, "before-host"));
-        }
+        check_pd(self, nodes);
     }
 
     fn remove_tombstones(&mut self) {
@@ -198,7 +220,16 @@ impl Check<'_> {
         }
         let stores = Vec::from_iter(stores);
         match stores.is_empty() {
-            true => self.say(Safety::Safe, text!(lang, "before-no-members")),
+            true => {
+                self.say(Safety::Safe, text!(lang, "before-no-members"));
+                let has_none =
+                    facts.knows_tombstones && !facts.stores.values().any(|it| it.is_removed());
+                let is_fixed =
+                    facts.knobs.is_some() && bugs::LOOKUP_LOOP.if_in(self.input).is_none();
+                if !has_none && !is_fixed {
+                    self.say(Safety::Safe, text!(lang, "before-stop-tombstones"));
+                }
+            }
             false => {
                 let text =
                     text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
@@ -228,6 +259,9 @@ impl Check<'_> {
         // A partitioned table has no rows under its own ID.
         if ids.len() > 1 {
             ids.retain(|id| input.partitions.contains_key(id));
+        }
+        if has_replicas(facts, &ids, count) {
+            return self.say(Safety::Safe, text!(lang, "before-no-change", count));
         }
         let mut issues = facts.issues_within(Scope::Table(ids[0]), &ids);
         // A real cluster always has some operator running. A recovery has a reason of its own.

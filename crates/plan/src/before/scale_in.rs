@@ -64,6 +64,15 @@ pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
     let living = stores.iter().copied().filter(|id| facts.runs(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if living.is_empty() {
+        let is_recent = |id: &StoreId| {
+            facts.stores.get(id).is_some_and(|it| it.status() == Some(StoreStatus::Disconnected))
+        };
+        let recent = Vec::from_iter(stores.iter().copied().filter(is_recent).filter(has_peers));
+        if !recent.is_empty() {
+            let text = text!(check.lang, "before-forced-silent", stores = check.described(&recent));
+            check.say_of(Safety::Unknown, text, &recent, &[]);
+        }
+        check.say(Safety::Safe, text!(check.lang, "before-forced-deletes"));
         return drain(check, stores);
     }
     let text = text!(check.lang, "before-forced", stores = check.described(&living));

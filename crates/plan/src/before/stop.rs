@@ -19,6 +19,10 @@ enum Harm {
     LosesTiflash,
     /// Its members or its leader are not settled, so the files may be out of date in a moment.
     Unsettled,
+    /// It needs a voter on a store that PD does not hear from, which may serve all the same.
+    MayLoseMajority,
+    /// The same for its last TiFlash replica.
+    MayLoseTiflash,
 }
 
 pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
@@ -48,7 +52,8 @@ pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
 pub(crate) fn is_rolling_restart_safe(facts: &Snapshot<'_>) -> bool {
     facts.knows_stores
         && facts.knows_regions
-        && single_harms(facts).all(|(harm, ..)| harm == Harm::LosesTiflash)
+        && single_harms(facts)
+            .all(|(harm, ..)| matches!(harm, Harm::LosesTiflash | Harm::MayLoseTiflash))
 }
 
 /// Whether a Region can commit writes without the stores `away`. A pending voter or one with a full
@@ -82,7 +87,13 @@ fn single_harms<'a>(
 fn harm(facts: &Snapshot<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option<Harm> {
     let peers = || region.region.peers.iter().copied();
     let leaves = |peer: &Peer| away.contains(&peer.store) && facts.runs(peer.store) != Some(false);
-    if !peers().any(|peer| leaves(&peer)) {
+    // A store that only fails to reach PD keeps serving. Its leaders tell if it does not.
+    let may_serve = |peer: &Peer| {
+        let store = facts.stores.get(&peer.store).filter(|it| away.contains(&it.meta.id));
+        store.is_some_and(|it| it.is_silent() && !it.is_destroyed)
+            && facts.peer(peer.id).down_s.is_none()
+    };
+    if !peers().any(|peer| leaves(&peer) || may_serve(&peer)) {
         return None;
     }
     let is_voter = |peer: &Peer| peer.role != PeerRole::Learner;
@@ -93,6 +104,16 @@ fn harm(facts: &Snapshot<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Opt
     let mut serving = peers().filter(|peer| facts.serves_tiflash(*peer)).peekable();
     if serving.peek().is_some() && serving.all(|peer| leaves(&peer)) {
         return Some(Harm::LosesTiflash);
+    }
+    let is_needed = |peer: &Peer| may_serve(peer) && is_voter(peer);
+    if peers().any(|peer| is_needed(&peer)) && !has_healthy_majority(facts, region, away) {
+        return Some(Harm::MayLoseMajority);
+    }
+    let is_tiflash = |peer: &Peer| facts.engine(peer.store) == Some(Engine::TiFlash);
+    if peers().filter(is_tiflash).any(|peer| may_serve(&peer))
+        && !peers().any(|peer| facts.serves_tiflash(peer))
+    {
+        return Some(Harm::MayLoseTiflash);
     }
     // A learner on TiKV is usually about to take the place of a voter.
     let is_joining =
@@ -111,6 +132,9 @@ fn tell(check: &mut Check<'_>, harm: Harm, away: &[StoreId], ids: &[RegionId]) {
         }
         Harm::LosesTiflash => {
             (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions))
+        }
+        Harm::MayLoseMajority | Harm::MayLoseTiflash => {
+            (Safety::Unknown, text!(lang, "before-may-serve", stores, regions))
         }
         Harm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };

@@ -35,6 +35,9 @@ pub(super) fn of(context: Context<'_>, found: &Finding) -> Vec<String> {
             let stores = some(states(), EXAMPLES, lang);
             [some(peers(context, found), EXAMPLES, lang), stores].concat()
         }
+        Code::StoreSlow => {
+            some(found.stores.iter().filter_map(|it| slowness(input, *it, lang)), MOST_LISTED, lang)
+        }
         Code::FewReplicas => {
             let voters =
                 found.voters.map(|(count, wanted)| text!(lang, "evidence-voters", count, wanted));
@@ -106,6 +109,11 @@ fn space(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     let disk = input.stores.get(&id)?.space?;
     let (available, capacity) = (disk.available_mib / GIB, disk.capacity_mib / GIB);
     Some(text!(lang, "evidence-space", store = input.described(id, lang), available, capacity))
+}
+
+fn slowness(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+    let score = input.stores.get(&id)?.slow_score?;
+    Some(text!(lang, "evidence-slow", store = input.described(id, lang), score))
 }
 
 /// The first down and pending peers. A million of them would take long to put into words.

@@ -182,7 +182,7 @@ impl<'a> Context<'a> {
         match found.code {
             Code::RecoveryHangs => outages::recovery_hangs(self, found),
             Code::RecoveryRunning => {
-                Explanation::new(Course::ByItself).cured_by([PlannedCommand::Show])
+                Explanation::new(Course::ByItself).cured_by([PlannedCommand::show(self.input)])
             }
             Code::RecoveryFailed => outages::recovery_failed(self),
             Code::NoMajority => outages::no_majority(self, found),
@@ -212,7 +212,7 @@ impl<'a> Context<'a> {
             Code::LimitZero => settings::limits(self),
             Code::EvictLeader => settings::evict_leader(found),
             Code::TombstoneKept => Explanation::new(Course::WithOthers),
-            Code::OperatorTimeout => Explanation::new(Course::Unknown),
+            Code::OperatorTimeout | Code::StoreSlow => Explanation::new(Course::Unknown),
             Code::RegionUnreported => outages::unreported(self, found),
             Code::OperatorRunning | Code::PastErrors => Explanation::new(Course::ByItself),
         }

@@ -11,6 +11,7 @@ use super::{Context, Course, Explanation, bugs};
 use crate::commands::PlannedCommand;
 use crate::steps::tombstones_by_mistake;
 use crate::waits::Wait;
+use crate::warning::Warning;
 
 /// Stores come back first. A recovery is only for the case that their data is lost.
 pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation {
@@ -28,6 +29,9 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
     if !plan.majority_in_doubt.is_empty() {
         let regions = list(lang, &plan.majority_in_doubt);
         explanation.causes.push(text!(lang, "warn-majority-in-doubt", regions));
+    }
+    if !returning.is_empty() {
+        explanation.causes.push(text!(lang, "cause-may-serve"));
     }
     let mistaken = tombstones_by_mistake(input, &found.stores);
     if !mistaken.is_empty() {
@@ -47,7 +51,11 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
     let obstacles = plan.recovery.obstacles.iter().filter(|_| plan.recovery.is_needed());
     let recovers = context.recovery.iter().any(PlannedCommand::gives_up);
     let steps = context.recovery.iter().filter(|_| recovers).cloned();
-    explanation.because(obstacles.map(|it| obstacle(it, lang))).if_lost(plan.given_up(), steps)
+    let unnamed = Some(plan.unnamed(input)).filter(|ids| recovers && !ids.is_empty());
+    explanation
+        .because(obstacles.map(|it| obstacle(it, lang)))
+        .because(unnamed.map(|ids| Warning::Unnamed(ids).text(lang)))
+        .if_lost(plan.given_up(), steps)
 }
 
 /// Leaders report within a minute, unless a store became a Tombstone with their last voters.
@@ -104,11 +112,13 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Finding) -> Explanati
     let dead: Vec<StoreId> =
         found.stores.iter().copied().filter(|it| plan.failed.contains(it)).collect();
     if !dead.is_empty() {
-        let again =
-            [PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()), PlannedCommand::Show];
+        let again = [
+            PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()),
+            PlannedCommand::show(input),
+        ];
         let again = end.into_iter().chain(again).filter(|_| plan.recovery.obstacles.is_empty());
         let mut start = PlannedCommand::start(input, &dead);
-        start.push(PlannedCommand::Show);
+        start.push(PlannedCommand::show(input));
         return Explanation::new(Course::Stays)
             .because([text!(lang, "cause-silent", stores = list(lang, &dead))])
             .because(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)))

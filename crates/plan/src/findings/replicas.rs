@@ -85,12 +85,16 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         let rules = facts.rules.at(&input.record_prefix(*id));
         rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
     };
-    let unruled: Vec<_> = named.iter().filter(|table| !table.ids.iter().any(has_rule)).collect();
+    let mut unruled = named.clone();
+    unruled.retain(|table| !table.ids.iter().any(has_rule));
     if !unruled.is_empty() {
         let names: Vec<&str> = unruled.iter().map(|table| table.name.as_str()).collect();
+        // TiDB ignores a statement that asks for the same number again, so it takes a reset.
+        let reset = PlannedCommand::reset_tiflash(input, &unruled, stores);
+        let waits = unruled.iter().filter_map(|table| until_ready(context, table));
         return Explanation::new(Course::Unknown)
             .because([text!(lang, "cause-no-rule", tables = list(lang, &names))])
-            .cured_by(unruled.iter().map(|table| table.set_tiflash(input, stores)));
+            .cured_by(reset.into_iter().chain(waits));
     }
     let silent = silent_stores(context, Engine::TiFlash);
     if let Some(explanation) = waiting_for_others(context, &silent) {
@@ -201,10 +205,16 @@ pub(super) fn pending_peer(context: Context<'_>, found: &Finding) -> Explanation
     Explanation::new(Course::Unknown).with_bug(bug.filter(|_| has_voter))
 }
 
-/// The course of a repair that PD's rule checker finds: certain only if all its inputs are known.
+/// The course of a repair that PD's rule checker finds: certain only if all its inputs are known,
+/// and no store is unfit. An operator waits for a store that is silent, cut off or full.
 pub(super) fn course(context: Context<'_>) -> Course {
     let facts = context.facts;
-    match facts.knows_rules && facts.scheduling.replica_limit.is_some() {
+    let is_awaited =
+        |it: &StoreFacts<'_>| it.is_silent() && it.status() != Some(StoreStatus::Offline);
+    let faults = [Code::DiskFull, Code::DownPeer, Code::NetworkFault, Code::StoreBlacklisted];
+    let is_unfit =
+        facts.stores.values().any(is_awaited) || faults.iter().any(|it| context.has(*it));
+    match facts.knows_rules && facts.scheduling.replica_limit.is_some() && !is_unfit {
         true => Course::ByItself,
         false => Course::Unknown,
     }

@@ -1,8 +1,11 @@
 //! Cures for stores that are down, leaving or full, and for the connections between them.
 
+use std::collections::BTreeSet;
+
 use sim::diagnosis::log::Message;
 use sim::diagnosis::placement::Hindrance;
 use sim::diagnosis::{Code, Finding, Leader, RegionFacts};
+use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::text;
@@ -31,6 +34,7 @@ pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
     let startable: Vec<StoreId> = startable.collect();
     let mut explanation =
         Explanation::new(if startable.is_empty() { Course::WithOthers } else { Course::Stays });
+    explanation.causes.extend(without_tiflash(context, found));
     if !startable.is_empty() {
         explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
     }
@@ -50,6 +54,23 @@ pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
     steps.extend(lost.iter().copied().map(PlannedCommand::Delete));
     steps.extend(lost.iter().map(|store| Wait::Tombstone(*store).into()));
     explanation.if_lost(found.stores.clone(), steps)
+}
+
+/// Names the tables whose only TiFlash replicas are on the silent stores. AVAILABLE stays 1.
+fn without_tiflash(context: Context<'_>, found: &Finding) -> Option<String> {
+    let Context { input, facts, lang, .. } = context;
+    let is_lost = |peer: &Peer| {
+        found.stores.contains(&peer.store) && facts.engine(peer.store) == Some(Engine::TiFlash)
+    };
+    let is_unserved = |it: &&RegionFacts<'_>| {
+        let mut peers = it.region.peers.iter();
+        peers.clone().any(is_lost) && !peers.any(|peer| facts.serves_tiflash(*peer))
+    };
+    let tables =
+        facts.regions.iter().filter(is_unserved).flat_map(|it| facts.tiflash_tables_of(it));
+    let tables = Vec::from_iter(BTreeSet::from_iter(tables.map(|table| table.id)));
+    let names = input.names_of(&tables, lang);
+    (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = list(lang, &names)))
 }
 
 /// Before a recovery, its own steps keep the store.

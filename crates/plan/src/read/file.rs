@@ -15,7 +15,7 @@ use super::regions::Found;
 use super::source::Source;
 use super::table::{self, Table};
 use super::tikv_ctl::{self, Dump};
-use super::tiup::Node;
+use super::tiup::{self, Node};
 use super::values::{List, Masked};
 use super::{Reader, pd, rules, settings};
 use crate::problem::{Cause, ListOf, Place};
@@ -200,6 +200,9 @@ impl File<'_> {
             self.origin.answered();
         } else if let Some(node) = Node::read(text) {
             self.all.stores.nodes.insert(node);
+            self.is_used = true;
+        } else if let Some((id, is_up)) = tiup::pd_member(text) {
+            self.all.add_pd_member(id, is_up);
             self.is_used = true;
         } else if let Some(stated) = settings::without_evict_leader(text, &self.origin) {
             self.all.settings.add(stated);

@@ -117,11 +117,17 @@ impl Reader {
         snapshot
     }
 
+    /// Of two rows for one member, the worse one counts.
+    fn add_pd_member(&mut self, id: &str, is_up: bool) {
+        *self.snapshot.pd_members.entry(printable(id)).or_insert(true) &= is_up;
+    }
+
     /// Moves the Regions into the snapshot. Returns whether some are known only from rows of SQL.
     fn finish_regions(&mut self) -> bool {
         let (snapshot, found) = (&mut self.snapshot, &mut self.regions);
         regions::join(found, &std::mem::take(&mut self.ranges));
-        let Contradictions { regions: differing, changed } = regions::keep_newest(found);
+        let Contradictions { regions: differing, changed } =
+            regions::keep_newest(found, &snapshot.unheard());
         let mut unplaced: Vec<Found> =
             found.extract_if(.., |found| found.detail < Detail::Range).collect();
         let outdated = regions::without_overlaps(found);

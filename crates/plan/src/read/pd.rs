@@ -51,6 +51,7 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
         is_destroyed: is_true(store, "physically_destroyed"),
         region_count: number(status, &["region_count"]),
         leader_count: number(status, &["leader_count"]),
+        slow_score: number(status, &["slow_score"]),
         peer_address: given("peer_address"),
         node: given("tiup_node"),
         // PD omits the field where there are no labels, so its absence counts only in PD's own

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::region::{Key, Peer, Region, RegionEpoch};
-use sim::{PeerId, RegionId};
+use sim::{PeerId, RegionId, StoreId};
 
 /// How much of a Region was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -117,14 +117,17 @@ pub(super) fn join(found: &mut [Found], ranges: &BTreeMap<RegionId, Range>) {
 }
 
 /// Keeps what is known best of each Region: the newest epoch, then PD's description.
-pub(super) fn keep_newest(found: &mut Vec<Found>) -> Contradictions {
+pub(super) fn keep_newest(found: &mut Vec<Found>, unheard: &BTreeSet<StoreId>) -> Contradictions {
     let rank = |it: &Found| {
         (it.detail, it.region.epoch, !it.is_masked, it.file_of_pd.is_some(), it.has_roles)
     };
-    // The content breaks ties, not the order of the files. No leader is the worse case.
+    // The content breaks ties, not the order of the files. No leader is the worse case. An election
+    // leaves the epoch as it is, so a leader on a silent store is the older of two.
     let content = |it: &Found| {
         let Region { start, end, peers, .. } = it.region.clone();
-        (it.has_marks, Reverse(it.leader), peers.len(), peers, start, end, !it.is_from_rows)
+        let leader = it.leader.and_then(|leader| it.region.peer(leader));
+        let leader = Reverse((leader.is_some_and(|it| unheard.contains(&it.store)), it.leader));
+        (it.has_marks, leader, peers.len(), peers, start, end, !it.is_from_rows)
     };
     found.sort_unstable_by(|a, b| {
         let by_id = a.region.id.cmp(&b.region.id);

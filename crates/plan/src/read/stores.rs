@@ -51,14 +51,26 @@ impl FoundStores {
             }
             snapshot.stores.insert(store.meta.id, store);
         }
-        self.add_nodes(&mut snapshot.stores, &mut differing);
+        let conflicting = self.add_nodes(&mut snapshot.stores, &mut differing);
+        if !conflicting.is_empty() {
+            let stores = conflicting.into_iter().collect();
+            snapshot.problems.push(Problem::StatesConflict { stores });
+        }
         if !differing.is_empty() {
             let stores = differing.into_iter().collect();
             snapshot.problems.push(Problem::StoresDiffer { stores });
         }
     }
 
-    fn add_nodes(&self, stores: &mut BTreeMap<StoreId, Store>, differing: &mut BTreeSet<StoreId>) {
+    /// Adds TiUP's rows. Returns the stores that only one of PD and TiUP takes for alive: the rows
+    /// have no time, so nothing tells which is right by now.
+    fn add_nodes(
+        &self,
+        stores: &mut BTreeMap<StoreId, Store>,
+        differing: &mut BTreeSet<StoreId>,
+    ) -> BTreeSet<StoreId> {
+        use StoreStatus::{Disconnected, Down, Up};
+        let mut conflicting = BTreeSet::new();
         let is_tombstone = |status| status == Some(StoreStatus::Tombstone);
         for node in &self.nodes {
             // A new store may have the address of a Tombstone.
@@ -69,11 +81,15 @@ impl FoundStores {
             if !store.has_labels {
                 store.meta.engine = node.engine;
             }
-            if store.status.zip(node.status).is_some_and(|(of_pd, shown)| of_pd != shown) {
+            let states = store.status.zip(node.status);
+            if let Some((Up, Disconnected | Down) | (Disconnected | Down, Up)) = states {
+                conflicting.insert(store.meta.id);
+            } else if states.is_some_and(|(of_pd, shown)| of_pd != shown) {
                 differing.insert(store.meta.id);
             }
             store.status = store.status.or(node.status);
         }
+        conflicting
     }
 
     /// Marks what is left open in a snapshot that has its stores and Regions.
@@ -108,6 +124,7 @@ fn inherit(store: &mut Store, older: Store) {
     store.node = store.node.take().or(older.node);
     store.space = store.space.or(older.space);
     store.started_ms = store.started_ms.or(older.started_ms);
+    store.slow_score = store.slow_score.or(older.slow_score);
 }
 
 /// Takes the stores of an unknown engine that have only learners for TiFlash.

@@ -14,19 +14,35 @@ pub(super) struct Node {
     pub(super) status: Option<StoreStatus>,
 }
 
+/// Reads the row of a member of PD: its node ID, and whether it is Up.
+pub(super) fn pd_member(line: &str) -> Option<(&str, bool)> {
+    let mut words = line.split_whitespace();
+    let id = words.next().filter(|id| has_port(id))?;
+    words.next().filter(|role| *role == "pd")?;
+    words.find(|word| are_ports(word))?;
+    // The leader is `Up|L`, and the member with the dashboard `Up|UI`.
+    Some((id, words.any(|word| word.split('|').next() == Some("Up"))))
+}
+
+fn has_port(id: &str) -> bool {
+    id.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
+}
+
+fn are_ports(word: &str) -> bool {
+    word.contains('/') && word.split('/').all(|port| port.parse::<u16>().is_ok())
+}
+
 impl Node {
     /// Reads a row. The columns after `Ports` differ between releases of TiUP.
     pub(super) fn read(line: &str) -> Option<Node> {
         let mut words = line.split_whitespace();
-        let id = words.next()?;
+        let id = words.next().filter(|id| has_port(id))?;
         let engine = match words.next()? {
             "tikv" => Engine::TiKv,
             "tiflash" => Engine::TiFlash,
             _ => return None,
         };
-        let is_port = |port: &str| port.parse::<u16>().is_ok();
-        id.rsplit_once(':').filter(|(_, port)| is_port(port))?;
-        let ports = words.find(|word| word.contains('/') && word.split('/').all(is_port))?;
+        let ports = words.find(|word| are_ports(word))?;
         let status = |word: &str| StoreStatus::ALL.into_iter().find(|it| it.name() == word);
         Some(Node {
             id: super::printable(id),

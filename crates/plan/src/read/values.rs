@@ -296,6 +296,7 @@ impl File<'_> {
                 snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
                 snapshot.has_all_rules |= end.has_all_rules;
                 snapshot.logs_read += end.logs_read as usize;
+                end.pd_members.iter().for_each(|(id, is_up)| self.all.add_pd_member(id, *is_up));
                 self.all.settings.add(end.settings);
                 self.masked = Masked::No;
             }

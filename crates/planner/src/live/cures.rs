@@ -111,7 +111,7 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
         SetTiflashReplica { table, count, .. } => set(table, *count),
         RemoveTiflashReplicas(table) => set(table, 0),
         FreeDisk(stores) => stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect(),
-        Show => vec![until("recovery finished"), step.command()],
+        Show(_) => vec![until("recovery finished"), step.command()],
         ScaleOut => vec![step.command(), until("tiup finished")],
         Await(wait) => conditions(report, wait)?.iter().map(|it| until(it)).collect(),
         // The simulation has no indexes to compare.

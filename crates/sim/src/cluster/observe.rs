@@ -91,6 +91,7 @@ impl Cluster {
             is_destroyed: record.is_some_and(|record| record.physically_destroyed),
             process: Some(process),
             space: Some(self.space(store)),
+            slow_score: None,
         }
     }
 

@@ -82,8 +82,10 @@ codes! {
     OfflineAtRisk: "offline-at-risk", Degraded;
     /// A store is being scaled in.
     StoreOffline: "store-offline", Degraded;
-    /// A Region has enough voters, but not on the stores that a rule asks for.
+    /// A Region has enough voters, but not on the stores or as far apart as a rule asks.
     RuleUnmet: "rule-unmet", Degraded;
+    /// A store's disk answers late.
+    StoreSlow: "store-slow", Degraded;
     /// Running nodes cannot connect to each other.
     NetworkFault: "network-fault", Degraded;
     /// A store takes a living one for a Tombstone, and no longer connects to it.

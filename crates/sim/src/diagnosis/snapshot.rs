@@ -84,6 +84,8 @@ pub struct StoreFacts<'a> {
     pub process: Option<Process>,
     /// The room on its disk.
     pub space: Option<Space>,
+    /// TiKV's measure of its disk's latency, from 1 to 100. It is not simulated.
+    pub slow_score: Option<u64>,
 }
 
 /// PD's record of a store.

@@ -38,7 +38,7 @@ pub(crate) struct Outlook<'a> {
 pub struct Shortfall {
     /// The rule.
     pub rule: Rule,
-    /// How many peers it lacks on stores that stay in service.
+    /// How many peers it lacks on stores that stay in service, and are far enough apart.
     pub missing: u64,
     /// The stores that have its other peers, and are leaving or dead.
     pub leaving: Vec<StoreId>,
@@ -59,6 +59,23 @@ pub enum Hindrance {
     LowSpace(Vec<StoreId>),
     /// A store would do, and the rule checker of this release does not use it.
     Checker,
+}
+
+/// One of these stores for each place at the rule's isolation level. PD checks that level only when
+/// it adds a peer, so peers share a place if labels or the rule have changed since. A store without
+/// the label may be anywhere.
+pub(crate) fn apart<'a>(
+    rule: &Rule,
+    stores: impl IntoIterator<Item = &'a StoreMeta>,
+) -> Vec<&'a StoreMeta> {
+    let mut apart = Vec::new();
+    for store in stores {
+        let is_anywhere = store.label(&rule.isolation_level).is_empty();
+        if apart.is_empty() || is_anywhere || is_isolated(store, rule, &apart) {
+            apart.push(store);
+        }
+    }
+    apart
 }
 
 impl<'a> Outlook<'a> {
@@ -128,6 +145,7 @@ impl<'a> Outlook<'a> {
         let rule = fit.rule;
         let (beside, leaving): (Vec<&StoreMeta>, Vec<&StoreMeta>) =
             fit.stores.iter().partition(|store| self.stays(store.id));
+        let beside = apart(rule, beside);
         let missing = rule.count.checked_sub(beside.len() as u64).filter(|count| *count > 0)?;
         let mut open: Vec<&StoreRecord> = self.stores.values().collect();
         let mut is_none_left = |keeps: &dyn Fn(&StoreMeta) -> bool| {

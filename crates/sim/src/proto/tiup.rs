@@ -181,7 +181,8 @@ impl Nodes {
         }
     }
 
-    pub(crate) fn includes(&self, role: Role, has_id: impl Fn(&str) -> bool) -> bool {
+    /// Whether a node of this role is selected, where `has_id` recognizes its ID.
+    pub fn includes(&self, role: Role, has_id: impl Fn(&str) -> bool) -> bool {
         let (ids, roles) = self.filters();
         (roles.is_empty() || roles.contains(&role))
             && (ids.is_empty() || ids.iter().any(|id| has_id(id)))

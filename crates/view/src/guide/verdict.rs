@@ -206,6 +206,7 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
         | Code::RecoveryFailed
         | Code::DeadPeer
         | Code::RuleUnmet
+        | Code::StoreSlow
         | Code::StartRefused
         | Code::StorePanic
         | Code::SchedulingHalted

@@ -42,6 +42,7 @@ fn keys(code: Code) -> (&'static str, &'static str) {
         Code::PendingPeer => ("code-pending-peer", "means-pending-peer"),
         Code::OfflineAtRisk => ("code-offline-at-risk", "means-offline-at-risk"),
         Code::StoreOffline => ("code-store-offline", "means-store-offline"),
+        Code::StoreSlow => ("code-store-slow", "means-store-slow"),
         Code::RuleUnmet => ("code-rule-unmet", "means-rule-unmet"),
         Code::NetworkFault => ("code-network-fault", "means-network-fault"),
         Code::StoreBlacklisted => ("code-store-blacklisted", "means-store-blacklisted"),

@@ -11,6 +11,8 @@ use crate::proto::health::HealthIssue;
 
 /// A recovery has at most seven stages, and each usually takes two store heartbeats of 10 s.
 const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
+/// The score from which a store is slow. PD: `store.go:slowStoreThreshold`.
+const SLOW_SCORE: u64 = 80;
 
 /// Reports PD's absence, its recovery, and the settings that hold it back.
 pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
@@ -85,6 +87,9 @@ pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, si
             if runs && !store.is_destroyed && (has_lost_majority || snapshot.is_recovering()) {
                 report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
             }
+        }
+        if runs && store.slow_score >= Some(SLOW_SCORE) {
+            report(Code::StoreSlow, None);
         }
         match store.space.filter(|_| runs) {
             Some(Space::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),

@@ -8,6 +8,7 @@ use crate::base::region::{Peer, PeerRole};
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::quorum::has_majority;
 use crate::diagnosis::snapshot::{RegionFacts, Snapshot, TableFacts};
+use crate::pd::outlook::apart;
 use crate::proto::placement::{Rule, RuleRole};
 
 /// Reports a Region that has its majority, but not the voters that its rules ask for.
@@ -33,7 +34,10 @@ pub(super) fn voters<'a>(
     let is_unmet = |rule: &Rule| {
         let store = |peer: &Peer| snapshot.stores.get(&peer.store);
         let suits = |peer: &&Peer| store(peer).is_none_or(|store| rule.admits(store.meta));
-        !rule.constraints.is_empty() && (working.clone().filter(suits).count() as u64) < rule.count
+        let suitable = working.clone().filter(suits);
+        let places = || apart(rule, suitable.clone().filter_map(store).map(|it| it.meta)).len();
+        !rule.constraints.is_empty() && (suitable.clone().count() as u64) < rule.count
+            || !rule.isolation_level.is_empty() && (places() as u64) < rule.count
     };
     if facts.has_range && snapshot.knows_stores && rules.clone().any(|rule| is_unmet(rule)) {
         sink(Case::in_region(Code::RuleUnmet, facts));

@@ -173,6 +173,16 @@ fn status_of(progress: &SortedMap<StoreId, StoreProgress>, now: Millis) -> Stage
     }
 }
 
+impl ShowWords {
+    /// The last stage of a recovery that has succeeded.
+    pub fn finished(self) -> &'static str {
+        match self {
+            ShowWords::OneString | ShowWords::Details => "Unsafe recovery finished",
+            ShowWords::Capitals => "Unsafe recovery Finished",
+        }
+    }
+}
+
 /// What PD prints of a stage before its particulars. PD: `changeStage`.
 fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
     use ShowWords::{Capitals, Details, OneString};
@@ -194,8 +204,7 @@ fn stage_info(stage: RecoveryStage, words: ShowWords) -> &'static str {
         }
         (RecoveryStage::CreateEmptyRegion, _) => "Unsafe recovery enters create empty region stage",
         (RecoveryStage::ExitForceLeader, _) => "Unsafe recovery enters exit force leader stage",
-        (RecoveryStage::Finished, OneString | Details) => "Unsafe recovery finished",
-        (RecoveryStage::Finished, Capitals) => "Unsafe recovery Finished",
+        (RecoveryStage::Finished, words) => words.finished(),
         (RecoveryStage::Failed, OneString | Details) => "Unsafe recovery failed",
         (RecoveryStage::Failed, Capitals) => "Unsafe recovery Failed",
     }

@@ -1,0 +1,71 @@
+//! A simulated cluster after some commands, and the files that its operator saves.
+
+use plan::before::{Gate, Intent, Safety};
+use plan::findings::Finding;
+use scenario::Run;
+use sim::Release;
+use sim::diagnosis::{Code, Health};
+use tests::console::type_line;
+use tests::script::cluster_of;
+use tests::{judge, operator};
+use view::Lang;
+
+/// Five TiKV stores and two TiFlash stores, each on a host of its own.
+pub(super) const FIVE: &str = "\
+store 1,2,3,4,5 tikv
+store 6,7 tiflash
+table 45 shop.orders tiflash 2 available regions 8
+table 46 shop.items regions 4";
+
+pub(super) struct Situation {
+    pub(super) run: Run,
+    pub(super) files: Vec<(String, String)>,
+}
+
+impl Situation {
+    /// The commands have `; ` between them.
+    pub(super) fn after(setup: &str, commands: &str) -> Situation {
+        let run = Run::of_releases(cluster_of("situation", setup), &[Release::V8_5_2], None);
+        let mut run = run.expect("the cluster is whole");
+        for line in ["wait 15s"].into_iter().chain(commands.split("; ")) {
+            let answer = type_line(&mut run, line);
+            assert!(!answer.to_lowercase().starts_with("error"), "{line}: {answer}");
+        }
+        Situation { files: operator::files(&mut run), run }
+    }
+
+    pub(super) fn with(mut self, name: &str, text: &str) -> Situation {
+        self.files.push((name.to_owned(), text.to_owned()));
+        self
+    }
+
+    /// Replaces the first occurrence of a text in the first file that has it.
+    #[track_caller]
+    pub(super) fn edit(mut self, from: &str, to: &str) -> Situation {
+        let file = self.files.iter_mut().find(|(_, text)| text.contains(from));
+        let (_, text) = file.expect("some file has it");
+        *text = text.replacen(from, to, 1);
+        self
+    }
+
+    pub(super) fn health(&self) -> Health {
+        judge::report(&operator::read(&self.files)).health
+    }
+
+    #[track_caller]
+    pub(super) fn finding(&self, code: Code) -> Finding {
+        let findings = judge::report(&operator::read(&self.files)).findings;
+        let found = findings.iter().find(|it| it.code == code);
+        found.unwrap_or_else(|| panic!("only {:?}", judge::codes(&findings))).clone()
+    }
+
+    /// Checks the answer about a command, and that one of its reasons has these words.
+    #[track_caller]
+    pub(super) fn answers(&self, command: &str, safety: Safety, words: &str) -> &Situation {
+        let intent = Intent::parse(command, Lang::En).expect("it is one of the commands");
+        let gate = Gate::of(&judge::report(&operator::read(&self.files)), &intent);
+        assert_eq!(gate.safety, safety, "{gate:#?}");
+        assert!(gate.reasons.iter().any(|it| it.text.contains(words)), "{gate:#?}");
+        self
+    }
+}
