@@ -252,6 +252,7 @@ impl App {
                     editor::pack(&run, &title, move |html| packed.emit(html));
                 }
                 Effect::FocusPicture => screen::focus_picture(),
+                Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::TellParent(word) => screen::tell_parent(word),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}

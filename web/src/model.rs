@@ -280,6 +280,8 @@ pub(crate) enum Effect {
     },
     /// Move the focus into the picture.
     FocusPicture,
+    /// Scroll to the picture, which is at the top of a lesson's page.
+    ScrollToPicture,
     /// Post this word to the embedding page.
     TellParent(&'static str),
     /// Open this address in a new tab.

@@ -2,6 +2,7 @@
 
 use scenario::story::Exercise;
 use scenario::{Request, Run, Scenario, Step, Target, Text};
+use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use view::words::glossary;
@@ -90,6 +91,7 @@ impl Checker<'_> {
 
     fn check(&mut self, scenario: &Scenario) {
         self.placeholders(scenario);
+        self.rows(scenario);
         let run = Run::at_task(scenario.clone());
         self.steps(&run);
         match &scenario.exercise {
@@ -107,6 +109,20 @@ impl Checker<'_> {
         if let Some(name) = names.find(|name| name.starts_with(char::is_alphabetic)) {
             let name = format!("{{{name}}}");
             self.report(self.line_of("", &name), |lang| text!(lang, "check-placeholder", name));
+        }
+    }
+
+    /// A table with rows outside all Regions is unavailable before anything has happened.
+    fn rows(&mut self, scenario: &Scenario) {
+        let Ok(run) = Run::of_releases(scenario.clone(), &scenario.releases[..1], None) else {
+            return;
+        };
+        let cluster = &run.worlds()[0].cluster;
+        for table in cluster.tidb().tables() {
+            if cluster.health_of(Scope::Table(table.id)).contains(&HealthIssue::RowsWithoutRegion) {
+                let (line, table) = (self.line_of("region", &table.name), &table.name);
+                self.report(line, |lang| text!(lang, "check-rows", table));
+            }
         }
     }
 

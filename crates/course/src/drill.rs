@@ -66,13 +66,22 @@ pub fn is_drill(id: &str) -> bool {
     library::DRILLS.iter().any(|(known, _)| *known == id)
 }
 
+/// The first seed from `seed` on whose drill has another ID, so that no fault comes twice in a row.
+pub fn other_than(id: &str, seed: u32) -> u32 {
+    let mut seeds = (0..100).map(|offset| seed.wrapping_add(offset));
+    seeds.find(|seed| kind(*seed) != Some(id)).unwrap_or(seed)
+}
+
+fn kind(seed: u32) -> Option<&'static str> {
+    let at = mix(seed.into()).checked_rem(library::DRILLS.len() as u64)?;
+    Some(library::DRILLS[at as usize].0)
+}
+
 impl Drill {
     /// The drill of a seed. A version with other kinds of drills may select another one; saved runs
     /// name their kind.
     pub fn new(seed: u32) -> Option<Drill> {
-        let kind = mix(seed.into()).checked_rem(library::DRILLS.len() as u64)?;
-        let (id, _) = library::DRILLS[kind as usize];
-        Some(Drill { seed, scenario: library::load_variant(id, seed)? })
+        Some(Drill { seed, scenario: library::load_variant(kind(seed)?, seed)? })
     }
 
     /// The drill of a saved run, if it is one.

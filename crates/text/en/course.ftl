@@ -45,6 +45,7 @@ check-no-solution = The exercise needs a `solution`
 check-placeholder = No `vary` line declares { $name }
 check-term = The glossary has no term `{ $term }`. It has: { $known }
 check-act = A step with `act` has to begin with a command or query
+check-rows = Some rows of { $table } belong to no Region. Begin its first Region with `rows ..`, and leave no gap
 check-choices = The simulation makes { $right } of { $all } choices right. A prediction needs one right choice and at least one wrong one
 check-starts-solved = The goals are already met where the task begins
 check-waiting = Waiting alone solves the task. Add a goal, or a limit such as `within 10m`

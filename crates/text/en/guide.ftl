@@ -120,8 +120,14 @@ now-down = Store { $store } is Down. PD replaces each of its replicas if another
 now-tombstone = Store { $store } is now a Tombstone: PD has removed it from the cluster for good.
 now-forgotten = PD has lost its store records. Stores must restart to register again, and address lookups for lost stores will fail.
 now-appended = The leader on store { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
-now-committed = A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
-now-no-majority = A write or an election needs most of a Region's voters, and too few can be reached. Learners have no vote.
+now-committed = { $learners ->
+    [0] A majority of the voters has entry { $index }, so the write is committed.
+   *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
+}
+now-no-majority = { $learners ->
+    [0] A write or an election needs most of a Region's voters, and too few can be reached.
+   *[other] A write or an election needs most of a Region's voters, and too few can be reached. Learners have no vote.
+}
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Without PD, Raft goes on, but nothing is repaired. A real TiDB would also lack timestamps for transactions.

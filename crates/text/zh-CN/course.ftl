@@ -45,6 +45,7 @@ check-no-solution = 练习需要一个 `solution`
 check-placeholder = 没有任何 `vary` 行声明 { $name }
 check-term = 术语表中没有 `{ $term }`。现有术语：{ $known }
 check-act = 带 `act` 的步骤必须以命令或查询开头
+check-rows = { $table } 的部分行不属于任何 Region。请让它的第一个 Region 从 `rows ..` 开始，且不要留下空隙
 check-choices = 模拟结果表明 { $all } 个选项中有 { $right } 个正确。预测题需要恰好一个正确选项和至少一个错误选项
 check-starts-solved = 任务开始时目标就已达成
 check-waiting = 仅靠等待就能完成任务。请增加目标或时限，如 `within 10m`

@@ -87,8 +87,14 @@ now-down = store { $store } 已变为 Down。只要有其他 store 可以接收�
 now-tombstone = store { $store } 已变为 Tombstone：PD 已将其永久移出集群。
 now-forgotten = PD 的 store 记录全部丢失。store 必须重启才能重新注册，已丢失的 store 将无法解析地址。
 now-appended = store { $store } 上的 leader 把这一行记为第 { $index } 条日志，并等待多数 voter 确认。
-now-committed = 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
-now-no-majority = 写入和选举都需要 Region 的多数 voter，而可用的 voter 不够。learner 没有投票权。
+now-committed = { $learners ->
+    [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
+   *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
+}
+now-no-majority = { $learners ->
+    [0] 写入和选举都需要 Region 的多数 voter，而可用的 voter 不够。
+   *[other] 写入和选举都需要 Region 的多数 voter，而可用的 voter 不够。learner 没有投票权。
+}
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作，但无法修复副本。真实的 TiDB 还会因取不到时间戳而无法执行事务。

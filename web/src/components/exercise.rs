@@ -3,6 +3,7 @@
 use scenario::story::{Exercise, Health, Role};
 use scenario::{Attempt, Condition, Line, Step};
 use text::text;
+use view::guide::Awaited;
 use view::state::replicas::Replicas;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
@@ -136,6 +137,8 @@ pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
         (&model.runs.on_screen().run().scenario().exercise, model.exercise.hints);
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(asked);
     let responses = attempt.responses.iter().filter(|_| 0 < asked || !model.is_concealed());
+    // They say what to do next, and nothing helps a lost attempt.
+    let responses = responses.filter(|_| !attempt.is_lost());
     let shown = hints.chain(responses).filter(|_| !attempt.is_met());
     html! {
         <ol class="hints" aria-live="polite">
@@ -274,13 +277,27 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
     let mistake = attempt.useless_step.map(|step| run.scenario().steps[step].text.get(lang));
     if is_solved && !attempt.is_played {
         let solved = text!(lang, "exercise-solved", count = attempt.commands);
-        return html! { <strong>{ solved }</strong> };
+        // Whoever needed no solution would otherwise never read why it works.
+        let scenario = run.scenario();
+        let solution = scenario.solution().filter(|_| model.is_in_course());
+        return html! {
+            <>
+                <strong>{ solved }</strong>
+                if let Some(at) = solution {
+                    <p>{ with_code(scenario.steps[at].text.get(lang)) }</p>
+                }
+            </>
+        };
     }
+    let is_stuck = attempt.is_idle
+        && mistake.is_none()
+        && attempt.responses.is_empty()
+        && model.guide.pace.awaited.is_none_or(Awaited::is_long);
     let states = [
         (is_solved, "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
         (attempt.is_lost(), "lesson-lost"),
-        (attempt.is_idle && mistake.is_none(), "exercise-idle"),
+        (is_stuck, "exercise-idle"),
     ];
     let how = match (model.is_in_course(), model.has_console()) {
         (true, true) => "lesson-how-commands",

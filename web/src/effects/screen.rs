@@ -155,6 +155,13 @@ pub(crate) fn focus_picture() {
     }
 }
 
+/// Scrolls this document, and not one that embeds it.
+pub(crate) fn scroll_to_top() {
+    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+        root.set_scroll_top(0);
+    }
+}
+
 /// Moves the focus to a part of a cluster's picture, and returns its point.
 pub(crate) fn focus_part(target: &Target, world: usize) -> Option<Point> {
     let part = find(&format!("#world-{world} [data-target='{target}']"))?;

@@ -6,7 +6,7 @@ use sim::Millis;
 
 use super::advice::Search;
 use super::clock::Playing;
-use super::console::answers;
+use super::console::{Entry, EntryKind, answers};
 use super::guide::history::continues_action;
 use super::journal::Section;
 use super::runs::SavedRun;
@@ -167,6 +167,14 @@ impl Model {
         self.echo_steps();
         let is_wait = matches!(&input, RunInput::Issue { request: Request::Wait(_), .. });
         let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
+        if let RunInput::Issue { request, .. } = &input
+            && is_wait
+            && self.is_in_course()
+        {
+            // A wait has no answer, and a learner has no other sign that it was taken.
+            let echo = Entry::answered(0, &request.to_string(), (EntryKind::Done, String::new()));
+            self.console.answer(Entry { world: None, ..echo });
+        }
         let mut is_done = false;
         let issued = self.runs.shown.perform(input);
         let mut entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();

@@ -59,3 +59,12 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     assert_eq!(csv.matches("\"https://example.org/#v2.").count(), 3, "{csv}");
     Ok(())
 }
+
+#[test]
+fn check_reports_rows_that_belong_to_no_region() {
+    let lesson = library::LESSONS.iter().find(|(id, _)| *id == "remove-tiflash");
+    let flawed = lesson.expect("it is in the course").1.replace("{U} rows ..", "{U} rows 0..");
+    let (status, text) = outcome(&mut regionscope(CAPS, "check - --variant 0", &flawed));
+    assert_eq!(status, Some(1));
+    assert!(text.contains("Some rows of shop.items belong to no Region"), "{text}");
+}

@@ -139,7 +139,9 @@ fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
             let members = view.matrix.row(*region).map(|row| view.matrix.members(row));
             let stopped = members.and_then(|mut all| all.find(|(_, lane)| lane.is_stopped()));
             let why = stopped.map(|(_, lane)| Question::Process(lane.store));
-            Sentence { text: text!(lang, "now-no-majority"), why }
+            let learners =
+                view.matrix.lanes.iter().filter(|it| it.engine == Engine::TiFlash).count();
+            Sentence { text: text!(lang, "now-no-majority", learners), why }
         }
         Finding::NoLeader { region, .. } => {
             asking(text!(lang, "now-no-leader", region), Question::Leader(*region))

@@ -1,5 +1,6 @@
 //! One write, followed from the leader's log to its commit.
 
+use sim::region::PeerRole;
 use sim::{Cluster, Millis, RegionId};
 use text::text;
 
@@ -27,8 +28,10 @@ impl Write {
     pub fn sentence(&self, cluster: &Cluster, lang: Lang) -> Option<Sentence> {
         let leader = cluster.leader_of(self.region).filter(|leader| leader.term() == self.term)?;
         let (index, store) = (self.index, leader.store());
+        let learners =
+            leader.region().peers.iter().filter(|it| it.role == PeerRole::Learner).count();
         let text = match index <= leader.commit_index() {
-            true => text!(lang, "now-committed", index),
+            true => text!(lang, "now-committed", index, learners),
             false => text!(lang, "now-appended", index, store),
         };
         Some(Sentence { text, why: None })

@@ -103,6 +103,7 @@ fn debrief(model: &Model, debrief: &Debrief, send: &Callback<Msg>) -> Html {
     };
     let yes =
         |score: &Score| lang.text(if score.is_solved { "oncall-yes" } else { "oncall-no" }).into();
+    let next = course::drill::other_than(&model.run().scenario().id, model.classroom.memory.seed);
     let named = if debrief.is_named { "oncall-named" } else { "oncall-not-named" };
     html! {
         <>
@@ -133,7 +134,7 @@ fn debrief(model: &Model, debrief: &Debrief, send: &Callback<Msg>) -> Html {
             <pre>{ debrief.solution.join("\n") }</pre>
             { hand_in(model, send) }
             if has_site(model) {
-                <a class="go-on" href={format!("?drill={}", model.classroom.memory.seed)}>
+                <a class="go-on" href={format!("?drill={next}")}>
                     { lang.text("oncall-next") }
                 </a>
             }

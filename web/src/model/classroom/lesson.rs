@@ -243,7 +243,12 @@ impl Model {
     fn play_step(&mut self, step: usize) -> Vec<Effect> {
         self.playback.cursor = None;
         self.play_freely();
-        self.perform_now(vec![RunInput::StartStep(step)]).effects
+        // On a phone, the console is below the picture. Only a query has its result there.
+        let is_query =
+            matches!(self.run().scenario().steps[step].action(), Some(Request::Query(_)));
+        let mut effects = self.perform_now(vec![RunInput::StartStep(step)]).effects;
+        effects.extend((!is_query).then_some(Effect::ScrollToPicture));
+        effects
     }
 
     /// Does what a new stage asks for: notes the progress, plays a step that needs no learner, and

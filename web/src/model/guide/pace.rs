@@ -1,6 +1,7 @@
 //! Time follows the events: slow for a write, a pause at each highlight, faster while the cluster
 //! works, and a countdown for long waits. `f64` times are the viewer's, others are simulated.
 
+use scenario::Request;
 use sim::ids::{MINUTE, SECOND};
 use sim::traffic::{Content, Message};
 use sim::{Millis, RegionId};
@@ -49,6 +50,8 @@ pub(crate) struct Pace {
     busy_since: Option<Millis>,
     /// Where Skip ends at the latest.
     skip_to: Option<Millis>,
+    /// The wait that Skip ends with. `None` if it skips a fixed time.
+    skipped: Option<Awaited>,
     /// The highlights since the last action.
     seen: Vec<Highlight>,
     /// The last action's write in each cluster.
@@ -88,17 +91,17 @@ impl Pace {
         self.writes.iter().flatten().any(|write| now < write.at.after(WRITE_MS))
     }
 
-    /// Chooses what to wait for. Skip ends when that changes.
+    /// Chooses what to wait for. Skip ends when its own wait is over.
     pub(super) fn await_first(&mut self, mut all: Vec<Awaited>, now: Millis) {
         let is_open = |awaited: &Awaited| awaited.due().is_none() && *awaited != Awaited::Recovery;
         self.busy_since = all.iter().any(is_open).then(|| self.busy_since.unwrap_or(now));
         if self.busy_since.is_some_and(|since| since.after(PATIENCE_MS) <= now) {
             all.retain(|awaited| !is_open(awaited));
         }
-        let first = all.into_iter().min();
-        if std::mem::replace(&mut self.awaited, first) != first {
-            self.skip_to = None;
+        if self.skipped.is_some_and(|skipped| !all.contains(&skipped)) {
+            (self.skip_to, self.skipped) = (None, None);
         }
+        self.awaited = all.into_iter().min();
     }
 
     /// Somebody is there: time may pass for another while.
@@ -148,10 +151,12 @@ impl Model {
         if !self.playback.clock.is_playing() {
             self.play_freely();
         }
-        let now = self.run().now();
+        let (now, is_task) = (self.run().now(), self.is_in_exercise());
         let pace = &mut self.guide.pace;
         let end = |awaited: Awaited| awaited.due().unwrap_or(now.after(PATIENCE_MS));
-        pace.skip_to = Some(pace.awaited.map_or(now.after(MINUTE), end));
+        // Store limits make PD pause between two moves, so that wait is over every few seconds.
+        pace.skipped = pace.awaited.filter(|it| !is_task || *it != Awaited::Replicas);
+        pace.skip_to = Some(pace.skipped.map_or(now.after(MINUTE), end));
         pace.hold_ms = 0.0;
         pace.attend();
     }
@@ -160,11 +165,11 @@ impl Model {
     pub(crate) fn time_of_frame(&mut self, ms: f64) -> u64 {
         let (pace, now) = (&self.guide.pace, self.run().now());
         let is_stepping = self.is_in_step() && self.is_live();
-        if is_stepping && self.sitting().is_some_and(|sitting| sitting.is_hurried) {
+        if is_stepping && self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait() {
             return self.playback.clock.pass_at(ms, HURRIED_SPEED);
         }
         if let Some(end) = pace.skip_to.filter(|_| self.is_live()) {
-            return match pace.awaited.and_then(Awaited::due) {
+            return match pace.skipped.and_then(Awaited::due) {
                 Some(_) => end.since(now),
                 None => self.playback.clock.pass_at(ms, SKIP_SPEED).min(end.since(now)),
             };
@@ -198,6 +203,17 @@ impl Model {
         self.playback.clock.pass_at(ms, speed)
     }
 
+    /// Whether a learner's `wait` is running. It passes at once, or the next command would be typed
+    /// into the middle of it.
+    fn is_in_own_wait(&self) -> bool {
+        let mut waits =
+            self.run().issued().iter().filter(|it| matches!(it.request, Request::Wait(_)));
+        self.is_in_course()
+            && self.is_live()
+            && self.run().waiting().is_some()
+            && waits.next_back().is_some_and(|wait| wait.origin.step().is_none())
+    }
+
     /// The opened Region, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
         self.opened_region().filter(|region| {
@@ -212,7 +228,7 @@ impl Model {
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
-        let is_hurried = self.sitting().is_some_and(|sitting| sitting.is_hurried);
+        let is_hurried = self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
         if self.guide.pace.skip_to.is_some() || is_hurried || self.is_concealed() {
             return self.runs.shown.work(goal, playing);
         }

@@ -306,3 +306,36 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
     assert_eq!((parsed.title.en.as_str(), &editor(&model).before), ("<b>Restart</b>", &wrong));
 }
+
+fn at_task(id: &str) -> Model {
+    let mut model = opened(&format!("?lesson={id}"), "");
+    lesson(&mut model, LessonMsg::ToTask);
+    model
+}
+
+#[test]
+fn skip_passes_a_minute_although_pd_pauses_between_moves() {
+    let mut model = at_task("scale-out");
+    type_line(&mut model, "add store 50 tikv");
+    for _ in 0..3 {
+        let before = model.run().now();
+        send(&mut model, Msg::Guide(GuideMsg::Skip));
+        (0..8).for_each(|_| tick(&mut model));
+        assert!(60_000 <= model.run().now().since(before), "{:?}", model.run().now());
+    }
+}
+
+#[test]
+fn a_typed_wait_is_echoed_and_over_before_the_next_command() {
+    let mut model = at_task("zones-and-labels");
+    type_line(&mut model, "wait 35m");
+    assert_eq!(model.console.entries.last().map(|it| it.line.as_str()), Some("wait 35m"));
+    (0..10).for_each(|_| tick(&mut model));
+    assert!(model.run().is_idle(), "{:?}", model.run().now());
+}
+
+#[test]
+fn the_next_drill_has_another_fault() {
+    let kind = |seed| course::Drill::new(seed).expect("there are drills").scenario.id;
+    assert_ne!(kind(course::drill::other_than(&kind(7), 7)), kind(7));
+}
