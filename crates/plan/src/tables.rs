@@ -109,8 +109,6 @@ impl TableIds {
     fn range(&self, region: &Region) -> Range<usize> {
         let from = self.ranges.partition_point(|(_, end)| *end <= region.start);
         let reaches = |(start, _): &(Key, Key)| region.end.is_empty() || *start < region.end;
-        // Most Regions lie in one table, where a second search would cost more than a step.
-        let near = self.ranges[from..].iter().take(2).take_while(|it| reaches(it)).count();
-        from..from + if near < 2 { near } else { self.ranges[from..].partition_point(reaches) }
+        from..from + self.ranges[from..].iter().take_while(|it| reaches(it)).count()
     }
 }

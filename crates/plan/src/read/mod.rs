@@ -139,16 +139,15 @@ impl Reader {
 
         let (mut leaders, mut down) = (Vec::new(), Vec::new());
         let (mut pending, mut witnesses) = (Vec::new(), Vec::new());
-        snapshot.regions.reserve_exact(found.len());
-        for mut found in std::mem::take(found) {
-            if !found.has_roles {
-                learn_roles(&mut found.region, &snapshot.stores);
-            }
+        for found in found.iter_mut().filter(|found| !found.has_roles) {
+            learn_roles(&mut found.region, &snapshot.stores);
+        }
+        snapshot.regions = regions::packed(found);
+        for found in std::mem::take(found) {
             leaders.extend(found.leader.map(|leader| (found.region.id, leader)));
             down.extend(found.down);
             pending.extend(found.pending);
             witnesses.extend(found.witnesses);
-            snapshot.regions.push(found.region);
         }
         // What is in order is quick to put into a map or set.
         leaders.sort_unstable();

@@ -184,6 +184,19 @@ pub(super) fn without_overlaps(found: &mut Vec<Found>) -> Vec<RegionId> {
     outdated
 }
 
+/// Copies of the Regions, whose keys and members lie in memory in this order. PD lists Regions in
+/// no order, so each later pass over the originals would miss the processor's cache at every one.
+pub(super) fn packed(found: &[Found]) -> Vec<Region> {
+    let copy = |key: &Key| Key::new(key.bytes());
+    let mut end = Key::default();
+    let pack = |Found { region, .. }: &Found| {
+        let start = if region.start == end { end.clone() } else { copy(&region.start) };
+        end = copy(&region.end);
+        Region { start, end: end.clone(), ..region.clone() }
+    };
+    found.iter().map(pack).collect()
+}
+
 /// How many ranges of keys belong to none of the Regions.
 pub(super) fn gaps(regions: &[Region]) -> usize {
     let is_gap = |pair: &&[Region]| pair[0].end != pair[1].start;

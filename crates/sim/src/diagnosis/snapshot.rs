@@ -370,7 +370,8 @@ impl<'a> Snapshot<'a> {
         }
         let Region { start, end, .. } = facts.region;
         let from = &self.tables[self.tables.partition_point(|table| table.end <= *start)..];
-        &from[..from.partition_point(|table| end.is_empty() || table.start < *end)]
+        // Most Regions lie in one table, where a second search would cost more than a step.
+        &from[..from.iter().take_while(|table| end.is_empty() || table.start < *end).count()]
     }
 
     /// The tables with rows in a Region that are not known to want no TiFlash replica.
