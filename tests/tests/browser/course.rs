@@ -94,6 +94,7 @@ fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
     axe.look(&browser, "step")?;
     take_steps(&browser, |selector| browser.tap(selector))?;
     browser.test_id("exercise-outcome")?;
+    ensure!(browser.execute("return scrollY", &[])? == 0, "the picture is scrolled out of view");
     browser.tap(&switch)?;
     solve()?;
     let fits = "return document.documentElement.scrollWidth <= 390";
