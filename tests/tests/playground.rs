@@ -241,6 +241,27 @@ fn one_copy_is_not_healthy_although_tiflash_is_available() {
 }
 
 #[test]
+fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    let is_silent = |visit: &Visit| {
+        let size = Size { width: 1_200, height: 700 };
+        let pictures = compose(&[(&visit.views[0], &Detail::default())], &Focus::default(), size);
+        pictures[0].blocks.iter().any(|block| block.is_tiflash_silent)
+    };
+    visit.enter("stop store 502");
+    visit.wait(30 * SECOND);
+    assert!(!is_silent(&visit));
+    visit.enter("stop store 503");
+    visit.wait(30 * SECOND);
+    assert!(is_silent(&visit));
+    assert!(
+        visit.verdicts()[0].contains("replicas are on stopped stores"),
+        "{:?}",
+        visit.verdicts()
+    );
+}
+
+#[test]
 fn menus_begin_with_the_actions_that_the_cures_name() {
     let visit = at_the_bug();
     let lines = |entity| {

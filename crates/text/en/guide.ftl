@@ -39,6 +39,10 @@ verdict-dead-members = { $count ->
     [one] { $count } dead replica is still listed
    *[other] { $count } dead replicas are still listed
 }
+verdict-stopped-members = { $count ->
+    [one] { $count } replica is on a stopped store
+   *[other] { $count } replicas are on stopped stores
+}
 verdict-store = store { $store } is out of service
 verdict-offline = store { $store } is being scaled in (Offline)
 verdict-unregistered = PD has no record of store { $store }

@@ -21,6 +21,7 @@ verdict-tiflash-coming = { $tables } 的 TiFlash 副本正在同步
 verdict-tiflash-partial = { $tables } 的 TiFlash 副本不完整
 verdict-few-replicas = TiKV 副本只剩 { $count }/{ $wanted }
 verdict-dead-members = 副本列表中仍有 { $count } 个失效副本
+verdict-stopped-members = { $count } 个副本位于已停止的 store 上
 verdict-store = store { $store } 未正常服务
 verdict-offline = store { $store } 正在缩容（Offline）
 verdict-unregistered = PD 没有 store { $store } 的记录

@@ -86,6 +86,7 @@ picture-writes = 写入
 picture-writes-fail = 写入失败
 picture-some-writes-fail = 部分写入失败
 picture-some-fail = 部分失败
+picture-tiflash-fails = TiFlash 失败
 picture-lost = 丢失 { $count } 次写入
 picture-lost-short = 丢失 { $count }
 picture-index = 索引，Region { $region }

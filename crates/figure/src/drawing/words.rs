@@ -177,7 +177,10 @@ pub(super) fn status(block: &Block, lang: Lang) -> Vec<Status> {
             0 => Grade::Broken,
             _ => Grade::Partial,
         };
-        lines.push(line(grade, &format!("TiFlash {percent}%"), "TiFlash"));
+        lines.push(match is_ready && block.is_tiflash_silent {
+            true => line(Grade::Broken, lang.text("picture-tiflash-fails"), "TiFlash"),
+            false => line(grade, &format!("TiFlash {percent}%"), "TiFlash"),
+        });
     }
     if let count @ 1.. = block.lost_writes {
         let (long, short) =

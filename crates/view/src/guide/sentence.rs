@@ -163,7 +163,9 @@ fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
         Finding::TiflashMissing { first, .. } => {
             asking(missing_tiflash(view, *first, lang), Question::Table(*first))
         }
-        Finding::FewReplicas { .. } | Finding::DeadMembers { .. } => lost_members(view, lang),
+        Finding::FewReplicas { .. }
+        | Finding::DeadMembers { .. }
+        | Finding::StoppedMembers { .. } => lost_members(view, lang),
         Finding::Offline(store) => {
             asking(text!(lang, "now-offline", store), Question::Record(*store))
         }

@@ -54,6 +54,7 @@ pub(super) enum Finding {
     TiflashMissing { tables: Vec<Rc<str>>, first: TableId, shortage: Shortage },
     FewReplicas { count: u64, wanted: u64 },
     DeadMembers { count: usize },
+    StoppedMembers { count: usize },
     Offline(StoreId),
     OutOfService(StoreId),
     Cut,
@@ -120,6 +121,7 @@ impl Verdict {
                 text!(lang, "verdict-few-replicas", count, wanted)
             }
             Finding::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
+            Finding::StoppedMembers { count } => text!(lang, "verdict-stopped-members", count),
             Finding::OutOfService(store) => text!(lang, "verdict-store", store),
             Finding::Offline(store) => text!(lang, "verdict-offline", store),
             Finding::Unregistered(store) => text!(lang, "verdict-unregistered", store),
@@ -193,7 +195,11 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
             row.voters.map(|(count, wanted)| Finding::FewReplicas { count, wanted })?
         }
         Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
-            Finding::DeadMembers { count: view.headline.dead_peers }
+            let count = view.headline.dead_peers;
+            match view.findings.get(Code::DeadPeer) {
+                Some(_) => Finding::DeadMembers { count },
+                None => Finding::StoppedMembers { count },
+            }
         }
         Code::StoreDown => Finding::OutOfService(store?),
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Finding::Behind { count },

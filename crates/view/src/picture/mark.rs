@@ -1,5 +1,7 @@
 //! What is drawn where a Region and a store cross.
 
+use sim::store::Engine;
+
 use crate::state::cluster_view::{Cell, Condition, Disk, Matrix, RegionRow, Shape};
 
 /// The role and state of a peer. Marks differ in shape, not only in colour.
@@ -93,4 +95,12 @@ impl Mark {
 pub(super) fn is_failing(row: &RegionRow, matrix: &Matrix) -> bool {
     let is_stuck = |(at, mark): (usize, Mark)| mark == Mark::Dead && !matrix.lanes[at].is_stopped();
     !matrix.accepts_writes(row) || Mark::all(row).any(is_stuck)
+}
+
+/// Whether a Region has members on TiFlash, and none of them answers.
+pub(super) fn is_tiflash_silent(row: &RegionRow, matrix: &Matrix) -> bool {
+    let on_tiflash = |(at, _): &(usize, Mark)| matrix.lanes[*at].engine == Engine::TiFlash;
+    let members = Mark::all(row).filter(on_tiflash).filter(|(_, mark)| *mark != Mark::Stray);
+    let mut members = members.peekable();
+    members.peek().is_some() && members.all(|(_, mark)| mark.is_silent())
 }

@@ -8,7 +8,7 @@ use sim::{RegionId, StoreId, TableId};
 
 use super::columns::Columns;
 use super::groups::{Plan, PlannedBlock};
-use super::mark::is_failing;
+use super::mark::{is_failing, is_tiflash_silent};
 use super::{Band, Focus, Mark, Part};
 use crate::state::cluster_view::RegionRow;
 use crate::state::links::LinkFault;
@@ -25,6 +25,8 @@ pub struct Block {
     pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
+    /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
+    pub is_tiflash_silent: bool,
     /// Acknowledged writes that are lost.
     pub lost_writes: u64,
     /// Whether a sentence speaks of it.
@@ -111,6 +113,7 @@ impl Source<'_> {
         let rows: Vec<Row> = rows.collect();
         Block {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
+            is_tiflash_silent: own.clone().any(|row| is_tiflash_silent(row, &view.matrix)),
             accepts_some_writes: own.clone().any(|row| view.matrix.accepts_writes(row)),
             accepts_writes: !rows.is_empty() && own.all(|row| view.matrix.accepts_writes(row)),
             tiflash: wanted.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
