@@ -101,7 +101,6 @@ impl Case {
         let run = Run::new(cluster_of("judge", &self.setup), &worlds, Some(self.seed));
         let mut run = run.expect("the cluster is whole");
         self.lines.iter().for_each(|line| drop(type_line(&mut run, line)));
-        super::truth::pass_election(&mut run);
         run
     }
 

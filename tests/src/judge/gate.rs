@@ -69,8 +69,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         truth::write_rates(&mut untouched);
         Goal::Nothing.harm(&mut untouched, &before, false).as_ref() != Some(harm)
     });
-    // An election in some other Region can spoil one measurement, and not two.
-    let harm = harm.or_else(|| stall(&mut run, &rates).and_then(|_| stall(&mut run, &rates)));
+    let harm = harm.or_else(|| stall(&mut run, &rates));
     let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
     match harm {
         Some(harm) if gate.safety == Safety::Safe => {

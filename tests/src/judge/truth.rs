@@ -75,21 +75,12 @@ impl Service {
     }
 }
 
-/// Lets an election end. PD shows the old leader meanwhile, so no file can tell of it.
-pub fn pass_election(run: &mut Run) {
-    if !Service::of(cluster(run)).is_whole {
-        type_line(run, "wait 25s");
-    }
-}
-
 /// Writes to every Region for ten seconds, and counts the rows that each readable table has gained.
 pub fn write_rates(run: &mut Run) -> BTreeMap<String, u64> {
-    pass_election(run);
     let before = Service::of(cluster(run)).tables;
     for line in ["load all 1/s", "wait 10s", "load off", "wait 3s"] {
         type_line(run, line);
     }
-    pass_election(run);
     let gain = |(name, rows): (String, u64)| {
         let gain = rows.saturating_sub(*before.get(&name)?);
         Some((name, gain))
