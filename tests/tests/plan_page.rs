@@ -147,7 +147,10 @@ fn living_stores_get_a_what_if_and_machines_are_told_apart() {
     let page = html(&snapshot, None);
     assert!(page.contains("machine 10.0.1.1: 5 Regions would lose their majority"), "{page}");
     let page = html(&snapshot, Some(&BTreeSet::from([1, 2].map(StoreId))));
-    assert!(page.contains("would lose their majority without stores 1, 2</h1>"), "{page}");
+    assert!(
+        page.contains(">5 Regions would lose their majority without stores 1, 2</h1>"),
+        "{page}"
+    );
     assert!(page.contains("--before") && !page.contains("tiup cluster start"), "{page}");
 }
 
