@@ -151,7 +151,7 @@ pub struct Waiting {
     /// When it ends at the latest.
     pub deadline: Millis,
     /// Its place in [`Run::issued`].
-    issued: usize,
+    pub issued: usize,
 }
 
 impl Waiting {

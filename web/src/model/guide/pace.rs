@@ -1,7 +1,6 @@
 //! Time follows the events: slow for a write, a pause at each highlight, faster while the cluster
 //! works, and a countdown for long waits. `f64` times are the viewer's, others are simulated.
 
-use scenario::Request;
 use sim::ids::{MINUTE, SECOND};
 use sim::traffic::{Content, Message};
 use sim::{Millis, RegionId};
@@ -206,12 +205,10 @@ impl Model {
     /// Whether a learner's `wait` is running. It passes at once, or the next command would be typed
     /// into the middle of it.
     fn is_in_own_wait(&self) -> bool {
-        let mut waits =
-            self.run().issued().iter().filter(|it| matches!(it.request, Request::Wait(_)));
-        self.is_in_course()
-            && self.is_live()
-            && self.run().waiting().is_some()
-            && waits.next_back().is_some_and(|wait| wait.origin.step().is_none())
+        let run = self.run();
+        let is_own =
+            run.waiting().is_some_and(|it| run.issued()[it.issued].origin.step().is_none());
+        is_own && self.is_in_course() && self.is_live()
     }
 
     /// The opened Region, if it is about to elect a leader.
