@@ -350,7 +350,6 @@ fn topology(stores: &[NewStore]) -> String {
 }
 
 /// A table that SQL can name, with the IDs of its partitions.
-#[derive(Clone)]
 pub(crate) struct NamedTable {
     pub(crate) name: String,
     pub(crate) ids: Vec<TableId>,

@@ -85,8 +85,8 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         let rules = facts.rules.at(&input.record_prefix(*id));
         rules.iter().any(|rule| rule.engine() == Engine::TiFlash)
     };
-    let mut unruled = named.clone();
-    unruled.retain(|table| !table.ids.iter().any(has_rule));
+    let (ruled, unruled): (Vec<_>, Vec<_>) =
+        named.into_iter().partition(|table| table.ids.iter().any(has_rule));
     if !unruled.is_empty() {
         let names: Vec<&str> = unruled.iter().map(|table| table.name.as_str()).collect();
         // TiDB ignores a statement that asks for the same number again, so it takes a reset.
@@ -100,7 +100,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
     if let Some(explanation) = waiting_for_others(context, &silent) {
         return explanation;
     }
-    let waits = named.iter().filter_map(|table| until_ready(context, table));
+    let waits = ruled.iter().filter_map(|table| until_ready(context, table));
     let explanation = Explanation::new(course(context)).cured_by(waits);
     let is_offline = |peer: &Peer| {
         facts.stores.get(&peer.store).is_some_and(|it| it.status() == Some(StoreStatus::Offline))
