@@ -5,14 +5,19 @@
 use std::fs;
 
 use anyhow::{Context, Result};
+use course::Lesson;
+use course::class::{Submission, Table, Verdict, split};
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
+use sim::diagnosis::{Code, Diagnosis};
 use tests::project::{self, File};
 use view::export::summary::WorldSummary;
 
 const OLD: &str = "55eb78a";
 const RELEASED: &str = "c5760fc";
+/// The first commit with the playground and the course.
+const WITH_COURSE: &str = "89ff3086";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -27,6 +32,21 @@ fn fixtures(commit: &str, folder: &str, count: usize) -> Vec<File> {
 fn open_line(text: &str, index: usize) -> Saved {
     let link = text.lines().nth(index).expect("the line is there");
     Opened::from_address(link).expect(link).expect(link).saved
+}
+
+/// The run of a link at the moment that the link shows.
+fn replay_line(text: &str, index: usize) -> Result<Run> {
+    let Saved { scenario, record, looked_at } = open_line(text, index);
+    Ok(Run::replay(scenario, &record.cut(looked_at.unwrap_or(record.until)))?)
+}
+
+fn summaries(run: &Run) -> Vec<WorldSummary> {
+    run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release)).collect()
+}
+
+/// `None` if the first cluster has no such store.
+fn is_running(run: &Run, id: u64) -> Option<bool> {
+    run.worlds()[0].cluster.store(sim::StoreId(id)).map(|store| store.is_running())
 }
 
 /// A run file in a commit's format, with one cluster and these further lines.
@@ -266,16 +286,7 @@ fn local_storage_of_the_release_holds_the_runs_of_its_links() {
 #[test]
 fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
     let links = fixture(RELEASED, "links.txt");
-    let replay = |index| {
-        let Saved { scenario, record, looked_at } = open_line(&links, index);
-        Run::replay(scenario, &record.cut(looked_at.unwrap_or(record.until)))
-    };
-    let summaries = |run: &Run| -> Vec<WorldSummary> {
-        run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release)).collect()
-    };
-    let is_running = |run: &Run, id| {
-        run.worlds()[0].cluster.store(sim::StoreId(id)).map(|store| store.is_running())
-    };
+    let replay = |index| replay_line(&links, index);
     let (branch, own, carried) = (replay(0)?, replay(1)?, replay(2)?);
     assert_eq!([&branch, &own, &carried].map(|run| run.now().0 / 100), [7528, 400, 16298]);
     assert_eq!([&branch, &own, &carried].map(|run| run.worlds().len()), [3, 1, 2]);
@@ -293,5 +304,96 @@ fn links_of_the_release_show_what_its_readme_lists() -> Result<()> {
         assert_eq!(cluster.recovery.stage, "Finished");
         assert_eq!(cluster.tables.iter().filter(|table| table.available).count(), 1);
     }
+    Ok(())
+}
+
+#[test]
+fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
+    let links = fixture(WITH_COURSE, "links.txt");
+    let replay = |index| replay_line(&links, index);
+    let (playground, own, short, story) = (replay(0)?, replay(1)?, replay(2)?, replay(3)?);
+    for (run, id, releases, seconds) in [
+        (&playground, "playground", &["8.5.2", "8.5.8"][..], 128),
+        (&own, "own-cluster", &["8.5.8"], 34),
+        (&short, "pd-9624", &["8.5.2", "8.5.5"], 60),
+        (&story, "tikv-18440", &["8.5.2", "8.5.8"], 315),
+    ] {
+        let found = Vec::from_iter(summaries(run).iter().filter_map(|cluster| cluster.release));
+        assert_eq!((run.scenario().id.as_str(), found.as_slice()), (id, releases));
+        assert_eq!(run.now().0 / 1000, seconds, "{id}");
+    }
+    let typed = |run: &Run| {
+        let own = run.issued().iter().filter(|issued| issued.origin.step().is_none());
+        Vec::from_iter(own.map(|issued| issued.request.to_string()))
+    };
+
+    assert_eq!([1, 2, 502].map(|id| is_running(&playground, id)), [Some(false); 3]);
+    assert_eq!(typed(&playground).iter().filter(|it| it.starts_with("ALTER TABLE")).count(), 4);
+    for (at, has_bug) in [true, false].into_iter().enumerate() {
+        assert_eq!(summaries(&playground)[at].recovery.stage, "Finished");
+        let cluster = &playground.worlds()[at].cluster;
+        let stock = cluster.tidb().table("shop.stock").context("it has the table")?.id;
+        let findings = Diagnosis::of(&cluster.snapshot()).findings;
+        let blocked = findings.into_iter().find(|finding| finding.code == Code::DeadLearner);
+        assert_eq!(blocked.map(|finding| finding.tables), has_bug.then(|| vec![stock]));
+    }
+
+    assert_eq!(typed(&own).len(), 6);
+    assert_eq!(typed(&own).iter().filter(|line| line.contains("--jq")).count(), 1);
+    assert_eq!([2, 7].map(|id| is_running(&own, id)), [Some(false), Some(true)]);
+    assert_eq!(story.step_at(story.now()), Some(6), "the seventh step");
+    Ok(())
+}
+
+#[test]
+fn files_of_89ff3086_hold_the_same_runs_as_their_links() -> Result<()> {
+    for (file, links) in
+        [("playground-run.scn", "links.txt"), ("hand-in-scale-in.scn", "hand-ins.txt")]
+    {
+        let saved = Saved::from_file(file, &fixture(WITH_COURSE, file))?;
+        let link = open_line(&fixture(WITH_COURSE, links), 0);
+        assert_eq!((saved.record, saved.looked_at), (link.record, link.looked_at), "{file}");
+        assert_eq!(saved.scenario.setup, link.scenario.setup, "{file}");
+    }
+    Ok(())
+}
+
+#[test]
+fn answers_of_89ff3086_keep_their_results() -> Result<()> {
+    let mut answers = split(&fixture(WITH_COURSE, "hand-ins.txt"));
+    answers.push(Submission::file("answer.scn", &fixture(WITH_COURSE, "hand-in-scale-in.scn")));
+    let expected = [
+        ("scale-in", 2850, Verdict::Solved, 4, 0),
+        ("scale-out", 2850, Verdict::Solved, 3, 0),
+        ("bring-it-back", 2850, Verdict::Solved, 2, 2),
+        ("rolling-restart", 2850, Verdict::NotSolved, 1, 0),
+        ("drill-disks-lost", 7, Verdict::Solved, 1, 0),
+        ("scale-in", 2850, Verdict::Solved, 4, 0),
+    ];
+    assert_eq!(answers.len(), expected.len());
+    let mut table = Table::new(None);
+    for (answer, expected) in answers.iter().zip(expected) {
+        table.add(answer);
+        let scenario = &answer.opened.as_ref().ok().context("it opens")?.saved.scenario;
+        let row = table.rows().last().context("it has a row")?;
+        let (id, variant) = (scenario.id.as_str(), scenario.variant);
+        assert_eq!((id, variant, row.result, row.commands.len(), row.hints), expected);
+        assert_eq!(row.name, "learner-1");
+    }
+    assert!(table.rows()[3].reason.en.contains("unwritable for more than 5s"));
+    Ok(())
+}
+
+#[test]
+fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
+    let lesson = Lesson::parse(&fixture(WITH_COURSE, "own-lesson.scn"))?;
+    let linked = open_line(&fixture(WITH_COURSE, "own-lesson-link.txt"), 0).scenario;
+    assert_eq!(linked.title.en, "Own lesson: <replace> & \"retire\"");
+    assert_eq!(lesson.scenario(0)?, linked);
+
+    let mut table = Table::new(Some(lesson));
+    table.add(&split(&fixture(WITH_COURSE, "own-lesson-hand-in.txt"))[0]);
+    let row = &table.rows()[0];
+    assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Verdict::Solved, 2));
     Ok(())
 }

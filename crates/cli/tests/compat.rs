@@ -7,20 +7,27 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use anyhow::{Context, Result};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 fn fixtures(commit: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat").join(commit)
 }
 
-/// Runs `ARGUMENT… [< FILE]` in a folder.
+/// Runs `ARGUMENT… [< FILE]` in a folder. An argument with spaces stands in single quotes.
 fn call(folder: &Path, line: &str) -> Result<Output> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
     let (arguments, input) = line.split_once(" < ").unwrap_or((line, ""));
     if !input.is_empty() {
         command.stdin(File::open(folder.join(input))?);
     }
-    Ok(command.args(arguments.split(' ')).current_dir(folder).output()?)
+    for (at, part) in arguments.split('\'').enumerate() {
+        if at % 2 == 1 {
+            command.arg(part);
+        } else {
+            command.args(part.split(' ').filter(|word| !word.is_empty()));
+        }
+    }
+    Ok(command.current_dir(folder).output()?)
 }
 
 /// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
@@ -45,25 +52,49 @@ fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
     found.extend([format!("{path} {kind}"), format!("{path} any")]);
 }
 
+/// Collects what has to stay of an output: the fields of JSON, or the heading of a CSV table.
+fn shape(output: &[u8], found: &mut BTreeSet<String>) {
+    if let Ok(json) = serde_json::from_slice(output) {
+        fields(&json, "", found);
+    } else if let Some(heading) = String::from_utf8_lossy(output).lines().next() {
+        found.insert(heading.to_owned());
+    }
+}
+
+/// What `commands.txt` asks of a call. It lists the fields, or names a file with the output.
+fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<BTreeSet<String>> {
+    let mut promised = BTreeSet::new();
+    for line in lines {
+        if let Some((status, file)) = line.split_once(", output in ") {
+            promised.insert(status.to_owned());
+            shape(&fs::read(folder.join(file))?, &mut promised);
+            // A field that had no value may have any.
+            promised.retain(|field| !field.ends_with(" null"));
+        } else {
+            promised.insert(line.to_owned());
+        }
+    }
+    Ok(promised)
+}
+
 #[test]
 fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
     let mut faults = Vec::new();
-    for commit in ["55eb78a", "c5760fc"] {
+    for (commit, least) in [("55eb78a", 21), ("c5760fc", 21), ("89ff3086", 10)] {
         let folder = fixtures(commit);
         let recorded = fs::read_to_string(folder.join("commands.txt"))?;
         let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
-        assert!(20 < calls.len(), "{commit}");
+        assert!(calls.len() >= least, "{commit}");
         for recorded in calls {
             let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
             let line = lines.next().context("a command line")?;
             let output = call(&folder, line)?;
             let status = format!("exit {}", output.status.code().context("it exits by itself")?);
             let mut found = BTreeSet::from([status]);
-            if let Ok(json) = serde_json::from_slice(&output.stdout) {
-                fields(&json, "", &mut found);
+            shape(&output.stdout, &mut found);
+            for missing in promised(&folder, lines)?.difference(&found) {
+                faults.push(format!("{commit}: {line}: no `{missing}`"));
             }
-            let missing = lines.filter(|expected| !found.contains(*expected));
-            faults.extend(missing.map(|expected| format!("{commit}: {line}: no `{expected}`")));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -151,7 +182,46 @@ fn a_masked_file_holds_the_same_cluster() -> Result<()> {
     let plan: Value = serde_json::from_slice(&output.stdout)?;
     assert_eq!(plan["read"]["stores"], 7);
     assert_eq!(plan["read"]["regions"], 70);
-    assert_eq!(plan["failed"], serde_json::json!([1, 4, 5, 6]));
+    assert_eq!(plan["failed"], json!([1, 4, 5, 6]));
     assert_eq!(plan["regions"]["majority_lost"], 38);
+    Ok(())
+}
+
+#[test]
+fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
+    let folder = fixtures("89ff3086");
+    for input in ["snapshot", "masked.txt"] {
+        let plan = call(&folder, &format!("plan {input} --json"))?;
+        let plan: Value = serde_json::from_slice(&plan.stdout)?;
+        assert_eq!(plan["read"]["stores"], 5, "{input}");
+        assert_eq!(plan["read"]["regions"], 12, "{input}");
+        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
+        let regained = |store| json!({ "store": store, "regions_regained": 4 });
+        assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{input}");
+
+        let output = call(&folder, &format!("diagnose {input}"))?;
+        assert_eq!(output.status.code(), Some(1), "{input}");
+        let text = String::from_utf8(output.stdout)?;
+        for part in
+            ["3 tables", "1 placement rule", "Unavailable: Regions have lost their majority"]
+        {
+            assert!(text.contains(part), "{input}: no `{part}` in {text}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
+    let folder = fixtures("89ff3086");
+    let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
+    for line in [
+        "check own-lesson.scn",
+        &format!("check {}", link.trim()),
+        "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
+    ] {
+        let output = call(&folder, line)?;
+        assert!(output.status.success(), "{line}: {output:?}");
+    }
     Ok(())
 }

@@ -4,6 +4,7 @@
 mod access;
 mod addresses;
 mod alone;
+mod compat;
 mod controls;
 mod course;
 mod determinism;

@@ -13,14 +13,14 @@ use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field
 use crate::model::classroom::lesson::{LessonMsg, Stage};
 use crate::model::classroom::trainer::TrainerMsg;
 
-fn visit(model: &mut Model, query: &str, fragment: &str) {
+pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
     (model.mode, model.classroom.page) = (Mode::Course, Some(Page::Overview));
     let (page, query, fragment) = ("https://h/course/".into(), query.into(), fragment.into());
     send(model, Msg::Address(AddressMsg::Open(Address { page, query, fragment })));
     settle(model);
 }
 
-fn opened(query: &str, fragment: &str) -> Model {
+pub(super) fn opened(query: &str, fragment: &str) -> Model {
     let mut model =
         Model::new(library::load("own-cluster").expect("it is in the library"), &[Release::V8_5_8]);
     visit(&mut model, query, fragment);
@@ -42,7 +42,7 @@ fn tick(model: &mut Model) {
     }
 }
 
-fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
+pub(super) fn until(model: &mut Model, done: impl Fn(&Model) -> bool) {
     for _ in 0..3_000 {
         if done(model) {
             return;

@@ -1,8 +1,11 @@
 //! The storage and links of earlier versions open whole.
 
+use course::Status;
 use view::words::clock::Elapsed;
 
+use super::super::classroom::Page;
 use super::super::storage::Area;
+use super::classroom::{opened, until};
 use super::tab::{MemoryArea, Tab};
 use super::*;
 
@@ -82,4 +85,91 @@ fn a_link_says_so_only_if_it_ends_differently() {
     assert!(scenario::Opened::from_link(&link).is_ok_and(|opened| opened.outcome.is_some()));
     tab.paste(&link);
     assert!(tab.model.share.notes.iter().all(|note| !note.en.contains("ends differently")));
+}
+
+/// The scenarios of the runs that 89ff3086 stored, in the order of their numbers.
+const RUNS_OF_89FF3086: [&str; 9] = [
+    "playground",
+    "own-cluster",
+    "pd-9624",
+    "scale-in",
+    "scale-out",
+    "bring-it-back",
+    "rolling-restart",
+    "drill-disks-lost",
+    "own-lesson",
+];
+
+#[test]
+fn the_nine_stored_runs_of_89ff3086_open() {
+    let mut tab = Tab::new(&MemoryArea::from_json(fixture!("compat/89ff3086/local-storage.json")));
+    assert_eq!(tab.model.saving.unreadable, None);
+    assert_eq!(tab.model.runs.other_scenarios().concat().len(), 9);
+    for (number, id) in (1..).zip(RUNS_OF_89FF3086) {
+        tab.switch(number);
+        assert_eq!(tab.model.run().scenario().id, id);
+        let moments = tab.model.runs.shown.bookmarks.iter().map(|it| Elapsed(it.at).to_string());
+        assert_eq!(moments.collect::<String>(), if number == 2 { "00:00:28.6" } else { "" });
+    }
+}
+
+#[test]
+fn the_download_of_89ff3086_holds_its_stored_runs_and_an_untouched_playground() {
+    let download = fixture!("compat/89ff3086/regionscope-runs.txt");
+    let (mut runs, unreadable) = journal::read(download);
+    assert!(unreadable.is_empty());
+    let first = runs.remove(0);
+    assert_eq!((&*first.scenario.id, first.record.inputs.len()), ("playground", 1), "its warm-up");
+    assert_eq!(Vec::from_iter(runs.iter().map(|run| &run.scenario.id)), RUNS_OF_89FF3086);
+
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(download);
+    let has = |id| tab.model.runs.last_saved(|run| run.scenario.id == id).is_some();
+    assert_eq!(RUNS_OF_89FF3086.map(has), [true; 9]);
+}
+
+#[test]
+fn answers_of_89ff3086_show_their_results_in_the_lab() {
+    let mut tab = Tab::new(&MemoryArea::default());
+    let results = fixture!("compat/89ff3086/hand-ins.txt").lines().map(|link| {
+        tab.paste(link);
+        let attempt = tab.model.attempt().expect("it is an exercise");
+        (attempt.is_solved(), attempt.commands)
+    });
+    assert_eq!(Vec::from_iter(results), [(true, 4), (true, 3), (true, 2), (false, 1), (true, 1)]);
+}
+
+#[test]
+fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
+    let pages = fixture!("compat/89ff3086/class-links.txt").lines().map(|link| {
+        let request =
+            link.strip_prefix("https://example.org/course/").expect("it is of the course");
+        let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
+        let mut model = opened(query, fragment);
+        assert!(matches!(model.classroom.page, Some(Page::Name)), "{query}");
+        send(&mut model, ClassroomMsg::NameInput("learner-1".into()).into());
+        send(&mut model, ClassroomMsg::SubmitName.into());
+        until(&mut model, |model| !model.is_replaying());
+        assert_eq!(model.classroom.problem, None);
+        match &model.classroom.page {
+            Some(Page::Overview) => "overview".to_owned(),
+            Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
+            Some(Page::Drill(on_call)) => format!("drill {}", on_call.drill.seed),
+            Some(Page::Name | Page::Trainer(_) | Page::Editor(_)) | None => panic!("{query}"),
+        }
+    });
+    assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "drill 82025", "own-lesson"]);
+}
+
+#[test]
+fn the_progress_file_of_89ff3086_loads() {
+    let mut model = opened("", "");
+    let file = fixture!("compat/89ff3086/regionscope-progress.txt");
+    send(&mut model, ClassroomMsg::LoadProgress(Some(file.into())).into());
+    let progress = &model.classroom.progress;
+    assert_eq!(progress.learner, "learner-1");
+    let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
+    assert_eq!(lessons.filter(|it| progress.lesson(it.id).status == Status::Solved).count(), 3);
+    assert_eq!(progress.lesson("rolling-restart").status, Status::Begun);
+    assert_eq!(Vec::from_iter(progress.drills()), [(7, true)]);
 }

@@ -1,0 +1,87 @@
+//! The browser storage and the embed codes of 89ff3086 open in the pages that its README names.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::json;
+use tests::browser::Browser;
+use tests::page::{elapsed, ensure_no_errors, wait_for_text};
+
+#[test]
+fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
+    let browser = Browser::blank("compat-storage")?;
+    browser.visit("../404.html")?;
+    let storage = include_str!("../../compat/89ff3086/local-storage.json");
+    browser.execute("Object.assign(localStorage, JSON.parse(arguments[0]))", &[json!(storage)])?;
+
+    browser.visit("../course/")?;
+    wait_for_text(&browser, ".learner", "learner-1")?;
+    wait_for_text(&browser, "[data-testid=progress]", "3 of ")?;
+    wait_for_text(&browser, "[data-testid=drill] + span", "1 of 1")?;
+
+    browser.visit("../course/?lesson=scale-in")?;
+    wait_for_text(&browser, "[data-testid=exercise-outcome]", "Solved with 4 commands")?;
+
+    browser.visit("../course/?page=write")?;
+    let source = || -> Result<String> {
+        Ok(serde_json::from_value(browser.test_id("source")?.property("value")?)?)
+    };
+    ensure!(source()? == include_str!("../../compat/89ff3086/own-lesson.scn"), "another draft");
+    browser.test_id("restore-draft")?.click()?;
+    browser.wait_until("the earlier draft", || Ok(source()?.starts_with("scenario earlier-draft")))
+}
+
+/// The addresses in a code for HTML or Markdown, below the root of the site.
+fn addresses(code: &str) -> Vec<String> {
+    let starts = code.split("https://example.org/").skip(1);
+    let addresses = starts.filter_map(|rest| rest.split(['"', ')']).next());
+    addresses.map(|address| address.replace("&amp;", "&")).collect()
+}
+
+#[test]
+fn embed_codes_show_their_cluster_story_or_lesson() -> Result<()> {
+    let browser = Browser::blank("compat-embeds")?;
+    let codes = include_str!("../../compat/89ff3086/embed-codes.txt");
+    let codes = Vec::from_iter(codes.split("<iframe ").skip(1).map(addresses));
+    let [run, playground, story, lesson] = codes.as_slice() else {
+        anyhow::bail!("not four codes")
+    };
+    ensure!([run, playground, story, lesson].map(Vec::len) == [2, 3, 3, 2], "{codes:?}");
+    let open = |address: &str| {
+        browser.go("about:blank")?;
+        browser.visit(&format!("../{address}"))
+    };
+    let go_live = || {
+        browser.execute("dispatchEvent(new Event('regionscope-touched'))", &[])?;
+        browser.test_id("live").map(drop)
+    };
+
+    for address in run {
+        open(address)?;
+        browser.find(".poster-cover img:not([hidden])").context("the picture of the address")?;
+        go_live()?;
+        browser.wait_until("the end of the run", || {
+            Ok(elapsed(&browser)?.parse::<u64>()? >= 128_000)
+        })?;
+    }
+    for address in playground.iter().chain(story).chain(lesson) {
+        if address.ends_with(".svg") {
+            // Markdown shows the picture as an image.
+            open("404.html")?;
+            let decode = "return Object.assign(new Image(), { src: arguments[0] }).decode()";
+            browser.execute(decode, &[json!(address)]).with_context(|| address.clone())?;
+            continue;
+        }
+        open(address)?;
+        if playground.contains(address) {
+            go_live()?;
+            browser.find("html[data-theme=dark][data-actions^=switch]")?;
+            ensure!(browser.count(".parameter-problems:not([hidden])")? == 0, "{address}");
+            ensure!(browser.count("[data-touch='action:write']")? == 0, "writes are offered");
+        } else if story.contains(address) {
+            browser.find(".now #step-1")?;
+        } else {
+            go_live()?;
+            wait_for_text(&browser, ".lesson h1", "Own lesson: <replace> & \"retire\"")?;
+        }
+    }
+    ensure_no_errors(&browser)
+}
