@@ -206,6 +206,7 @@ impl Model {
 
     /// Continues the learner's last run of a scenario, or else begins with `start`.
     fn resume(&mut self, start: Saved) {
+        self.runs.reword(&start.scenario);
         let text = start.scenario.to_string();
         let is_same = |other: &Scenario| other.id == start.scenario.id && other.to_string() == text;
         let last =

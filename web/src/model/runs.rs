@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library};
+use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision};
 use view::state::timeline::Frame;
 
 use super::clock::Playing;
@@ -153,6 +153,21 @@ impl Runs {
     pub(super) fn shared(&self, scenario: Rc<Scenario>) -> Rc<Scenario> {
         let mut known = self.saved.iter().map(|run| &run.scenario).chain([&self.shown.scenario]);
         known.find(|known| **known == scenario).cloned().unwrap_or(scenario)
+    }
+
+    /// Gives the saved runs of a lesson its present texts. A run holds those of the version that
+    /// saved it, and would otherwise count as a run of another lesson.
+    pub(super) fn reword(&mut self, lesson: &Scenario) {
+        let script = revision::script(lesson.clone());
+        let roles = |scenario: &Scenario| Vec::from_iter(scenario.steps.iter().map(|it| it.role));
+        let lesson = self.shared(Rc::new(lesson.clone()));
+        for run in self.saved.iter_mut().filter(|run| run.scenario.id == lesson.id) {
+            // A record names steps by their numbers, and the script leaves the mistakes out.
+            let has_same_steps = roles(&run.scenario) == roles(&lesson);
+            if has_same_steps && revision::script((*run.scenario).clone()) == script {
+                run.scenario = lesson.clone();
+            }
+        }
     }
 
     /// The run on the screen as it is saved, with inputs that are about to be performed.
@@ -385,7 +400,8 @@ impl Model {
     /// The title of the scenario on the screen, if it is not one of those that can be chosen.
     pub(crate) fn own_title(&self) -> Option<&Text> {
         let Scenario { id, title, .. } = &*self.runs.shown.scenario;
-        let is_it = |(other, its): &(&str, Text)| (*other, its) == (id.as_str(), title);
+        // A stored run may have an earlier translation of the title.
+        let is_it = |(other, its): &(&str, Text)| other == id && its.en == title.en;
         (!self.incidents.iter().any(is_it)).then_some(title)
     }
 }

@@ -190,6 +190,24 @@ fn reload_continues_the_task_and_remembers_the_help() {
 }
 
 #[test]
+fn a_reworded_lesson_continues_its_run_and_a_changed_one_begins_anew() {
+    let mut model = opened("", &example_link());
+    lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, "start store 1");
+    let stored = model.runs.journal(&[]);
+    for (old, new, stage) in [
+        ("title en ", "title en Reworded: ", Stage::Task),
+        ("wait 15s", "wait 16s", Stage::Before(1)),
+    ] {
+        let edited = Lesson::parse(&EXAMPLE.replace(old, new)).expect("it is a lesson");
+        let mut again = opened("", "").restored(&stored, Ended::Closed);
+        visit(&mut again, "", &edited.link().expect("it has a link"));
+        assert_eq!(again.stage(), Some(stage), "{new}");
+        assert!(again.run().scenario().to_string().contains(new));
+    }
+}
+
+#[test]
 fn progress_of_files_and_other_tabs_is_merged_and_a_newer_one_is_left_alone() {
     let mut model = opened("", "");
     let file = "regionscope progress 1\nlesson a solved 1\n";
