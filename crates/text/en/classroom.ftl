@@ -29,6 +29,7 @@ overview-reading = Further reading: incidents
 
 lesson-place = { $part } · lesson { $number }
 lesson-own = Lesson
+lesson-step = Step { $number }
 lesson-predict = Predict
 lesson-try = Try it
 lesson-continue = Continue

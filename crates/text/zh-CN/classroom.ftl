@@ -29,6 +29,7 @@ overview-reading = 延伸阅读：故障案例
 
 lesson-place = { $part } · 第 { $number } 课
 lesson-own = 课程
+lesson-step = 第 { $number } 步
 lesson-predict = 预测
 lesson-try = 动手试试
 lesson-continue = 继续

@@ -143,3 +143,15 @@ fn the_check_finds_each_kind_of_flaw() {
     }
     assert_recorded("flaws", &found);
 }
+
+#[test]
+fn a_step_that_is_named_after_its_command_has_no_title() -> anyhow::Result<()> {
+    let text = "scenario x\nstore 1 tikv\nstep\n    wait 12s\nstep\ntitle zh 等待\n    wait 1s\n";
+    let scenario = scenario::Scenario::parse("x.scn", text)?;
+    // A saved run has the command in a `title` line.
+    let saved = scenario::Scenario::parse("x.scn", &scenario.to_string())?;
+    for scenario in [scenario, saved] {
+        assert_eq!(Vec::from_iter(scenario.steps.iter().map(|it| it.has_title())), [false, true]);
+    }
+    Ok(())
+}

@@ -269,7 +269,10 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
                         { if *health == Health::Broken { "✗ " } else { "✓ " } }{ outcome.get(lang) }
                     </strong>
                 }
-                <p><b>{ step.title.get(lang) }</b>{ ". " }{ with_code(step.text.get(lang)) }</p>
+                <p>
+                    if step.has_title() { <b>{ step.title.get(lang) }</b>{ ". " } }
+                    { with_code(step.text.get(lang)) }
+                </p>
                 if is_solved { <p>{ lang.text("lesson-played") }</p> }
             </>
         };

@@ -74,13 +74,14 @@ fn caption(model: &Model) -> Html {
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
     let (title, text) = match model.explained_step().and_then(|step| steps.get(step)) {
         // What the step says was true before.
-        Some(_) if is_solved => (lang.text("exercise-reached").to_owned(), String::new()),
-        Some(step) => (step.title.get(lang).to_owned(), step.text.get(lang).to_owned()),
+        Some(_) if is_solved => (lang.text("exercise-reached"), ""),
+        Some(step) if step.has_title() => (step.title.get(lang), step.text.get(lang)),
+        Some(step) => ("", step.text.get(lang)),
         None => return Html::default(),
     };
     html! {
         <p class="caption" aria-live="polite">
-            <strong>{ title }</strong>{ " " }{ with_code(&text) }
+            <strong>{ title }</strong>{ " " }{ with_code(text) }
         </p>
     }
 }

@@ -179,6 +179,13 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
 }
 
 impl Step {
+    /// Whether its author gave it a title. Otherwise `title` is one of its commands, which names
+    /// the step in a transcript, and must not be shown as a heading.
+    pub fn has_title(&self) -> bool {
+        self.title.en != super::NO_TITLE
+            && self.lines.iter().all(|line| line.request.to_string() != self.title.en)
+    }
+
     /// The command or query that the learner has to give to start the step.
     pub fn action(&self) -> Option<&Request> {
         let first = &self.act.as_ref().and(self.lines.first())?.request;

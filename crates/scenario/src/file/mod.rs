@@ -214,6 +214,9 @@ pub struct Step {
     pub result: Text,
 }
 
+/// The name of a step that has neither a title nor a command.
+const NO_TITLE: &str = "…";
+
 /// One line of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {

@@ -344,7 +344,8 @@ pub(super) fn append(text: &mut Text, line: &str, mut words: Words<'_>) -> Resul
 
 /// A step without a title is called by its first command.
 fn named(step: Step) -> Step {
-    let first = step.lines.first().map_or("…".to_owned(), |line| line.request.to_string());
+    let first =
+        step.lines.first().map_or(super::NO_TITLE.to_owned(), |line| line.request.to_string());
     Step { title: step.title.or(|| first), ..step }
 }
 

@@ -114,7 +114,12 @@ impl Allowed {
     /// Reads a list such as `switch,write`. An unknown name allows nothing.
     pub fn parse(names: &str) -> Allowed {
         let kinds = names.split(',').filter_map(|name| Kind::from_name(name.trim()));
-        Allowed(kinds.fold(0, |bits, kind| bits | 1 << kind as u8))
+        Allowed::of(&Vec::from_iter(kinds))
+    }
+
+    /// These kinds, and no others.
+    pub fn of(kinds: &[Kind]) -> Allowed {
+        Allowed(kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u8))
     }
 
     /// Whether this kind is allowed.

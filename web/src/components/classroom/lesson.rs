@@ -31,7 +31,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
             <h1 id="course-title" tabindex="-1">{ with_code(scenario.title.get(lang)) }</h1>
             { problem(model) }
             <ol class="steps-done">
-                { for listed().filter(|(at, _)| *at < current).map(|(_, step)| done(model, step)) }
+                { for listed().filter(|(at, _)| *at < current).map(|(at, _)| done(model, at)) }
             </ol>
             <div id={STAGE} class="stage" tabindex="-1" data-testid="stage"
                 data-stage={name(stage)}>
@@ -45,8 +45,8 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
                 } }
             </div>
             <ol class="steps-ahead">
-                { for listed().filter(|(at, _)| current < *at).map(|(_, step)| html! {
-                    <li>{ with_code(step.title.get(lang)) }</li>
+                { for listed().filter(|(at, _)| current < *at).map(|(at, _)| html! {
+                    <li>{ title(model, at) }</li>
                 }) }
                 { for task.map(|_| html! { <li>{ lang.text("site-exercise") }</li> }) }
             </ol>
@@ -96,13 +96,23 @@ fn place(model: &Model, sitting: &Sitting) -> String {
     }
 }
 
+/// A step's title, or else its number among the steps that the learner sees.
+fn title(model: &Model, at: usize) -> Html {
+    let (lang, scenario) = (model.lang, model.run().scenario());
+    if scenario.steps[at].has_title() {
+        return with_code(scenario.steps[at].title.get(lang));
+    }
+    let so_far = lesson_steps(scenario).filter(|(other, step)| *other <= at && !is_set_up(step));
+    text!(lang, "lesson-step", number = so_far.count()).into()
+}
+
 /// A step that is done, to be read again.
-fn done(model: &Model, step: &Step) -> Html {
-    let lang = model.lang;
+fn done(model: &Model, at: usize) -> Html {
+    let (lang, step) = (model.lang, &model.run().scenario().steps[at]);
     html! {
         <li>
             <details>
-                <summary>{ with_code(step.title.get(lang)) }</summary>
+                <summary>{ title(model, at) }</summary>
                 <p>{ with_code(step.text.get(lang)) }</p>
                 { terms(model, step) }
                 { for step.act.iter().map(|act| html! { <p>{ with_code(act.get(lang)) }</p> }) }
@@ -132,7 +142,7 @@ fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callba
     let predicted = sitting.predictions.get(&at).copied();
     html! {
         <>
-            <h2>{ with_code(step.title.get(lang)) }</h2>
+            if !is_set_up(step) { <h2>{ title(model, at) }</h2> }
             if !is_after {
                 <p>{ with_code(step.text.get(lang)) }</p>
                 { terms(model, step) }
@@ -157,7 +167,7 @@ fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callba
                 } else if stage == Stage::Playing(at) {
                     <p class="mute">{ lang.text("lesson-watch") }</p>
                     { link(model, "lesson-skip", send) }
-                } else if model.is_predicted(at) {
+                } else if sitting.is_predicted(&model.run().scenario().steps, at) {
                     { act(model, step, send) }
                 }
             </div>

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 
 use course::Lesson;
 use scenario::story::{InputMode, Look, Subject};
-use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
+use scenario::{Request, Run, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
-use view::guide::{Allowed, written_region};
+use view::guide::{Allowed, Kind, written_region};
 
 use super::{ClassroomMsg, Page};
 use crate::model::console::answers;
@@ -45,6 +45,27 @@ pub(crate) enum Stage {
     End,
 }
 
+/// The steps that need no more attention: their results were read, or are skipped.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Read {
+    #[default]
+    Nothing,
+    /// Those before this step.
+    Before(usize),
+    /// The learner has asked for the task.
+    All,
+}
+
+impl Read {
+    fn has(self, step: usize) -> bool {
+        match self {
+            Read::Nothing => false,
+            Read::Before(next) => step < next,
+            Read::All => true,
+        }
+    }
+}
+
 /// What a lesson remembers beside its run.
 #[derive(Debug, Default)]
 pub(crate) struct Sitting {
@@ -53,8 +74,7 @@ pub(crate) struct Sitting {
     pub(crate) predictions: BTreeMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
     pub(crate) is_hurried: bool,
-    /// The steps before this one need no more attention: their results were read, or are skipped.
-    read: usize,
+    read: Read,
     is_at_task: bool,
     /// Whether the learner has used the lesson. Until then it leaves the focus alone.
     is_touched: bool,
@@ -62,6 +82,33 @@ pub(crate) struct Sitting {
     stage: Option<Stage>,
     /// The number of requests whose answers are in the console, once the run is replayed.
     echoed: Option<usize>,
+}
+
+impl Sitting {
+    /// Whether a step may play: it asks nothing, or the learner has answered.
+    pub(crate) fn is_predicted(&self, steps: &[Step], at: usize) -> bool {
+        steps[at].prediction.is_none() || self.predictions.contains_key(&at)
+    }
+
+    /// The learner's place in the run of the lesson.
+    fn stage_in(&self, run: &Run, is_replaying: bool) -> Stage {
+        if self.is_at_task {
+            return Stage::Task;
+        }
+        if is_replaying {
+            return Stage::Loading;
+        }
+        let steps = || lesson_steps(run.scenario());
+        let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
+        match steps().rfind(|(at, _)| run.is_started(*at)) {
+            Some((at, _)) if !run.is_done(at) => Stage::Playing(at),
+            Some((at, step)) if !self.read.has(at) && has_result(step) => Stage::After(at),
+            Some(_) | None => match steps().find(|(at, _)| !run.is_started(*at)) {
+                Some((at, _)) => Stage::Before(at),
+                None => Stage::End,
+            },
+        }
+    }
 }
 
 /// The steps that come before the task, with their numbers.
@@ -76,15 +123,10 @@ pub(crate) fn result_of(step: &Step) -> Option<&Text> {
     [&step.result].into_iter().chain(said).find(|text| **text != Text::default())
 }
 
-/// Whether a step has a title of its own. Otherwise it is named after a command.
-fn is_titled(step: &Step) -> bool {
-    step.lines.iter().all(|line| line.request.to_string() != step.title.en)
-}
-
 /// Whether a step has nothing to read or do before it plays. A title is read with the result.
 fn is_silent(step: &Step) -> bool {
     let has_words = step.text != Text::default() || !step.terms.is_empty();
-    let is_only_title = is_titled(step) && result_of(step).is_none();
+    let is_only_title = step.has_title() && result_of(step).is_none();
     !has_words && !is_only_title && step.prediction.is_none() && step.act.is_none()
 }
 
@@ -120,19 +162,29 @@ impl Model {
         let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
         if scenario.input == InputMode::Commands {
             // The switches stand for the machines. The rest is typed.
-            self.allowed = Allowed::parse("switch,region");
+            self.allowed = Allowed::of(&[Kind::Switch, Kind::Region]);
         } else if is_built_in {
             // The course teaches unsafe recovery long after its lessons with clicks.
-            self.allowed = Allowed::parse("switch,fail,tiflash,scale,write,pd,region");
+            self.allowed = Allowed::of(&[
+                Kind::Switch,
+                Kind::Fail,
+                Kind::Tiflash,
+                Kind::Scale,
+                Kind::Write,
+                Kind::Pd,
+                Kind::Region,
+            ]);
         } else if self.mode != Mode::Embed {
             self.allowed = Allowed::default();
         }
         // The editor's preview stays at its step while the text changes.
         let read = match self.stage().filter(|_| self.mode == Mode::Embed) {
-            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => step,
-            Some(Stage::Task) => usize::MAX,
-            Some(Stage::Loading) => self.sitting().map_or(0, |sitting| sitting.read),
-            Some(Stage::End) | None => 0,
+            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => {
+                Read::Before(step)
+            }
+            Some(Stage::Task) => Read::All,
+            Some(Stage::Loading) => self.sitting().map_or(Read::Nothing, |sitting| sitting.read),
+            Some(Stage::End) | None => Read::Nothing,
         };
         if self.mode == Mode::Embed {
             self.begin_with(beginning(scenario));
@@ -157,19 +209,7 @@ impl Model {
 
     /// The learner's place, if a lesson is open.
     pub(crate) fn stage(&self) -> Option<Stage> {
-        let (sitting, run) = (self.sitting()?, self.run());
-        let steps = || lesson_steps(run.scenario());
-        let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
-        Some(match steps().rfind(|(at, _)| run.is_started(*at)) {
-            _ if sitting.is_at_task => Stage::Task,
-            _ if self.runs.shown.is_replaying() => Stage::Loading,
-            Some((at, _)) if !run.is_done(at) => Stage::Playing(at),
-            Some((at, step)) if sitting.read <= at && has_result(step) => Stage::After(at),
-            Some(_) | None => match steps().find(|(at, _)| !run.is_started(*at)) {
-                Some((at, _)) => Stage::Before(at),
-                None => Stage::End,
-            },
-        })
+        Some(self.sitting()?.stage_in(self.run(), self.runs.shown.is_replaying()))
     }
 
     /// Whether the lesson keeps the clock from running.
@@ -180,12 +220,6 @@ impl Model {
     /// Whether a step of a lesson is playing.
     pub(crate) fn is_in_step(&self) -> bool {
         matches!(self.stage(), Some(Stage::Playing(_)))
-    }
-
-    /// Whether a step may play: it asks nothing, or the learner has answered.
-    pub(crate) fn is_predicted(&self, step: usize) -> bool {
-        self.run().scenario().steps[step].prediction.is_none()
-            || self.sitting().is_some_and(|sitting| sitting.predictions.contains_key(&step))
     }
 
     /// The part of the picture that the step's result speaks of. Address caches need room, which
@@ -209,7 +243,7 @@ impl Model {
 
     pub(super) fn use_lesson(&mut self, msg: LessonMsg) -> Update {
         let Some(stage) = self.stage() else { return Update::nothing() };
-        let may_play = matches!(stage, Stage::Before(step) if self.is_predicted(step));
+        let scenario = self.runs.shown.scenario.clone();
         let sitting = self.sitting_mut().expect("it has a stage");
         sitting.is_touched = true;
         let mut effects = Vec::new();
@@ -218,7 +252,9 @@ impl Model {
                 sitting.predictions.insert(step, choice);
                 effects.push(Effect::Focus("act".into()));
             }
-            (LessonMsg::Continue, Stage::Before(step)) if may_play => {
+            (LessonMsg::Continue, Stage::Before(step))
+                if sitting.is_predicted(&scenario.steps, step) =>
+            {
                 effects = self.play_step(step)
             }
             (LessonMsg::Continue, Stage::Playing(_)) => {
@@ -226,12 +262,12 @@ impl Model {
                 self.playback.cursor = None;
                 self.play_freely();
             }
-            (LessonMsg::Continue, Stage::After(step)) => sitting.read = step + 1,
-            (LessonMsg::ToTask, _) => sitting.read = usize::MAX,
+            (LessonMsg::Continue, Stage::After(step)) => sitting.read = Read::Before(step + 1),
+            (LessonMsg::ToTask, _) => sitting.read = Read::All,
             (LessonMsg::Restart, _) => {
                 let is_built_in = sitting.is_built_in;
                 *sitting = Sitting { is_built_in, is_touched: true, ..Sitting::default() };
-                self.begin_with(beginning((*self.runs.shown.scenario).clone()));
+                self.begin_with(beginning((*scenario).clone()));
                 self.exercise.answer = None;
             }
             (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
@@ -256,7 +292,7 @@ impl Model {
     pub(crate) fn follow_lesson(&mut self) -> Vec<Effect> {
         let Some(mut stage) = self.stage() else { return Vec::new() };
         let scenario = self.runs.shown.scenario.clone();
-        let is_skipped = self.sitting().is_some_and(|sitting| sitting.read == usize::MAX);
+        let is_skipped = self.sitting().is_some_and(|sitting| sitting.read == Read::All);
         if scenario.exercise.is_some()
             && stage != Stage::Task
             && (stage == Stage::End || is_skipped)
@@ -273,11 +309,11 @@ impl Model {
         let reached = match stage {
             Stage::Before(at) => {
                 let step = &scenario.steps[at];
-                sitting.is_hurried = at < read || at == 0 && is_set_up(step);
+                sitting.is_hurried = read.has(at) || at == 0 && is_set_up(step);
                 if let Some(look) = step.looks.first() {
                     self.screen.open = look.open;
                 }
-                if at < read || is_silent(step) {
+                if read.has(at) || is_silent(step) {
                     effects.extend(self.play_step(at));
                 }
                 Some(at)
@@ -316,9 +352,10 @@ impl Model {
         place: Option<&Place>,
     ) -> Option<Update> {
         let stage = self.stage().filter(|stage| *stage != Stage::Task)?;
+        let (sitting, steps) = (self.sitting()?, &self.run().scenario().steps);
         let key = match stage {
-            Stage::Before(step) if !self.is_predicted(step) => "lesson-predict-first",
-            Stage::Before(step) => match self.run().scenario().steps[step].action() {
+            Stage::Before(step) if !sitting.is_predicted(steps, step) => "lesson-predict-first",
+            Stage::Before(step) => match steps[step].action() {
                 Some(action) if requests.contains(&action) => {
                     return Some(self.use_lesson(LessonMsg::Continue));
                 }
