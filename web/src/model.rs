@@ -394,6 +394,8 @@ pub(crate) enum Notice {
     Continued,
     /// Another scenario was opened; one can go back to the run of this number.
     Suspended(u32),
+    /// The tab's last run is a drill, which the lab opens only on request.
+    DrillKept,
     /// A world was removed; the run of this number still has it.
     Removed(u32),
     /// The page broke off while it opened a run, which was not opened again.

@@ -176,6 +176,7 @@ start-afresh = Start over
 run-continued = Your last run was restored
 run-return = Go back
 run-kept = Your run of “{ $title }” was saved
+run-drill-kept = Your drill was saved. Opening it in the lab shows its cause
 runs-download = Download all runs
 runs-unsaved = Your work is not saved: the browser’s storage is full or blocked. Download it before you reload or close this tab
 runs-unreadable = { $count } of your saved runs cannot be read. The text is kept, and is part of the download. Reason: { $reason }

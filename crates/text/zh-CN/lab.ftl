@@ -173,6 +173,7 @@ start-afresh = 重新开始
 run-continued = 已恢复上次的运行
 run-return = 返回
 run-kept = “{ $title }”的运行已保存
+run-drill-kept = 你的演练已保存。在实验室中打开它会显示故障原因
 runs-download = 下载全部运行
 runs-unsaved = 你的操作尚未保存：浏览器存储已满或被禁用。请在重新加载或关闭此标签页之前下载
 runs-unreadable = 有 { $count } 个已保存的运行无法读取。其文本仍然保留，并包含在下载的文件中。原因：{ $reason }

@@ -64,6 +64,7 @@ fn status(model: &Model) -> Option<(String, Action)> {
     Some(match model.notice? {
         Notice::Restored => (plain("run-restored"), history),
         Notice::Skipped => (plain("run-skipped"), history),
+        Notice::DrillKept => (plain("run-drill-kept"), history),
         Notice::Continued => (plain("run-continued"), afresh),
         Notice::Limit(limit) => (limit.text(lang), afresh),
         // It is said beside the clock, so that the page does not move.
@@ -78,7 +79,7 @@ fn status(model: &Model) -> Option<(String, Action)> {
         }
         Notice::Removed(number) => (plain("cluster-removed"), back("cluster-restore", number)),
         Notice::Suspended(number) => {
-            let title = model.runs.saved(number)?.scenario.title.get(lang);
+            let title = model.runs.saved(number)?.name(lang);
             (text!(lang, "run-kept", title), back("run-return", number))
         }
     })

@@ -126,7 +126,7 @@ fn other_run(run: &SavedRun, lang: Lang, send: &Callback<Msg>) -> Html {
         <li key={run.number} class="branch">
             <p class="branch-head">
                 <span class="letter">{ run.number }</span>
-                <strong>{ run.scenario.title.get(lang).to_owned() }</strong>
+                <strong>{ run.name(lang) }</strong>
                 <span class="mute">{ Elapsed(run.record.until).to_string() }</span>
                 { run_buttons(run.number, lang, send) }
             </p>

@@ -160,7 +160,10 @@ impl Model {
         }
         // That there is a run to go back to was read, and stands in the sheet of branches.
         let is_read = |notice: &Notice| {
-            matches!(notice, Notice::Suspended(_) | Notice::Removed(_) | Notice::Quiet)
+            matches!(
+                notice,
+                Notice::Suspended(_) | Notice::DrillKept | Notice::Removed(_) | Notice::Quiet
+            )
         };
         self.notice = self.notice.filter(|notice| !is_read(notice));
         (self.share.copied, self.exercise.answer) = (None, None);

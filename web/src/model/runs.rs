@@ -4,6 +4,8 @@
 use std::rc::Rc;
 
 use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision};
+use text::text;
+use view::Lang;
 use view::state::timeline::Frame;
 
 use super::clock::Playing;
@@ -82,6 +84,15 @@ pub(crate) struct SavedRun {
 }
 
 impl SavedRun {
+    /// What a list of runs calls it. The title of a drill is its cause, so a drill has its number.
+    pub(crate) fn name(&self, lang: Lang) -> String {
+        if course::drill::is_drill(&self.scenario.id) {
+            text!(lang, "oncall-place", seed = self.scenario.variant)
+        } else {
+            self.scenario.title.get(lang).to_owned()
+        }
+    }
+
     fn is_within(&self, scenario: &Rc<Scenario>, record: &Record) -> bool {
         Rc::ptr_eq(&self.scenario, scenario) && self.record.is_within(record)
     }

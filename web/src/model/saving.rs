@@ -1,5 +1,6 @@
 //! Restoring stored runs, and what the user can do when they cannot be saved or read.
 
+use course::drill::is_drill;
 use scenario::Text;
 
 use super::journal::{self, Unreadable};
@@ -89,7 +90,12 @@ impl Model {
         self.notice = matches!(ended, Ended::Crashed(_)).then_some(Notice::Skipped);
         let Some(first) = first else { return self };
         let is_touched = first.kind != RunKind::Untouched;
+        // The lab's title and picture name the cause of a drill, which may still be unsolved. An
+        // answer that was only viewed is somebody else's.
+        let is_own_drill = first.kind == RunKind::Own && is_drill(&first.scenario.id);
         match (ended, first.record.inputs.split_last()) {
+            (Ended::Closed, _) if is_own_drill => {}
+            (Ended::Left, _) if is_own_drill => self.notice = Some(Notice::DrillKept),
             (Ended::Closed, _) => {
                 self.notice = is_touched.then_some(Notice::Suspended(first.number));
             }

@@ -261,6 +261,22 @@ fn drill_hides_its_cause_until_the_debrief() {
 }
 
 #[test]
+fn the_lab_opens_and_names_a_drill_only_on_request() {
+    let mut drill = opened("?drill=7", "");
+    type_line(&mut drill, "pd-ctl store");
+    let (stored, id) = (drill.runs.journal(&[]), &drill.run().scenario().id);
+    for (ended, notice) in [(Ended::Left, Some(Notice::DrillKept)), (Ended::Closed, None)] {
+        let mut lab = page().restored(&stored, ended);
+        assert_eq!((lab.run().scenario().id.as_str(), lab.notice), ("tikv-18440", notice));
+        let number = lab.runs.last_saved(|run| run.scenario.id == *id).expect("it is kept");
+        let name = lab.runs.saved(number).expect("it is kept").name(Lang::En);
+        assert_eq!(name, "On call · drill 7");
+        send(&mut lab, Msg::Branch(BranchMsg::Switch(number)));
+        assert_eq!(lab.run().scenario().id, *id);
+    }
+}
+
+#[test]
 fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut model = opened("?class", &example_link());
     assert!(matches!(model.classroom.page, Some(Page::Name)));
