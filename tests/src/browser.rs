@@ -58,10 +58,12 @@ impl Display for Gone {
 impl Error for Gone {}
 
 impl Browser {
-    /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still.
+    /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still,
+    /// and with its tools shown.
     pub fn open(test: &str) -> Result<Browser> {
         let browser = Browser::blank(test)?;
         browser.visit("?incident=tikv-18440")?;
+        crate::page::show_tools(&browser)?;
         browser.find("[data-testid=live] svg.picture")?;
         Ok(browser)
     }

@@ -20,6 +20,15 @@ pub const STORES: &str = "#world-0 [role=switch]";
 /// The Enter key, as a text for `send_keys`.
 pub const ENTER: &str = "\u{e007}";
 
+/// Shows the lab's further tools, and leaves the focus where it is.
+pub fn show_tools(browser: &Browser) -> Result<()> {
+    browser.wait_until("the lab's tools", || {
+        let click = "document.querySelector('[data-testid=tools][aria-expanded=false]')?.click()";
+        browser.execute(click, &[])?;
+        Ok(browser.count("[data-testid=speed]")? == 1)
+    })
+}
+
 /// Plays all steps as fast as the page can, to the scenario's end.
 pub fn play_to_the_end(browser: &Browser) -> Result<()> {
     browser.type_all("speed", FASTEST)?;
@@ -34,7 +43,8 @@ pub const STORY_END_MS: &str = "2175100";
 pub fn open_story_end(browser: &Browser) -> Result<()> {
     browser.visit(&format!("?incident=tikv-18440&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
     browser.wait_longer(LONG, "the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
-    browser.wait_for_count("[data-testid=replaying]", 0)
+    browser.wait_for_count("[data-testid=replaying]", 0)?;
+    show_tools(browser)
 }
 
 /// The moment shown, in milliseconds.

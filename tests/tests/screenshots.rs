@@ -101,7 +101,7 @@ fn take_lab(browser: &Browser) -> Result<()> {
     take(browser, "lab-opening", &LOOKS, "body")?;
     play_to_the_end(browser)?;
     for tab in INSPECTORS {
-        browser.click_at(&format!("#tab-{tab}"))?;
+        browser.type_all("inspector", tab)?;
         take(browser, &format!("lab-{tab}"), TWO_LOOKS, ".side")?;
     }
     for (view, button) in LAB_VIEWS {

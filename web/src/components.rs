@@ -30,7 +30,6 @@ mod share;
 mod sheet;
 mod side;
 mod steps;
-mod tables;
 mod term;
 mod time_bar;
 mod time_labels;

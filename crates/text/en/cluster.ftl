@@ -87,7 +87,7 @@ menu-process = Process, disk and clock
 
 ## Tabs of the side panel
 
-tab-story = Overview
+tab-story = Recent events
 tab-region = Region
 tab-store = Store
 tab-pd = PD
@@ -607,7 +607,6 @@ clients-writes = writes: { $counts }
 clients-reads = reads: { $counts }
 clients-succeeded = { $count } succeeded
 clients-queries = TiFlash queries: { $answered } succeeded, { $refused } failed
-replicas-deferred = → { $count } deferred
 log-repeats = … repeats every { $interval } ({ $more } more)
 resolver-retry = retry { $seconds }s
 

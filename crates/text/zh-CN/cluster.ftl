@@ -88,7 +88,7 @@ menu-look = 查询
 
 ## Tabs of the side panel
 
-tab-story = 概览
+tab-story = 最近的事件
 tab-region = Region
 tab-store = Store
 tab-pd = PD
@@ -589,7 +589,6 @@ clients-writes = 写入：{ $counts }
 clients-reads = 读取：{ $counts }
 clients-succeeded = { $count } 成功
 clients-queries = TiFlash 查询：{ $answered } 成功，{ $refused } 失败
-replicas-deferred = → { $count } 已推迟
 log-repeats = … 每 { $interval } 重复一次（还有 { $more } 条）
 resolver-retry = { $seconds } 秒后重试
 

@@ -5,7 +5,7 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::keys::{DOWN, ENTER, RIGHT, TAB, UP};
+use tests::keys::{DOWN, ENTER, TAB, UP};
 use tests::page::{
     STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
     regions, set_language, state,
@@ -215,14 +215,7 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
             page.browser.press('.')?;
         }
         for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log"] {
-            match page.how {
-                How::Pointer => page.press(&format!("#tab-{tab}"))?,
-                // One tab of a list is reached by Tab; from there arrows go on.
-                How::Keys => {
-                    page.focus("[role=tab][aria-selected=true]")?;
-                    page.browser.press(RIGHT)?;
-                }
-            }
+            page.choose("inspector", tab)?;
             page.wait_for(&format!("#sheet[data-tab='{tab}']"))?;
             if tab == "metrics" {
                 page.wait_for("[data-testid=charts] svg")?;
@@ -377,12 +370,13 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
         "bookmark",
         "history",
         "incident",
+        "tools",
         "open-build",
         "palette-open",
-        "play-all",
         "filter",
         "form-picture",
-        "tab-story",
+        "play-all",
+        "inspector",
         "console-input",
     ];
     let places = parts.into_iter().map(place).collect::<Result<Vec<_>>>()?;

@@ -133,6 +133,7 @@ fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()
     let (browser, axe) = (Browser::blank("trainer")?, Axe::load()?);
     browser.visit("?incident=own-cluster&a=8.5.8")?;
     browser.find("[data-testid=live] svg.picture")?;
+    tests::page::show_tools(&browser)?;
     browser.type_all("speed", "7")?;
     for line in ["add store 9 tikv", "pd-ctl store delete 3", "wait until store 3 is Tombstone"] {
         enter(&browser, line)?;

@@ -77,6 +77,7 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
 #[test]
 fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() -> Result<()> {
     let browser = begin("in vain")?;
+    tests::page::show_tools(&browser)?;
     browser.type_all("speed", "7")?;
     browser.find(".to-try summary")?.click()?;
     let names = browser.find(".to-try ul")?.text()?;

@@ -124,7 +124,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     submit(&browser, "store", &[("engine", "tiflash")])?;
     answered("add store 5 tiflash")?;
     submit(&browser, "replicas", &[("table", "test.t1"), ("count", "2")])?;
-    browser.execute("document.querySelector('#tab-tables').click()", &[])?;
+    browser.type_all("inspector", "tables")?;
     let replicas = "return document.querySelector('#sheet').textContent";
     browser.wait_longer(LONG, "replicas that are there", || {
         let printed = browser.execute(replicas, &[])?;

@@ -34,14 +34,14 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
     ensure!(elapsed(&browser)? == "0", "the incident has begun by itself");
     crate::alone::without_requests(&browser, play_to_the_end)?;
     has_native_fingerprints(&browser)?;
-    let missing = |world: usize| {
-        let script = "const cell = `td:nth-of-type(${arguments[0] + 1})[data-available='0']`;
-            return [...document.querySelectorAll(`[data-testid=tables] tr:has(${cell})`)]
-                .map(row => row.dataset.table).sort().join(' ');";
-        browser.execute(script, &[json!(world)])
-    };
-    ensure!(missing(0)? == "tpcc.order_line tpcc.stock", "in 8.5.2: {:?}", missing(0)?);
-    ensure!(missing(1)? == "", "in 8.5.8: {:?}", missing(1)?);
+    browser.type_all("inspector", "tables")?;
+    browser.find("#sheet[data-tab=tables] .facts")?;
+    // A table in which the clusters differ has a row for each, with its letter.
+    let missing = "const rows = document.querySelector('#sheet table').tBodies[0].rows;
+        return [...rows].filter(row => row.querySelector('.bad'))
+            .map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`).sort()";
+    let missing = browser.execute(missing, &[])?;
+    ensure!(missing == json!(["tpcc.order_line A", "tpcc.stock A"]), "not available: {missing}");
     wait_for_text(&browser, "#world-0 .verdict", "block TiFlash for stock, order_line")?;
     for table in 104..=107 {
         wait_for_text(&browser, &part(1, &format!("table:{table}")), "TiFlash 100%")?;

@@ -57,15 +57,15 @@ impl Setting {
 
 /// Views of the page: each with the script that opens it from the one before.
 const VIEWS: &[(&str, &str)] = &[
-    ("region", "click('#tab-region')"),
-    ("store", "click('#tab-store')"),
-    ("PD", "click('#tab-pd')"),
-    ("recovery", "click('#tab-recovery')"),
-    ("tables", "click('#tab-tables')"),
-    ("metrics", "click('#tab-metrics')"),
-    ("invariants", "click('#tab-invariants')"),
-    ("log", "click('#tab-log')"),
-    ("story and causes", "click('#tab-story'); later(() => click('#sheet .ask'))"),
+    ("region", "inspect('region')"),
+    ("store", "inspect('store')"),
+    ("PD", "inspect('pd')"),
+    ("recovery", "inspect('recovery')"),
+    ("tables", "inspect('tables')"),
+    ("metrics", "inspect('metrics')"),
+    ("invariants", "inspect('invariants')"),
+    ("log", "inspect('log')"),
+    ("story and causes", "inspect('story'); later(() => click('#sheet .ask'))"),
     ("heat strip", "click('[data-testid=form-heat]')"),
     ("table", "click('[data-testid=form-table]')"),
     (
@@ -102,6 +102,8 @@ const OVERLAYS: &[(&str, &str, &str)] = &[
 const WORDS: &str = "
     const one = selector => document.querySelector(selector);
     const click = selector => one(selector).click();
+    const inspect = value => Object.assign(one('#inspector'), { value })
+        .dispatchEvent(new Event('change', { bubbles: true }));
     const hide = selector => one(selector).hidePopover();
     const send = event => document.activeElement.dispatchEvent(event);
     const key = name =>
@@ -223,6 +225,7 @@ fn axe_finds_nothing_in_a_story_or_an_embed() -> Result<()> {
 fn look_at_overlays(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> Result<()> {
     browser.visit("?incident=tikv-18440")?;
     setting.dress(browser)?;
+    tests::page::show_tools(browser)?;
     for (view, open, close) in OVERLAYS {
         run(browser, view, open)?;
         look_at(view);

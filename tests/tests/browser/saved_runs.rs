@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use tests::browser::Browser;
 use tests::keys::ESCAPE;
-use tests::page::{ENTER, STORES, elapsed, enter, reload, wait_for_text};
+use tests::page::{ENTER, STORES, elapsed, enter, reload, show_tools, wait_for_text};
 
 use crate::access::Axe;
 
@@ -19,11 +19,16 @@ const TRAP: &str = "const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 
     const module = new WebAssembly.Module(new Uint8Array(bytes));
     performance.now = new WebAssembly.Instance(module).exports.f;";
 
+fn has_precious(browser: &Browser) -> Result<()> {
+    show_tools(browser)?;
+    wait_for_text(browser, ".marks", PRECIOUS)
+}
+
 fn begin_work(browser: &Browser) -> Result<()> {
     browser.visit("?incident=own-cluster")?;
     browser.wait_until("the cluster", || Ok(elapsed(browser)? == "10000"))?;
     enter(browser, PRECIOUS)?;
-    wait_for_text(browser, ".marks", PRECIOUS)
+    has_precious(browser)
 }
 
 /// Runs a script as soon as a command is submitted, and waits for the crash dialog.
@@ -64,7 +69,7 @@ fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()>
         browser.find("#crash[open] #crash-reload")?.send_keys(ENTER)?;
         browser.wait_until("a new page", || Ok(browser.count("#crash[open]")? == 0))?;
         wait_for_text(&browser, "[data-testid=notice]", "without its last command")?;
-        wait_for_text(&browser, ".marks", PRECIOUS)?;
+        has_precious(&browser)?;
         browser.wait_for_count(STORES, 4)?;
         ensure!(browser.count(".of-branch")? == 2, "the whole run is a branch");
     }
@@ -83,7 +88,7 @@ fn a_second_tab_erases_nothing() -> Result<()> {
     new_tab(&browser)?;
     browser.visit("?incident=own-cluster")?;
     browser.test_id("go-back")?.click()?;
-    wait_for_text(&browser, ".marks", PRECIOUS)
+    has_precious(&browser)
 }
 
 #[test]
@@ -101,7 +106,7 @@ fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<
     browser.press('b')?;
     enter(&browser, PRECIOUS)?;
     reload(&browser)?;
-    wait_for_text(&browser, ".marks", PRECIOUS)?;
+    has_precious(&browser)?;
     ensure!(browser.count(".of-branch")? == 0, "the link was opened beside the run");
     browser.press('h')?;
     browser.find(".bookmark-list li").map(drop)
@@ -123,7 +128,7 @@ fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()
     browser.test_id("open-share")?.click()?;
     browser.type_all("paste", &file)?;
     browser.test_id("open-pasted")?.click()?;
-    wait_for_text(&browser, ".marks", PRECIOUS)
+    has_precious(&browser)
 }
 
 #[test]

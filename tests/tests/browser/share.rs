@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
-use tests::page::{elapsed, state};
+use tests::page::{elapsed, show_tools, state};
 
 #[test]
 fn addresses_and_links_open_the_same_run() -> Result<()> {
@@ -20,6 +20,7 @@ fn addresses_and_links_open_the_same_run() -> Result<()> {
     let difference = opened.outcome.context("it has an outcome")?.notice(&native);
     ensure!(difference.is_none(), "natively: {difference:?}");
     browser.press('\u{e00c}')?;
+    show_tools(&browser)?;
     browser.test_id("step-event")?.click()?;
     browser.wait_until("another moment", || Ok(elapsed(&browser)? != "5000"))?;
     // The fragment alone changes: the page stays, and opens it.

@@ -1,8 +1,9 @@
-//! The side panel: inspectors behind tabs, and the causes of what is seen, by keyboard.
+//! The side panel: one inspector at a time, and the causes of what is seen, by keyboard.
 
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
-use tests::keys::{ENTER, ESCAPE, RIGHT};
+use tests::keys::{DOWN, ENTER, ESCAPE};
+use tests::page::{STORY_END_MS, elapsed, show_tools};
 
 fn focused(browser: &Browser) -> Result<String> {
     let id = browser.execute("return document.activeElement.id", &[])?;
@@ -10,16 +11,16 @@ fn focused(browser: &Browser) -> Result<String> {
 }
 
 #[test]
-fn tabs_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()> {
+fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()> {
     let browser = Browser::open("side")?;
     browser.test_id("console-input")?;
-    browser.execute("document.getElementById('tab-story').focus()", &[])?;
+    browser.execute("document.getElementById('inspector').focus()", &[])?;
     for tab in ["region", "store"] {
-        browser.press(RIGHT)?;
+        browser.press(DOWN)?;
         browser.wait_until(format!("the inspector {tab}"), || {
             let open =
                 browser.execute("return document.querySelector('#sheet').dataset.tab", &[])?;
-            Ok(open == tab && focused(&browser)? == format!("tab-{tab}"))
+            Ok(open == tab && focused(&browser)? == "inspector")
         })?;
     }
     browser.find("#sheet table")?;
@@ -28,7 +29,7 @@ fn tabs_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()
         browser.press(key)?;
     }
     browser.press(ENTER)?;
-    browser.execute("document.getElementById('tab-story').click()", &[])?;
+    browser.type_all("inspector", "story")?;
     browser.type_all("speed", "5")?;
     browser.test_id("play")?.click()?;
     browser.wait_until("a question to ask".to_owned(), || {
@@ -45,4 +46,35 @@ fn tabs_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()
     browser.press(ESCAPE)?;
     browser
         .wait_until("the focus back where it was".to_owned(), || Ok(focused(&browser)? == opener))
+}
+
+/// The parts of the lab that reach beyond their box sideways, or out of a window of 1366 by 768.
+const CUT_OFF: &str = "const all = selector => [...document.querySelectorAll(selector)];
+    const list = document.querySelector('.instrument-list').getBoundingClientRect();
+    return [
+        ...all('.instruments, .instrument-list, .facts .scroll')
+            .filter(it => it.scrollWidth > it.clientWidth + 1),
+        ...all('.prompt, .time-bar').filter(it => it.getBoundingClientRect().bottom > 768),
+        ...all('.beliefs').filter(it => it.getBoundingClientRect().bottom > list.bottom),
+    ].map(it => it.textContent.slice(0, 60))";
+
+#[test]
+fn the_lab_opens_with_one_inspector_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
+    let browser = Browser::blank("calm lab")?;
+    browser.resize(1366, 768)?;
+    browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
+    browser.wait_until("the end of the story", || Ok(elapsed(&browser)? == STORY_END_MS))?;
+    browser.test_id("happened")?;
+    let tools = ".knobs, .filter, .time-tools";
+    ensure!(browser.count(tools)? == 0, "tools are shown unasked");
+    ensure!(browser.count("#sheet .panel")? == 1, "the inspector has several parts");
+    for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log"] {
+        browser.type_all("inspector", tab)?;
+        browser.find(&format!("#sheet[data-tab={tab}] .panel"))?;
+        browser.wait_until(format!("room for the inspector {tab}"), || {
+            Ok(browser.execute(CUT_OFF, &[])? == serde_json::json!([]))
+        })?;
+    }
+    show_tools(&browser)?;
+    browser.wait_for_count(tools, 4)
 }

@@ -10,11 +10,10 @@ use crate::model::{Model, Msg, Sheet};
 
 /// The button that opens the forms.
 pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
-    let word = model.lang.text("build");
     html! {
-        <button type="button" class="icon" title={word} aria-label={word} aria-haspopup="dialog"
-            data-testid="open-build" onclick={sends(send, Msg::Sheet(Some(Sheet::Build)))}>
-            { "＋" }
+        <button type="button" aria-haspopup="dialog" data-testid="open-build"
+            onclick={sends(send, Msg::Sheet(Some(Sheet::Build)))}>
+            { model.lang.text("build") }
         </button>
     }
 }

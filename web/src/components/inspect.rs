@@ -135,7 +135,10 @@ fn label(p: &Props, row: &Row) -> Html {
             <button type="button" class="link"
                 onclick={sends(&p.send, Msg::Select(Some(thing)))}
                 onmouseenter={sends(&p.send, Msg::Hover(Some(thing)))}
-                onmouseleave={sends(&p.send, Msg::Hover(None))}>{ &row.label }</button>
+                onmouseleave={sends(&p.send, Msg::Hover(None))}>
+                // A long name of a table breaks after its database.
+                { for row.label.split_inclusive('.').map(|part| html! { <>{ part }<wbr /></> }) }
+            </button>
         },
         None => html! { &row.label },
     }

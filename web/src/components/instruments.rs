@@ -15,6 +15,7 @@ use super::steps::steps;
 use super::why::WhyPanel;
 use super::world::{name, release_name};
 use crate::effects;
+use crate::model::inspect::SideMsg;
 use crate::model::{MOST_WORLDS, Mode, Model, Msg, Preference, ViewForm, WorldMsg};
 
 /// Whether the panel has any content.
@@ -69,20 +70,39 @@ fn setup(model: &Model, send: &Callback<Msg>) -> Html {
     // A user's scenario can state a limit here, such as that it is a sample of a larger cluster.
     let has_opening = model.is_opening() || model.own_title().is_some();
     let opening = model.run().scenario().opening.get(model.lang);
+    let (lang, shows_tools) = (model.lang, model.side.shows_tools);
+    // A filter that hides Regions must not be hidden itself, nor the way back to the picture.
+    let is_view_changed = !model.graph.text.is_empty() || model.view_form() != ViewForm::Picture;
     html! {
         <div class="setup">
             <div class="setup-row">
                 { scenarios(model, send) }
+                <button type="button" class={classes!("toggle", shows_tools.then_some("on"))}
+                    aria-expanded={shows_tools.to_string()} title={lang.text("lab-tools-hint")}
+                    data-testid="tools" onclick={sends(send, Msg::Side(SideMsg::ToggleTools))}>
+                    { lang.text("lab-tools") }
+                </button>
+            </div>
+            if shows_tools { { tools(model, send) } }
+            if shows_tools || is_view_changed { { filter_bar(model, forms(model, send), send) } }
+            if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
+            { steps(model, send) }
+        </div>
+    }
+}
+
+/// What changes the clusters, beside the console.
+fn tools(model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            <div class="setup-row">
                 { build_button(model, send) }
                 { palette_button(model.lang, send) }
             </div>
-            if has_opening && !opening.is_empty() { <p data-testid="opening">{ opening }</p> }
-            { steps(model, send) }
             <div class="cluster-tools">
                 { for (0..model.frame.worlds.len()).map(|index| cluster_tools(model, index, send)) }
             </div>
-            { filter_bar(model, forms(model, send), send) }
-        </div>
+        </>
     }
 }
 

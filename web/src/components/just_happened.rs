@@ -37,9 +37,8 @@ impl Component for JustHappened {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, items, divergence, nothing, send } = ctx.props();
         html! {
-            <section class="panel happened" data-testid="happened" tabindex="0"
-                aria-label={lang.text("just-happened")}>
-                <h3>{ lang.text("just-happened") }</h3>
+            <section class="panel happened" data-testid="happened"
+                aria-label={lang.text("tab-story")}>
                 if let Some(found) = divergence {
                     { diverged(found, *lang, send) }
                 }

@@ -1,10 +1,10 @@
-//! The inspectors, one at a time behind tabs.
+//! The inspectors, one at a time, and the list that chooses among them.
 
 use view::Lang;
 use view::inspect::Tab;
 use view::inspect::beliefs::{Belief, beliefs};
 use view::words::clock::Elapsed;
-use yew::{Callback, Html, KeyboardEvent, classes, html};
+use yew::{Callback, Event, Html, classes, html};
 
 use super::beliefs::Beliefs;
 use super::charts::Charts;
@@ -13,19 +13,19 @@ use super::inspect::Sheets;
 use super::just_happened::JustHappened;
 use super::log::LogPanel;
 use super::sends;
-use super::tables::tables;
 use super::when;
-use crate::model::inspect::{SideMsg, tab_id};
+use crate::effects;
+use crate::model::inspect::SideMsg;
 use crate::model::{Model, Msg};
 
 /// The side panel.
 pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, open) = (model.lang, model.side.tab);
     html! {
-        <section class="side" aria-label={lang.text("inspect-inspectors")} data-testid="side">
-            { tabs(open, model.side.pinned, lang, send) }
-            <div class="tab-sheet" id="sheet" role="tabpanel" tabindex="-1"
-                aria-labelledby={tab_id(open)} data-tab={open.tag()}>
+        <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
+            data-testid="side">
+            { chooser(open, model.side.pinned, lang, send) }
+            <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
                 <Deferred may_wait={model.playback.is_scrubbed} after=3>
                     { sheet(model, open, send) }
                 </Deferred>
@@ -34,25 +34,24 @@ pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn tabs(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
-    let onkeydown = when(send, |event: KeyboardEvent| {
-        let msg = match event.key().as_str() {
-            "ArrowRight" => SideMsg::Turn(1),
-            "ArrowLeft" => SideMsg::Turn(-1),
-            "Home" => SideMsg::End(Tab::Story),
-            "End" => SideMsg::End(Tab::ALL[Tab::ALL.len() - 1]),
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(Msg::Side(msg))
+fn chooser(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
+    let onchange = when(send, |event: Event| {
+        let tag = effects::value_of(&event);
+        // An exercise above the inspector can leave it little room. Scroll once it is rendered.
+        effects::deferred(0, || effects::reveal("side")).forget();
+        Tab::ALL.iter().find(|tab| tab.tag() == tag).map(|tab| Msg::Side(SideMsg::Open(*tab)))
     });
     let hint = lang.text("inspect-pin");
     html! {
-        <div class="tabs">
-            <div class="tab-list" role="tablist" aria-label={lang.text("inspect-inspectors")}
-                {onkeydown}>
-                { for Tab::ALL.iter().map(|tab| one_tab(*tab, *tab == open, lang, send)) }
-            </div>
+        <div class="inspector-head">
+            <label for="inspector">{ lang.text("inspect-show") }</label>
+            <select id="inspector" data-testid="inspector" {onchange}>
+                // An option that was once picked ignores `selected`, so the key replaces it.
+                { for Tab::ALL.iter().map(|tab| html! {
+                    <option key={format!("{} {}", tab.tag(), *tab == open)} value={tab.tag()}
+                        selected={*tab == open}>{ lang.text(tab.key()) }</option>
+                }) }
+            </select>
             <button type="button" class={classes!("pin", pinned.then_some("on"))}
                 aria-pressed={pinned.to_string()} aria-label={hint} title={hint}
                 data-testid="pin" onclick={sends(send, Msg::Side(SideMsg::Pin))}>
@@ -64,45 +63,22 @@ fn tabs(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn one_tab(tab: Tab, is_open: bool, lang: Lang, send: &Callback<Msg>) -> Html {
-    html! {
-        <button type="button" role="tab" id={tab_id(tab)} key={tab.tag()}
-            class={classes!("tab", is_open.then_some("on"))}
-            aria-selected={is_open.to_string()} aria-controls="sheet"
-            tabindex={if is_open { "0" } else { "-1" }}
-            onclick={sends(send, Msg::Side(SideMsg::Open(tab)))}>
-            { lang.text(tab.key()) }
-        </button>
-    }
-}
-
-fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
-    if open != Tab::Story {
-        return inspector(model, send);
-    }
-    let lang = model.lang;
-    html! {
-        <>
-            <JustHappened {lang} items={model.story.items.clone()} nothing={nothing_yet(model)}
-                divergence={model.story.divergence.clone()} send={send.clone()} />
-            { who_believes(model) }
-            { tables(&model.frame.worlds, model.selected, lang, send) }
-        </>
-    }
-}
-
 /// The open inspector.
-fn inspector(model: &Model, send: &Callback<Msg>) -> Html {
+fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let before = match model.side.tab {
+    let before = match open {
+        Tab::Story => {
+            return html! {
+                <JustHappened {lang} items={model.story.items.clone()} nothing={nothing_yet(model)}
+                    divergence={model.story.divergence.clone()} send={send.clone()} />
+            };
+        }
         Tab::Log => return log_panel(model, send),
         Tab::Region => who_believes(model),
         Tab::Metrics => html! {
             <Charts {lang} charts={model.side.charts.clone()} at={model.side.charted_at} />
         },
-        Tab::Story | Tab::Store | Tab::Pd | Tab::Recovery | Tab::Tables | Tab::Invariants => {
-            Html::default()
-        }
+        Tab::Store | Tab::Pd | Tab::Recovery | Tab::Tables | Tab::Invariants => Html::default(),
     };
     html! { <>{ before }{ sheets(model, send) }</> }
 }

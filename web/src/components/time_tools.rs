@@ -11,8 +11,11 @@ use crate::model::clock::{AUTO, SPEEDS, Skip};
 use crate::model::guide::GuideMsg;
 use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Seek, Sheet, Unit, Way};
 
-/// The row under the time line.
+/// The row under the time line, while the lab shows its tools.
 pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
+    if !model.side.shows_tools {
+        return Html::default();
+    }
     let redo = "M9 2 L14 6.5 L9 11 V8 H6 A2.5 2.5 0 0 0 6 13 H10 V15 H6 A4.5 4.5 0 0 1 6 5.5 H9 Z";
     let on_redo = sends(send, Msg::Branch(BranchMsg::Redo));
     html! {

@@ -121,6 +121,7 @@ impl Model {
             GraphMsg::Chip(word) => self.look_for(filter::toggled(&self.graph.text, word)),
             GraphMsg::FocusFilter => {
                 self.open_lab();
+                self.side.shows_tools = true;
                 return Update { redraw: true, effects: vec![Effect::Focus(FIELD.to_owned())] };
             }
             GraphMsg::ZoomHeat(at, factor) => {

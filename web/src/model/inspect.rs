@@ -23,10 +23,8 @@ const EVERY_MS: f64 = 200.0;
 pub(crate) enum SideMsg {
     /// Open an inspector.
     Open(Tab),
-    /// Open the one so many places further on, by keyboard.
-    Turn(isize),
-    /// Open the first or the last one, by keyboard.
-    End(Tab),
+    /// Show the lab's further tools, or put them away.
+    ToggleTools,
     /// Keep the inspector open whatever is held, or no longer.
     Pin,
     /// Ask why; the name of the element that was used, to return to.
@@ -70,6 +68,8 @@ pub(crate) struct Side {
     pub(crate) tab: Tab,
     /// Whether it stays open.
     pub(crate) pinned: bool,
+    /// Whether the lab shows its further tools: behaviors, views, the filter and those of time.
+    pub(crate) shows_tools: bool,
     /// What it says of all worlds.
     pub(crate) blocks: Rc<Vec<SharedBlock>>,
     /// The time series, while they are open.
@@ -95,29 +95,42 @@ impl Side {
         (self.answer, self.made_from, self.charted) = (None, None, None);
         self.history = None;
     }
-}
 
-/// The element of a tab.
-pub(crate) fn tab_id(tab: Tab) -> String {
-    format!("tab-{}", tab.tag())
+    /// Closes the causes; the focus returns to where it was.
+    pub(super) fn close_answer(&mut self) -> Option<Effect> {
+        let answer = self.answer.take()?;
+        Some(Effect::Focus(answer.opener.clone()))
+    }
+
+    /// Opens an inspector that the user has chosen, in place of the causes.
+    fn open(&mut self, tab: Tab) {
+        (self.tab, self.before, self.answer) = (tab, None, None);
+    }
+
+    /// Opens the inspector of what is held, and the one before when it is let go.
+    fn follow(&mut self, held: Option<EntityRef>) {
+        if self.pinned {
+            return;
+        }
+        match held {
+            Some(thing) => {
+                self.before = self.before.or(Some(self.tab));
+                self.tab = Tab::of(thing);
+            }
+            None => self.tab = self.before.take().unwrap_or(self.tab),
+        }
+    }
 }
 
 impl Model {
     pub(crate) fn use_side(&mut self, msg: SideMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
-            SideMsg::Open(tab) => self.open_tab(tab),
-            SideMsg::End(tab) => {
-                self.open_tab(tab);
-                effects.push(Effect::Focus(tab_id(tab)));
+            SideMsg::Open(tab) => {
+                self.side.open(tab);
+                self.inspect_at_once();
             }
-            SideMsg::Turn(by) => {
-                let count = Tab::ALL.len() as isize;
-                let at = (self.side.tab as isize + by).rem_euclid(count);
-                let tab = Tab::ALL[at.unsigned_abs()];
-                self.open_tab(tab);
-                effects.push(Effect::Focus(tab_id(tab)));
-            }
+            SideMsg::ToggleTools => self.side.shows_tools = !self.side.shows_tools,
             SideMsg::Pin => self.side.pinned = !self.side.pinned,
             SideMsg::RequestKind(asked, opener) => {
                 self.answer(asked, opener);
@@ -129,7 +142,7 @@ impl Model {
                     self.answer(asked, answer.opener.clone());
                 }
             }
-            SideMsg::Close => effects.extend(self.close_answer()),
+            SideMsg::Close => effects.extend(self.side.close_answer()),
             SideMsg::Visit(at, thing) => {
                 let update = self.seek(Seek::Moment(at));
                 effects.extend(update.effects);
@@ -142,30 +155,9 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Closes the causes; the focus returns to where it was.
-    pub(super) fn close_answer(&mut self) -> Option<Effect> {
-        let answer = self.side.answer.take()?;
-        Some(Effect::Focus(answer.opener.clone()))
-    }
-
-    fn open_tab(&mut self, tab: Tab) {
-        self.side.tab = tab;
-        self.side.before = None;
-        self.side.answer = None;
-        self.inspect_at_once();
-    }
-
-    /// Opens the inspector of what is held, and the one before when it is let go.
+    /// Shows the inspector of what is selected.
     pub(super) fn follow(&mut self) {
-        if !self.side.pinned {
-            match self.selected {
-                Some(thing) => {
-                    self.side.before = self.side.before.or(Some(self.side.tab));
-                    self.side.tab = Tab::of(thing);
-                }
-                None => self.side.tab = self.side.before.take().unwrap_or(self.side.tab),
-            }
-        }
+        self.side.follow(self.selected);
         self.inspect_at_once();
     }
 

@@ -170,7 +170,7 @@ impl Model {
 
     fn escape(&mut self) -> Option<Effect> {
         if self.side.answer.is_some() {
-            return self.close_answer();
+            return self.side.close_answer();
         }
         if self.mode == Mode::Embed && [None, self.screen.open_in_host].contains(&self.screen.open)
         {

@@ -244,13 +244,13 @@ fn holding_a_thing_opens_its_inspector_and_letting_go_the_one_before() {
 }
 
 #[test]
-fn arrow_keys_turn_the_tabs_round_and_take_the_focus_along() {
+fn the_lab_opens_without_its_tools_and_the_key_of_the_filter_shows_them() {
     let mut model = page();
-    let update = model.update(Msg::Side(SideMsg::Turn(-1)));
-    assert_eq!(model.side.tab, Tab::Log);
-    assert_eq!(update.effects, [Effect::Focus("tab-log".to_owned())]);
-    send(&mut model, Msg::Side(SideMsg::Turn(1)));
-    assert_eq!(model.side.tab, Tab::Story);
+    assert!(!model.side.shows_tools);
+    send(&mut model, Msg::Graph(GraphMsg::FocusFilter));
+    assert!(model.side.shows_tools);
+    send(&mut model, Msg::Side(SideMsg::ToggleTools));
+    assert!(!model.side.shows_tools);
 }
 
 #[test]

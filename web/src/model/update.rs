@@ -101,7 +101,7 @@ impl Model {
     /// Closes the last answer and the causes.
     fn close_panels(&mut self) -> Vec<Effect> {
         self.console.answered_from = None;
-        self.close_answer().into_iter().collect()
+        self.side.close_answer().into_iter().collect()
     }
 
     fn prefer(&mut self, preference: Preference) -> Update {

@@ -5,7 +5,7 @@ use crate::state::entity::EntityRef;
 /// An inspector: a tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tab {
-    /// What just happened, who believes what, TiFlash replicas.
+    /// What just happened, and where the clusters diverge.
     #[default]
     Story,
     /// One region.
