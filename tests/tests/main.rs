@@ -43,3 +43,4 @@ mod tikv_merge;
 mod tikv_names;
 mod tikv_raft_client;
 mod tikv_unsafe_recovery;
+mod why;

@@ -132,8 +132,8 @@ impl Pd {
             PdCommand::ResignPdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(RESIGN_MS)), cause, events);
             }
-            PdCommand::RecoverPd => self.recover_from_old_member(),
-            PdCommand::LosePdDisks => self.lose_disks(),
+            PdCommand::RecoverPd => self.recover_from_old_member(cause),
+            PdCommand::LosePdDisks => self.lose_disks(cause),
             // `pd-recover` only writes to PD's storage. PD reads it at its next start. PD:
             // `tools/pd-recover/main.go:recoverFromNewPDCluster`.
             PdCommand::RebuildPd { cluster_id, alloc_id } => {

@@ -11,7 +11,7 @@ use super::merge_checker::Merging;
 use super::replication::Replication;
 use super::rules::{DEFAULT_MAX_REPLICAS, RuleSet};
 use super::schedulers::Schedulers;
-use crate::base::ids::StoreId;
+use crate::base::ids::{EventId, StoreId};
 use crate::base::limits::Limit;
 use crate::proto::command::{Halt, PdCommand};
 use crate::proto::placement::Rule;
@@ -90,8 +90,8 @@ impl Pd {
     }
 
     /// All of PD's disks are gone.
-    pub(super) fn lose_disks(&mut self) {
-        self.disk = Disk::new();
+    pub(super) fn lose_disks(&mut self, cause: EventId) {
+        self.disk = Disk::lost_by(cause);
     }
 
     /// A new leader reads the cluster id from its disk. With the id of another cluster PD refuses

@@ -22,7 +22,7 @@ use crate::base::region::Region;
 use crate::base::release::{StoreCounting, StoredRegions};
 use crate::base::store::StoreState;
 use crate::proto::command::PdCommand;
-use crate::proto::event::{EventKind, EventLog, RecoveryStage, Subject};
+use crate::proto::event::{EventKind, EventLog, RecoveryStage};
 use crate::proto::refusal::{PdFault, Refusal};
 
 /// How long PD is without a leader after the leader's process is gone, or after a start: until the
@@ -62,8 +62,8 @@ pub(super) struct Disk {
     regions: SortedMap<RegionId, Arc<Region>>,
     /// When stores were last heard from, up to five minutes behind.
     heartbeats: SortedMap<StoreId, Millis>,
-    /// `pd-recover` has deleted the records of stores.
-    stores_deleted: bool,
+    /// The command that has deleted the records of stores, until a new leader reads the disk.
+    stores_deleted_by: Option<EventId>,
     /// Whose metadata it is.
     pub(super) identity: Identity,
 }
@@ -85,8 +85,8 @@ impl Disk {
     }
 
     /// What a new PD has: nothing, where another had everything.
-    pub(super) fn new() -> Disk {
-        Disk { stores_deleted: true, identity: Identity::New, ..Disk::default() }
+    pub(super) fn lost_by(cause: EventId) -> Disk {
+        Disk { stores_deleted_by: Some(cause), identity: Identity::New, ..Disk::default() }
     }
 
     /// Writes down a store's heartbeat, if that has not been done for a while.
@@ -163,8 +163,10 @@ impl Pd {
         cause: EventId,
         events: &mut EventLog,
     ) {
+        // The next election follows from the loss of the leader, or else from the start of PD.
+        self.election_cause = Some(cause);
         if self.is_serving() {
-            events.emit(now, EventKind::PdLeaderLost, [cause]);
+            self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
         self.presence = next;
         self.is_synced = false;
@@ -178,8 +180,8 @@ impl Pd {
 
     /// `pd-recover --from-old-member` edits what is on disk; the running leader does not notice.
     /// PD: `tools/pd-recover/main.go:recoverFromOldMember`.
-    pub(super) fn recover_from_old_member(&mut self) {
-        self.disk.stores_deleted = true;
+    pub(super) fn recover_from_old_member(&mut self, cause: EventId) {
+        self.disk.stores_deleted_by = Some(cause);
         self.ids.skip(ALLOC_ID_SAFE_GUARD);
     }
 
@@ -199,10 +201,9 @@ impl Pd {
             return;
         }
         self.presence = PdState::Serving;
-        let cause = events.latest(Subject::PdLeader);
-        let elected = events.emit(now, EventKind::PdLeaderElected, cause);
+        let elected = events.emit(now, EventKind::PdLeaderElected, self.election_cause.take());
         self.forget_memory(now, elected, events);
-        self.load_stores(now, elected, events);
+        self.load_stores(now, events);
         self.load_regions();
         self.load_identity();
         self.collecting = Some(Collecting { since: now, next_check: now.after(COLLECT_CHECK_MS) });
@@ -226,13 +227,13 @@ impl Pd {
         }
     }
 
-    fn load_stores(&mut self, now: Millis, elected: EventId, events: &mut EventLog) {
-        if std::mem::take(&mut self.disk.stores_deleted) {
+    fn load_stores(&mut self, now: Millis, events: &mut EventLog) {
+        if let Some(deleted_by) = self.disk.stores_deleted_by.take() {
             for (store, record) in std::mem::take(&mut self.stores) {
                 if record.state == StoreState::Tombstone {
                     self.once_tombstone.insert(store);
                 }
-                events.emit(now, EventKind::StoreForgotten(store), [elected]);
+                events.emit(now, EventKind::StoreForgotten(store), [deleted_by]);
             }
             self.disk.heartbeats.clear();
         }
@@ -312,7 +313,7 @@ impl Pd {
             PdState::Electing(at) => 2 + at.0,
             PdState::ClusterIdMismatch => u64::MAX,
         });
-        fold(u64::from(self.disk.stores_deleted));
+        fold(u64::from(self.disk.stores_deleted_by.is_some()));
         self.digest_identity(fold);
         self.schedulers.digest(fold);
         self.config.digest_limits(fold);

@@ -93,6 +93,8 @@ pub struct Pd {
     disk: Disk,
     /// Whether the next leader takes over what this one has heard of the Regions.
     is_synced: bool,
+    /// Why PD elects a leader, while it does.
+    election_cause: Option<EventId>,
     /// `None` once it has heard of most regions.
     collecting: Option<Collecting>,
     once_tombstone: SortedSet<StoreId>,
@@ -156,6 +158,7 @@ impl Pd {
             cluster_id: identity::CLUSTER_ID,
             disk,
             is_synced: false,
+            election_cause: None,
             collecting: None,
             once_tombstone: SortedSet::new(),
             ids: IdAllocator::starting_at(next_id),
