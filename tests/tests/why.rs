@@ -2,8 +2,10 @@
 
 use anyhow::{Context, Result};
 use scenario::{Run, Saved, Target, library, parse};
-use sim::{Command, EventKind, PdCommand, StoreId};
-use view::why::{Question, WhyGraph};
+use sim::{Command, EventId, EventKind, PdCommand, RegionId, StoreId};
+use view::Lang;
+use view::why::{Path, Question, Summary, WhyGraph};
+use view::words::narration::Names;
 
 /// The first cluster of the playground after these lines.
 fn played(lines: &str) -> Result<Run> {
@@ -36,6 +38,40 @@ fn lost_records_follow_from_what_deleted_them_and_an_election_from_the_start() -
             let causes = Vec::from_iter(chain[1..].iter().map(|id| &events[id.0 as usize].kind));
             assert_eq!(causes, [&EventKind::Commanded(root.clone())], "{question:?}");
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
+    let run = played(
+        "stop store 1,2,502; wait 30s; pd-ctl unsafe remove-failed-stores 1,2,502; wait 2m",
+    )?;
+    let cluster = &run.worlds()[0].cluster;
+    let (events, names) = (cluster.events(), Names::of_cluster(cluster));
+    let told = |question: Question| {
+        let event = question.answer(events).expect("it has an answer");
+        let path = Path::to(events, event, &cluster.knobs(), &names, Lang::En);
+        let Summary { state, root } = Summary::of(question, &path, events, &names, Lang::En);
+        format!("{state} {root}")
+    };
+    assert_eq!(
+        told(Question::Member(RegionId(60), StoreId(503))),
+        "Region 60 still lists a replica on store 503 that does not answer. The root cause is a \
+         bug of this release: unsafe recovery deleted a TiFlash replica, but left it on the \
+         Region’s list."
+    );
+    assert_eq!(
+        told(Question::Process(StoreId(2))),
+        "Store 2 stopped. It began when stores 1, 2, 502 were stopped."
+    );
+    for event in 0..events.len() {
+        let text = told(Question::Event(EventId(event as u64)));
+        let words = Vec::from_iter(text.split([' ', '.', ':']));
+        let has_id = words.windows(2).any(|pair| {
+            ["peer", "learner", "term"].contains(&pair[0]) && pair[1].parse::<u64>().is_ok()
+        });
+        assert!(!has_id && !text.contains('#'), "{text}");
     }
     Ok(())
 }

@@ -408,7 +408,6 @@ build-hint = Each form creates a command, which runs in the clusters selected in
 ## Why
 
 why-cache-log = A store asks PD for the address of another store, and caches the answer. Its latest log lines about this address:
-why-causes = Causes
 why-because = because
 why-events = { $count ->
     [one] 1 event led to it
@@ -420,3 +419,52 @@ why-decided-by = depends on
 why-go-there = Go to this moment
 why-not-so = No event in this cluster explains this yet.
 why-in-world = Show the causes in cluster
+why-details = The chain of causes
+why-details-with-log = The chain of causes and the log
+why-state = { $state }.
+why-is-leaderless = Region { $region } has lost its leader
+why-is-leader = Store { $store } was elected to lead Region { $region }
+why-is-force-leader = Store { $store } was made the leader of Region { $region } without a majority
+why-is-listed = Region { $region } still lists a replica on store { $store } that does not answer
+why-is-few-stores = PD has too few stores for the replicas that are wanted
+why-is-created = Store { $store } got a new replica of Region { $region }
+why-is-copied = Store { $store } received a copy of the data of Region { $region }
+why-is-destroyed = Store { $store } has deleted its replica of Region { $region }
+why-is-changed = The list of replicas of Region { $region } has changed
+why-is-changing = PD began to change Region { $region }
+why-is-not-changing = PD’s change of Region { $region } has ended
+why-is-lost = Region { $region } lost writes that it had confirmed
+why-is-blocked = PD cannot repair Region { $region }: { $reason }
+why-is-asking = Store { $store } keeps asking for the address of store { $target }, but PD has no record of that store
+why-is-given-up = Store { $store } has given up on store { $target }, because PD had no record of that store
+why-root-destroyed-learner = The root cause is a bug of this release: unsafe recovery deleted a TiFlash replica, but left it on the Region’s list.
+why-root-failed-learner = The root cause is a bug of this release: unsafe recovery left a dead TiFlash replica on the Region’s list.
+why-root-command = It began when { $cause }.
+why-root-event = It began with this: { $cause }.
+why-root-none = No earlier event is recorded as its cause.
+why-did-stop = { $count ->
+    [one] store { $stores } was stopped
+   *[other] stores { $stores } were stopped
+}
+why-did-start = { $count ->
+    [one] store { $stores } was started
+   *[other] stores { $stores } were started
+}
+why-did-restart = { $count ->
+    [one] store { $stores } was restarted
+   *[other] stores { $stores } were restarted
+}
+why-did-add = the cluster was scaled out
+why-did-lose-disk = store { $store } lost its disk
+why-did-fill-disk = other files came to take { $percent }% of the disk of store { $store }
+why-did-cut = the network was cut
+why-did-heal = a fault was cleared
+why-did-tiflash = the number of TiFlash replicas of { $table } was set to { $count }
+why-did-stop-pd = PD was stopped
+why-did-start-pd = PD was started
+why-did-lose-pd-leader = PD’s leader failed
+why-did-lose-pd-disks = PD lost its disks, and with them its records of all stores
+why-did-recover-pd = PD was rebuilt with pd-recover, which deletes its records of all stores
+why-did-recover = unsafe recovery was started to give up the failed stores
+why-did-remove-tombstone = PD’s records of the removed stores were deleted
+why-did-run = `{ $command }` was run

@@ -6,6 +6,7 @@ mod election;
 mod path;
 mod question;
 mod scope;
+mod summary;
 pub mod refused;
 #[cfg(test)]
 mod tests;
@@ -20,6 +21,7 @@ pub use about::about;
 pub use path::{Cause, DecidedBy, Path};
 pub use question::Question;
 pub use scope::broken;
+pub use summary::Summary;
 
 use crate::words::narration::{Failure, Importance, significance};
 

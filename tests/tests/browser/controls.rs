@@ -178,7 +178,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
         }
         // What the first inspector tells can be gone to and asked about.
         page.press("#sheet .ask")?;
-        page.wait_for("[data-testid=why]")?;
+        page.press("[data-testid=why-details] summary")?;
         page.press("[data-testid=why] .moment, [data-testid=why] ol button")?;
         page.browser
             .wait_until("an earlier moment", || Ok(elapsed(&page.browser)? != STORY_END_MS))?;

@@ -70,8 +70,12 @@ fn three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
     shows_the_fix(&browser)?;
     wait_for_text(&browser, "[data-testid=ran]", "SET TIFLASH REPLICA 1")?;
     playground::pause(&browser)?;
+    let size = "return document.querySelector('.picture-box').clientWidth";
+    let width = browser.execute(size, &[])?;
     browser.click_at("#why-sentence-0")?;
-    wait_for_text(&browser, "[data-testid=why] ol", "503")?;
+    wait_for_text(&browser, "[data-testid=why-summary]", "503")?;
+    ensure!(browser.execute(size, &[])? == width, "the answer resizes the picture");
+    ensure!(browser.count("[data-testid=why-details][open]")? == 0, "the chain is unfolded");
     browser.click_at("#why-close")?;
     let before = state(&browser)?;
     browser.click_at("[data-testid=toggle-lab]")?;

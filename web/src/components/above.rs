@@ -1,12 +1,15 @@
-//! What lies over the page: a sheet, the palette or a menu, and the buttons that open the last two.
+//! What lies over the page: the answer to *Why?*, a sheet, the palette or a menu, and the buttons
+//! that open the last two.
 
 use view::Lang;
 use yew::{Callback, Html, html};
 
+use super::instruments::has_panel;
 use super::menu::MenuBox;
 use super::palette::PaletteBox;
 use super::sends;
 use super::sheet::sheet;
+use super::why::why;
 use super::world::target_name;
 use crate::effects;
 use crate::model::menu::MenuMsg;
@@ -48,17 +51,12 @@ pub(crate) fn held_button(held: &str, lang: Lang, send: &Callback<Msg>) -> Html 
     }
 }
 
-/// Whether anything lies over the page.
-pub(crate) fn is_covered(model: &Model) -> bool {
-    let overlays = &model.overlays;
-    model.sheet.is_some() || overlays.menu.is_some() || overlays.palette.is_some()
-}
-
-/// The menu or the palette, and the sheet, if one is open.
+/// Everything that lies over the page.
 pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, target) = (model.lang, target_name(model));
     html! {
         <>
+            if model.shows_run() && !has_panel(model) { { why(model, send) } }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
             }

@@ -12,15 +12,15 @@ use super::knobs::KnobPanel;
 use super::sends;
 use super::side::{log_panel, side};
 use super::steps::steps;
-use super::why::WhyPanel;
-use super::world::{name, release_name};
+use super::why::why;
+use super::world::name;
 use crate::effects;
 use crate::model::inspect::SideMsg;
 use crate::model::{MOST_WORLDS, Mode, Model, Msg, Preference, ViewForm, WorldMsg};
 
-/// Whether the panel has any content.
+/// Whether the page has the panel. An answer to *Why?* alone lies over the page instead.
 pub(crate) fn has_panel(model: &Model) -> bool {
-    let has_content = model.has_console() || model.side.answer.is_some() || has_exercise(model);
+    let has_content = model.has_console() || has_exercise(model);
     has_content && model.shows_run() && !model.is_concealed()
 }
 
@@ -41,15 +41,11 @@ pub(super) fn console(model: &Model, send: &Callback<Msg>) -> Html {
 
 /// The panel. It takes room from the clusters instead of covering them.
 pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, worlds) = (model.lang, model.frame.worlds.len());
-    let is_lab = model.mode == Mode::Lab;
+    let (lang, is_lab) = (model.lang, model.mode == Mode::Lab);
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
             <div class="instrument-list">
-                if let Some(answer) = &model.side.answer {
-                    <WhyPanel {lang} answer={answer.clone()} send={send.clone()}
-                        worlds={Vec::from_iter((0..worlds).map(|it| release_name(model, it)))} />
-                }
+                { why(model, send) }
                 if has_exercise(model) { { exercise(model, send) } }
                 if is_lab {
                     <Deferred may_wait={model.playback.is_scrubbed}>

@@ -7,7 +7,7 @@ use figure::screen::{ClusterPanel, Screen, legend, screen};
 use view::guide::Allowed;
 use yew::{Callback, Html, classes, html};
 
-use super::above::{above, is_covered};
+use super::above::above;
 use super::deferred::Deferred;
 use super::header::header;
 use super::instruments::{has_panel, instruments};
@@ -45,7 +45,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> H
             if model.is_concealed() { { classroom::terminal(model, send) } }
             { screen(if shows_cluster { rows(model, feed, send) } else { empty_rows() }) }
             if has_panel(model) { { instruments(model, send) } }
-            if is_covered(model) { { above(model, send) } }
+            { above(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
                 { settings(model, send) }

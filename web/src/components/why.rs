@@ -1,5 +1,5 @@
-//! The answer to “Why?”: the chain of causes, from the event back to the command or failure that it
-//! follows from.
+//! The answer to “Why?”: two plain sentences, and folded below them the chain of causes, from the
+//! event back to the command or failure that it follows from.
 
 use std::rc::Rc;
 
@@ -13,25 +13,33 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, classes
 
 use super::log;
 use super::sends;
-use super::when;
-use crate::model::Msg;
+use super::world::release_name;
+use super::{when, with_code};
 use crate::model::advice::Fix;
 use crate::model::inspect::{Answer, SideMsg};
+use crate::model::{Model, Msg};
 
-/// The number of log entries above the causes.
+/// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
+/// The answer, while a question is open.
+pub(super) fn why(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(answer) = model.side.answer.clone() else { return Html::default() };
+    let worlds = Vec::from_iter((0..model.frame.worlds.len()).map(|it| release_name(model, it)));
+    html! { <WhyPanel lang={model.lang} {answer} {worlds} send={send.clone()} /> }
+}
+
 #[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) lang: Lang,
-    pub(crate) answer: Rc<Answer>,
+struct Props {
+    lang: Lang,
+    answer: Rc<Answer>,
     /// The release of each cluster.
-    pub(crate) worlds: Vec<&'static str>,
-    pub(crate) send: Callback<Msg>,
+    worlds: Vec<&'static str>,
+    send: Callback<Msg>,
 }
 
 /// The panel of causes.
-pub(crate) struct WhyPanel;
+struct WhyPanel;
 
 impl Component for WhyPanel {
     type Message = ();
@@ -50,32 +58,45 @@ impl Component for WhyPanel {
                 Msg::Side(SideMsg::Close)
             })
         });
-        let title = p.lang.text("why-causes");
+        let title = p.lang.text("why");
         html! {
             <section class="panel causes" aria-label={title} data-testid="why" {onkeydown}>
-                <h3>
+                <h2>
                     { title }
                     if 1 < p.worlds.len() { { worlds(p) } }
                     <button type="button" class="quiet" id="why-close" onclick={close}
                         aria-label={p.lang.text("close")}>{ "✕" }</button>
-                </h3>
-                if let Some(lines) = &p.answer.log {
-                    <div class="cache-log" data-testid="cache-log">
-                        <p>{ p.lang.text("why-cache-log") }</p>
-                        { for lines.iter().take(LOG_LINES).map(log::entry) }
-                        if lines.is_empty() {
-                            <p class="mute">{ p.lang.text("inspect-nothing") }</p>
-                        }
-                    </div>
-                }
-                { match &p.answer.path {
-                    Some(path) => whole(p, path),
-                    None if p.answer.log.is_some() => Html::default(),
-                    None => html! { <p class="mute">{ p.lang.text("why-not-so") }</p> },
-                } }
+                </h2>
+                <div class="in-short" data-testid="why-summary" aria-live="polite">
+                    if let Some(summary) = &p.answer.summary {
+                        <p><b>{ &summary.state }</b></p>
+                        <p>{ with_code(&summary.root) }</p>
+                    } else {
+                        <p>{ p.lang.text("why-not-so") }</p>
+                    }
+                </div>
+                if p.answer.path.is_some() || p.answer.log.is_some() { { details(p) } }
                 { for p.answer.fix.as_ref().map(|fix| what_helps(p.lang, fix)) }
             </section>
         }
+    }
+}
+
+/// The chain with its identifiers, and the log lines.
+fn details(p: &Props) -> Html {
+    let key = if p.answer.log.is_some() { "why-details-with-log" } else { "why-details" };
+    html! {
+        <details data-testid="why-details">
+            <summary>{ p.lang.text(key) }</summary>
+            if let Some(path) = &p.answer.path { { whole(p, path) } }
+            if let Some(lines) = &p.answer.log {
+                <div class="cache-log" data-testid="cache-log">
+                    <p>{ p.lang.text("why-cache-log") }</p>
+                    { for lines.iter().take(LOG_LINES).map(log::entry) }
+                    if lines.is_empty() { <p class="mute">{ p.lang.text("inspect-nothing") }</p> }
+                </div>
+            }
+        </details>
     }
 }
 

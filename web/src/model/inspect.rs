@@ -6,7 +6,7 @@ use std::rc::Rc;
 use sim::{EventId, Millis};
 use view::inspect::{self, Focus, SharedBlock, Tab};
 use view::state::gauges::{self, Chart};
-use view::why::{Path, Question};
+use view::why::{Path, Question, Summary};
 use view::words::narration::Names;
 use view::{EntityRef, Lang};
 
@@ -50,6 +50,8 @@ pub(crate) struct Answer {
     pub(crate) asked: Asked,
     /// The event that was asked about; `None` if it is not so in this world.
     event: Option<EventId>,
+    /// What is so and why, in two sentences.
+    pub(crate) summary: Option<Summary>,
     /// How it came to be.
     pub(crate) path: Option<Path>,
     /// What would fix it, where it is broken.
@@ -280,12 +282,15 @@ impl Model {
         let knobs = self.runs.on_screen().knobs()[asked.world].1;
         let events = self.runs.on_screen().events(asked.world);
         let path = event.map(|event| Path::to(events, event, &knobs, &names, lang));
+        let summary =
+            path.as_ref().map(|path| Summary::of(asked.question, path, events, &names, lang));
         let upto = self.world(asked.world).events;
         let log = if let Question::Resolve(from, to) = asked.question {
             Some(connection_log(self.runs.on_screen(), asked.world, upto, (from, to), lang))
         } else {
             None
         };
-        self.side.answer = Some(Rc::new(Answer { asked, event, path, fix, log, lang, opener }));
+        self.side.answer =
+            Some(Rc::new(Answer { asked, event, summary, path, fix, log, lang, opener }));
     }
 }

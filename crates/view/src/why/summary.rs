@@ -1,0 +1,132 @@
+//! The two plain sentences with which *Why?* begins: what is so, and its root cause. They name
+//! stores, Regions and tables, which the picture shows, but no peer, term or issue.
+
+use sim::command::MachineCommand;
+use sim::event::ResolveVerdict;
+use sim::message::GetStoreError;
+use sim::{Command, Event, EventKind as E, PdCommand, StoreId};
+use text::text;
+
+use super::{Path, Question, index, leaves_behind};
+use crate::Lang;
+use crate::words::narration::{Names, blocked, describe};
+
+/// An answer for somebody who does not know TiKV's internals.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Summary {
+    /// What is so.
+    pub state: String,
+    /// The bug that the chain of causes leads through, or else the command or event at its end.
+    pub root: String,
+}
+
+impl Summary {
+    /// Sums up the path that answers a question.
+    pub fn of(
+        question: Question,
+        path: &Path,
+        events: &[Event],
+        names: &Names,
+        lang: Lang,
+    ) -> Summary {
+        let chain = Vec::from_iter(path.causes.iter().map(|cause| &events[index(cause.event)]));
+        let state = of_question(question, &chain[0].kind, lang)
+            .unwrap_or_else(|| of_event(chain[0], names, lang));
+        let last = chain[chain.len() - 1];
+        let bug = chain.iter().find(|event| leaves_behind(&event.kind)).map(|event| &event.kind);
+        let root = if let Some(E::OrphanIgnored { .. }) = bug {
+            text!(lang, "why-root-destroyed-learner")
+        } else if bug.is_some() {
+            text!(lang, "why-root-failed-learner")
+        } else if let E::Commanded(command) = &last.kind {
+            text!(lang, "why-root-command", cause = of_command(command, lang))
+        } else if chain.len() > 1 {
+            text!(lang, "why-root-event", cause = of_event(last, names, lang))
+        } else {
+            text!(lang, "why-root-none")
+        };
+        Summary { state: text!(lang, "why-state", state), root }
+    }
+}
+
+/// What was asked about, where the event that answers it would say something else.
+fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
+    Some(match (question, answer) {
+        (Question::Leader(_), E::BecameLeader { .. } | E::ForceLeaderEntered { .. }) => {
+            return None;
+        }
+        (Question::Leader(region), _) => text!(lang, "why-is-leaderless", region),
+        (Question::Member(region, store), _) => text!(lang, "why-is-listed", region, store),
+        (Question::FewStores, _) => text!(lang, "why-is-few-stores"),
+        _ => return None,
+    })
+}
+
+/// An event as a clause. Most are told plainly enough in the list of events.
+#[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
+fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
+    match &event.kind {
+        E::LearnerSkipped { region, peer }
+        | E::OrphanIgnored { region, peer }
+        | E::PeerDown { region, peer } => text!(lang, "why-is-listed", region, store = peer.store),
+        E::BecameLeader { region, peer, .. } => {
+            text!(lang, "why-is-leader", region, store = peer.store)
+        }
+        E::ForceLeaderEntered { region, store, .. } => {
+            text!(lang, "why-is-force-leader", region, store)
+        }
+        E::PeerCreated { region, store, .. } => text!(lang, "why-is-created", region, store),
+        E::SnapshotApplied { region, store, .. } => text!(lang, "why-is-copied", region, store),
+        E::PeerDestroyed { region, store, .. } | E::TombstoneRefused { region, store, .. } => {
+            text!(lang, "why-is-destroyed", region, store)
+        }
+        E::MembershipChanged { region, .. } => text!(lang, "why-is-changed", region = region.id),
+        E::OperatorCreated { region, .. } => text!(lang, "why-is-changing", region),
+        E::OperatorEnded { region, .. } => text!(lang, "why-is-not-changing", region),
+        E::EntriesLost { region, .. } => text!(lang, "why-is-lost", region),
+        E::RepairBlocked { region, why, .. } => {
+            text!(lang, "why-is-blocked", region, reason = blocked(*why, lang))
+        }
+        E::ResolveFailed { store, target, error: GetStoreError::NotFound, verdict, .. } => {
+            if *verdict == ResolveVerdict::Blacklisted {
+                text!(lang, "why-is-given-up", store, target)
+            } else {
+                text!(lang, "why-is-asking", store, target)
+            }
+        }
+        _ => describe(event, names, lang).text,
+    }
+}
+
+/// A command as a clause: in words if a click can give it, and otherwise as it is typed.
+#[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
+fn of_command(command: &Command, lang: Lang) -> String {
+    let list = |ids: &[StoreId]| lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
+    match command {
+        Command::StopStores(ids) => {
+            text!(lang, "why-did-stop", count = ids.len(), stores = list(ids))
+        }
+        Command::StartStores(ids) => {
+            text!(lang, "why-did-start", count = ids.len(), stores = list(ids))
+        }
+        Command::Machine(MachineCommand::Restart(ids)) => {
+            text!(lang, "why-did-restart", count = ids.len(), stores = list(ids))
+        }
+        Command::AddStores(_) => text!(lang, "why-did-add"),
+        Command::LoseDisk(store) => text!(lang, "why-did-lose-disk", store),
+        Command::Machine(MachineCommand::FillDisk { store, percent }) => {
+            text!(lang, "why-did-fill-disk", store, percent)
+        }
+        Command::Cut(_) => text!(lang, "why-did-cut"),
+        Command::Heal(_) => text!(lang, "why-did-heal"),
+        Command::SetTiflashReplica { table, count } => text!(lang, "why-did-tiflash", table, count),
+        Command::Pd(PdCommand::StopPd) => text!(lang, "why-did-stop-pd"),
+        Command::Pd(PdCommand::StartPd) => text!(lang, "why-did-start-pd"),
+        Command::Pd(PdCommand::LosePdLeader) => text!(lang, "why-did-lose-pd-leader"),
+        Command::Pd(PdCommand::LosePdDisks) => text!(lang, "why-did-lose-pd-disks"),
+        Command::Pd(PdCommand::RecoverPd) => text!(lang, "why-did-recover-pd"),
+        Command::Pd(PdCommand::RemoveFailedStores { .. }) => text!(lang, "why-did-recover"),
+        Command::Pd(PdCommand::RemoveTombstone) => text!(lang, "why-did-remove-tombstone"),
+        _ => text!(lang, "why-did-run", command = commands::Request::Command(command.clone())),
+    }
+}
