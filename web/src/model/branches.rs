@@ -1,7 +1,7 @@
 //! Going back and doing something else: an input that is given while looking back begins a branch
 //! at that moment, and the run so far is kept. To undo an input is to begin a branch before it.
 
-use scenario::{Input, Outcome, Record, Request, RunInput};
+use scenario::{Input, Origin, Outcome, Record, Request, Run, RunInput};
 use sim::Millis;
 
 use super::advice::Search;
@@ -250,7 +250,7 @@ impl Model {
     }
 
     /// The first input of the last action. The playground's warm-up is not an action, and nor are
-    /// the steps of a lesson.
+    /// the steps of a lesson, or commands that were refused: to undo those would change nothing.
     fn last_action(&self, inputs: &[Input]) -> Option<usize> {
         let scenario = self.run().scenario();
         let is_given = |input: &Input| match input.action {
@@ -261,8 +261,17 @@ impl Model {
             true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
             false => usize::from(scenario.warm_up().is_some()),
         };
-        (first..inputs.len())
-            .rfind(|at| !is_question(&inputs[*at].action) && !continues_action(inputs, *at))
+        let carried_out = carried_out(self.run(), inputs);
+        let mut end = inputs.len();
+        for start in (first..inputs.len()).rev().filter(|at| !continues_action(inputs, *at)) {
+            let action = &carried_out[start..end];
+            let is_refused = action.contains(&Some(false)) && !action.contains(&Some(true));
+            if !is_refused && !is_question(&inputs[start].action) {
+                return Some(start);
+            }
+            end = start;
+        }
+        None
     }
 
     /// The branch that does more than this one, the one shown last if there are several.
@@ -319,6 +328,22 @@ impl Model {
             RunInput::SetKnobs { .. } => self.lang.text("behaviors").to_owned(),
         }
     }
+}
+
+/// For each input, whether any cluster carried it out. `None` if it is no command, or if the replay
+/// has not reached it.
+fn carried_out(run: &Run, inputs: &[Input]) -> Vec<Option<bool>> {
+    // Commands are issued at once, so they have the order of their inputs.
+    let mut commands = run.issued().iter().filter(|issued| {
+        issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
+    });
+    let outcome = |input: &Input| {
+        let RunInput::Issue { request: Request::Command(_), .. } = input.action else {
+            return None;
+        };
+        Some(commands.next()?.outcomes.contains(&Some(Outcome::Done)))
+    };
+    inputs.iter().map(outcome).collect()
 }
 
 /// Whether an input only asks and changes nothing.

@@ -107,3 +107,24 @@ fn a_form_with_something_wrong_says_so_and_stays() {
     send(&mut model, Msg::Build(BuildMsg::Give(0, 0, "600".to_owned())));
     assert_eq!(model.build.wrong, None, "what was wrong is being mended");
 }
+
+#[test]
+fn undo_passes_over_refused_commands_and_the_wait_that_belongs_to_them() {
+    let mut model = page();
+    type_line(&mut model, "stop store 77");
+    assert!(!model.can_undo());
+    type_line(&mut model, "stop store 6");
+    let before = model.world(0).fingerprint;
+    for line in [
+        &Request::Command(sim::PdCommand::StopPd.into()).to_string(),
+        "wait until disconnected 6 for at most 1s",
+        "pd-ctl unsafe remove-failed-stores 6",
+        "stop store 6",
+    ] {
+        type_line(&mut model, line);
+    }
+    assert_eq!(model.run().record().inputs.len(), 6);
+    send(&mut model, Msg::Branch(BranchMsg::Undo));
+    replay(&mut model);
+    assert_eq!(model.world(0).fingerprint, before, "PD runs again");
+}
