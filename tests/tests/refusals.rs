@@ -15,14 +15,14 @@ const WORLDS: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 /// Zone one fails after 15 s, recovery runs from 55 s to about 95 s, tombstones are erased then.
 const REFUSED: &[(u64, &str, &str)] = &[
     // What the simulation itself has to say.
-    (5, "stop store 77", "no store 77 here; `store` lists the stores there are"),
-    (5, "stop store 1,77", "no store 77 here; `store` lists the stores there are"),
-    (5, "start store 77", "no store 77 here; `store` lists the stores there are"),
+    (5, "stop store 77", "no store 77 here"),
+    (5, "stop store 1,77", "no store 77 here"),
+    (5, "start store 77", "no store 77 here"),
     (5, "start store 1", "store 1 is running already"),
     (5, "lose disk of 1", "store 1 is running; only a stopped store can lose its disk"),
     (5, "cut 1,2 5,2", "store 2 is on both sides; name two groups without a common store"),
-    (5, "cut 1 77", "no store 77 here; `store` lists the stores there are"),
-    (5, "delay 77 1 2s", "no store 77 here; `store` lists the stores there are"),
+    (5, "cut 1 77", "no store 77 here"),
+    (5, "delay 77 1 2s", "no store 77 here"),
     (5, "delay 1 1 2s", "store 1 is on both sides; name two groups without a common store"),
     (5, "load all 1001/s", "60060 writes a minute and region are too many; at most 60000"),
     (16, "stop store 1", "store 1 is stopped already"),
@@ -266,7 +266,7 @@ fn nothing_is_blamed_for_what_was_wrong_from_the_start() {
         let asked = refused::question(&refusal, run.worlds()[0].cluster.events());
         assert_eq!(asked, None, "{line}");
         for lang in Lang::ALL {
-            assert!(!lang.text(refused::right(&refusal)).is_empty(), "{line}");
+            assert!(!refused::right(&refusal).text(true, lang).is_empty(), "{line}");
         }
     }
 }

@@ -28,7 +28,7 @@ pub(crate) struct Exchange {
     pub(crate) failed: bool,
     /// What would be right instead.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) hint: Option<&'static str>,
+    pub(crate) hint: Option<String>,
     /// The results of the `check` lines after it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<Verdict>,
@@ -64,7 +64,7 @@ impl Exchange {
     fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
         let lang = Lang::En;
         let refused = |refusal| {
-            (answer::refused(cluster, &refusal, lang), Some(lang.text(right(&refusal))), true)
+            (answer::refused(cluster, &refusal, lang), Some(right(&refusal).text(true, lang)), true)
         };
         let (answer, hint, failed) = match (&issued.outcomes[0], &issued.request) {
             (Some(Outcome::Refused(refusal)), _) => refused(refusal.clone()),
@@ -124,7 +124,7 @@ impl Exchange {
         } else if !self.answer.is_empty() {
             writeln!(out, "{}", self.answer)?;
         }
-        self.hint.map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))?;
+        self.hint.as_ref().map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))?;
         self.checks.iter().try_for_each(|Verdict { check, as_expected, found, .. }| {
             let found = found.map_or(String::new(), |found| format!(" (found {found})"));
             match as_expected {

@@ -232,7 +232,7 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
             </span>
             { answered(if entry.filter.is_some() { "…" } else { &entry.text }) }
             if let Some(right) = entry.right {
-                <p class="right">{ with_code(lang.text(right)) }</p>
+                <p class="right">{ with_code(&right.text(true, lang)) }</p>
             }
             { for entry.asked.map(|asked| why_button(id, asked, &entry.line, lang, send)) }
         </div>

@@ -173,7 +173,7 @@ fn note(note: &Note, name: &str, lang: Lang, send: &Callback<Msg>) -> Html {
                 <code>{ format!("» {line}") }</code>
                 <p class="menu-refusal">{ answer }</p>
             }
-            <p>{ with_code(&note.text) }</p>
+            if !note.text.is_empty() { <p>{ with_code(&note.text) }</p> }
             if let Some(asked) = note.asked {
                 <button type="button" class="screen-link"
                     onclick={sends(send, MenuMsg::Explain(asked).into())}>

@@ -8,7 +8,7 @@ use text::text;
 use view::Lang;
 use view::tools::answer;
 use view::why::Question;
-use view::why::refused::{question, right};
+use view::why::refused::{Instead, question, right};
 
 use super::console_offers::Offers;
 use super::inspect::Asked;
@@ -93,7 +93,7 @@ pub(crate) struct Entry {
     /// What to ask so that the causes of a refusal are told.
     pub(crate) asked: Option<Asked>,
     /// What would be right instead.
-    pub(crate) right: Option<&'static str>,
+    pub(crate) right: Option<Instead>,
 }
 
 impl Console {

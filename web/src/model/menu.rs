@@ -61,10 +61,12 @@ impl Note {
         Note { text: text.to_owned(), ..Note::default() }
     }
 
+    /// A refused click. The note names no command to type: the page may have no console, and if it
+    /// has one, the refusal stands there in full.
     pub(super) fn of(entry: &Entry, lang: Lang) -> Note {
         Note {
             refused: Some((entry.line.clone(), entry.text.clone())),
-            text: entry.right.map_or("", |key| lang.text(key)).to_owned(),
+            text: entry.right.map(|right| right.text(false, lang)).unwrap_or_default(),
             asked: entry.asked,
         }
     }

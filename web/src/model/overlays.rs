@@ -4,6 +4,7 @@ use sim::sorted::SortedSet;
 
 use scenario::{Names, Request, RunInput, Target};
 use view::control::actions::{Action, actions_in, name_of};
+use view::why::refused;
 use view::{ClusterView, EntityRef};
 
 use super::console::{Entry, EntryKind};
@@ -126,7 +127,7 @@ impl Model {
                     kind: EntryKind::Refused,
                     wrong_at: Some(error.column),
                     asked: None,
-                    right: error.problem.right(),
+                    right: error.problem.right().map(refused::command),
                 });
                 None
             }

@@ -330,7 +330,7 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::UnknownStore(store) => {
-                write!(f, "no store {store} here; `store` lists the stores there are")
+                write!(f, "no store {store} here")
             }
             Self::StoreNotRunning(store) => write!(f, "store {store} is stopped already"),
             Self::StoreRunning(store) => write!(f, "store {store} is running already"),
@@ -408,10 +408,7 @@ impl fmt::Display for Refusal {
                  here"
             ),
             Self::Disk { store, fault } => fault.write(f, *store),
-            Self::UnknownAddress(address) => write!(
-                f,
-                "no node {address} here; `tiup cluster display` lists the addresses there are"
-            ),
+            Self::UnknownAddress(address) => write!(f, "no node {address} here"),
             Self::OperatorExists(_) => {
                 failed(f, 500, format_args!("{ADD_OPERATOR} maybe already have one"))
             }

@@ -8,8 +8,10 @@ use sim::refusal::TableFault;
 use sim::refusal::{BuildFault, DiskFault, PdFault, StartFault, StoreFault};
 use sim::tiup::TiupFault;
 use sim::{Event, Refusal};
+use text::text;
 
 use super::Question;
+use crate::Lang;
 
 /// What to ask so that the causes of a refusal are shown. `None` if no event led to it.
 pub fn question(refusal: &Refusal, events: &[Event]) -> Option<Question> {
@@ -122,169 +124,224 @@ pub fn unhealthy(refusal: &Refusal) -> Option<Scope> {
     None
 }
 
+/// What stands below a refusal, as the keys of its texts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Instead {
+    /// The rule that the command ran into.
+    pub fact: Option<&'static str>,
+    /// What to type to learn more. It is of use only where there is a console.
+    pub command: Option<&'static str>,
+}
+
+impl Instead {
+    /// The fact, and the command if the reader can type it.
+    pub fn text(self, has_console: bool, lang: Lang) -> String {
+        let text = |key: Option<&'static str>| key.map_or("", |key| lang.text(key));
+        let command = if has_console { text(self.command) } else { "" };
+        text!(lang, "fact-and-command", fact = text(self.fact), command).trim().to_owned()
+    }
+}
+
+fn fact(key: &'static str) -> Instead {
+    Instead { fact: Some(key), command: None }
+}
+
+/// A sentence that only says what to type.
+pub fn command(key: &'static str) -> Instead {
+    Instead { fact: None, command: Some(key) }
+}
+
+fn both(fact: &'static str, command: &'static str) -> Instead {
+    Instead { fact: Some(fact), command: Some(command) }
+}
+
 /// What to know about it: a fact, or a command that shows one. What would fix it is looked for in a
 /// copy of the cluster, see [`unhealthy`].
-pub fn right(refusal: &Refusal) -> &'static str {
+pub fn right(refusal: &Refusal) -> Instead {
     use Refusal as R;
     match refusal {
         R::UnknownStore(_)
         | R::FailedStoreUnknown(_)
         | R::StoreNotInPd(_)
-        | R::NoStoreToLimit(_) => "instead-list-stores",
+        | R::NoStoreToLimit(_) => command("instead-list-stores"),
         R::Tiup(fault) => of_tiup(fault),
-        R::NoFile(_) | R::WrongFile(_) => "instead-write-file",
+        R::NoFile(_) | R::WrongFile(_) => command("instead-write-file"),
         R::Config(fault) => of_config(fault),
-        R::UnknownAddress(_) => "instead-list-stores",
-        R::Disk { fault: DiskFault::InUse, .. } => "instead-only-stopped",
-        R::Disk { fault: DiskFault::IsFailed, .. } => "instead-not-itself",
+        R::UnknownAddress(_) => command("instead-list-addresses"),
+        R::Disk { fault: DiskFault::InUse, .. } => {
+            both("instead-only-stopped", "instead-only-stopped-command")
+        }
+        R::Disk { fault: DiskFault::IsFailed, .. } => fact("instead-not-itself"),
         R::Disk { fault: DiskFault::StillExists(_) | DiskFault::Overlap(_), .. } => {
-            "instead-store-without-keys"
+            fact("instead-store-without-keys")
         }
         R::Disk { fault: DiskFault::SameMembers(_) | DiskFault::StillMember(_), .. } => {
-            "instead-remove-peer-first"
+            both("instead-remove-peer-first", "instead-remove-peer-first-command")
         }
-        R::Disk { .. } => "instead-members",
-        R::StoreNotRunning(_) | R::StoreRunning(_) | R::DiskInUse(_) => "instead-see-processes",
-        R::StoreBuried(_) => "instead-tombstone-stays",
+        R::Disk { .. } => command("instead-members"),
+        R::StoreNotRunning(_) | R::StoreRunning(_) | R::DiskInUse(_) => {
+            command("instead-see-processes")
+        }
+        R::StoreBuried(_) => both("instead-tombstone-stays", "instead-tombstone-stays-command"),
         R::Fault(fault) => of_fault(fault),
         R::Start(fault) => of_start(fault),
         R::Pd(fault) => of_pd(*fault),
-        R::UnknownTable(_) => "instead-list-tables",
+        R::UnknownTable(_) => command("instead-list-tables"),
         R::Table(fault) => of_table(fault),
-        R::LoadTooHigh { .. } => "instead-ask-less",
-        R::Limit(_) => "instead-within-limits",
-        R::NoStoreSpecified => "instead-name-stores",
-        R::RecoveryRunning | R::RecoveryInProgress(_) => "instead-await-recovery",
+        R::LoadTooHigh { .. } => fact("instead-ask-less"),
+        R::Limit(_) => fact("instead-within-limits"),
+        R::NoStoreSpecified => both("instead-name-stores", "instead-name-stores-command"),
+        R::RecoveryRunning | R::RecoveryInProgress(_) => command("instead-await-recovery"),
         R::NoOnlineRecovery | R::RecoveryNotModelled | R::NoAbort | R::UnknownFlag(_) => {
-            "instead-other-release"
+            fact("instead-other-release")
         }
-        R::NoRecoveryRunning => "instead-begin-recovery",
-        R::FailedStoreConnected(_) => "instead-only-silent",
-        R::TombstonesHoldRegions(_) => "instead-leave-regions",
-        R::StoreAlreadyRemoved(_) | R::StoreUnhealthy(_) => "instead-only-up",
-        R::StoreDelete { fault, .. } => of_store(*fault, "instead-gone-already"),
-        R::StoreCancelDelete { fault, .. } => of_store(*fault, "instead-tombstone-stays"),
-        R::TransferRegionWithoutRoles => "instead-roles",
-        R::RegionNotInPd(_) | R::NoRegionToDelete(_) => "instead-list-regions",
-        R::NoPeerOnStore { .. } | R::PeerOnStore { .. } => "instead-members",
-        R::OperatorExists(_) => "instead-await-operator",
-        R::NoOperator(_) => "instead-list-operators",
-        R::SplitInJointState | R::MergeInJointState => "instead-await-change",
-        R::AbnormalPeer(_) => "instead-mend-peers",
-        R::NotAdjacent => "instead-neighbour",
-        R::NoVoterOnStore { .. } => "instead-only-voters",
+        R::NoRecoveryRunning => fact("instead-begin-recovery"),
+        R::FailedStoreConnected(_) => fact("instead-only-silent"),
+        R::TombstonesHoldRegions(_) => {
+            both("instead-leave-regions", "instead-leave-regions-command")
+        }
+        R::StoreAlreadyRemoved(_) | R::StoreUnhealthy(_) => {
+            both("instead-only-up", "instead-only-up-command")
+        }
+        R::StoreDelete { fault, .. } => of_store(*fault, fact("instead-gone-already")),
+        R::StoreCancelDelete { fault, .. } => {
+            of_store(*fault, both("instead-tombstone-stays", "instead-tombstone-stays-command"))
+        }
+        R::TransferRegionWithoutRoles => fact("instead-roles"),
+        R::RegionNotInPd(_) | R::NoRegionToDelete(_) => command("instead-list-regions"),
+        R::NoPeerOnStore { .. } | R::PeerOnStore { .. } => command("instead-members"),
+        R::OperatorExists(_) => both("instead-await-operator", "instead-await-operator-command"),
+        R::NoOperator(_) => command("instead-list-operators"),
+        R::SplitInJointState | R::MergeInJointState => {
+            both("instead-await-change", "instead-await-change-command")
+        }
+        R::AbnormalPeer(_) => both("instead-mend-peers", "instead-mend-peers-command"),
+        R::NotAdjacent => both("instead-neighbour", "instead-neighbour-command"),
+        R::NoVoterOnStore { .. } => both("instead-only-voters", "instead-only-voters-command"),
         R::CannotBuild { fault, .. } => match fault {
-            BuildFault::NoLeader => "instead-quorum",
-            BuildFault::InJointState => "instead-await-change",
-            BuildFault::NoVoterLeft => "instead-only-voters",
-            BuildFault::Unhealthy(_) => "instead-mend-peers",
-            BuildFault::AlreadyThere { .. } | BuildFault::NoStep => "instead-members",
+            BuildFault::NoLeader => both("instead-quorum", "instead-quorum-command"),
+            BuildFault::InJointState => {
+                both("instead-await-change", "instead-await-change-command")
+            }
+            BuildFault::NoVoterLeft => both("instead-only-voters", "instead-only-voters-command"),
+            BuildFault::Unhealthy(_) => both("instead-mend-peers", "instead-mend-peers-command"),
+            BuildFault::AlreadyThere { .. } | BuildFault::NoStep => command("instead-members"),
         },
-        R::SchedulerExists | R::SchedulerNotFound => "instead-list-schedulers",
-        R::NoLeader(_) => "instead-quorum",
-        R::MaxReplicasZero => "instead-at-least-one",
-        R::IsolationLevel => "instead-location-label",
-        R::TooManyTiflashReplicas { .. } => "instead-fewer-replicas",
-        R::VoterOnTiflash(_) => "instead-learner-there",
+        R::SchedulerExists | R::SchedulerNotFound => command("instead-list-schedulers"),
+        R::NoLeader(_) => both("instead-quorum", "instead-quorum-command"),
+        R::MaxReplicasZero => fact("instead-at-least-one"),
+        R::IsolationLevel => both("instead-location-label", "instead-location-label-command"),
+        R::TooManyTiflashReplicas { .. } => {
+            both("instead-fewer-replicas", "instead-fewer-replicas-command")
+        }
+        R::VoterOnTiflash(_) => fact("instead-learner-there"),
     }
 }
 
-fn of_tiup(fault: &TiupFault) -> &'static str {
+fn of_tiup(fault: &TiupFault) -> Instead {
     match fault {
-        TiupFault::Unreachable(_) => "instead-tiup-unreachable",
+        TiupFault::Unreachable(_) => {
+            both("instead-tiup-unreachable", "instead-tiup-unreachable-command")
+        }
         TiupFault::NotInTopology(_) | TiupFault::LastTikv | TiupFault::PortConflict(..) => {
-            "instead-tiup-topology"
+            both("instead-tiup-topology", "instead-tiup-topology-command")
         }
-        TiupFault::NoStore(_) => "instead-tiup-no-record",
+        TiupFault::NoStore(_) => both("instead-tiup-no-record", "instead-tiup-no-record-command"),
         TiupFault::NoLeaderCount(_) | TiupFault::StartTimeout(_) | TiupFault::NotStopped => {
-            "instead-see-processes"
+            command("instead-see-processes")
         }
-        TiupFault::Busy => "tiup-running",
+        TiupFault::Busy => command("tiup-running"),
     }
 }
 
-fn of_config(fault: &ConfigFault) -> &'static str {
+fn of_config(fault: &ConfigFault) -> Instead {
     use ConfigFault as F;
     match fault {
-        F::RatioOutOfRange(_) | F::RatioOrder => "instead-show-config",
+        F::RatioOutOfRange(_) | F::RatioOrder => command("instead-show-config"),
         F::InvalidStore(_)
         | F::StoreNotFound(_)
         | F::StoreDestroyed(_)
         | F::NoSuchLabel(_)
         | F::LabelKey(_)
-        | F::LabelValue(_) => "instead-list-stores",
-        F::StoreRemoved(_) => "instead-tombstone-stays",
-        F::SchedulerNotFound | F::EvictBatch => "instead-list-schedulers",
+        | F::LabelValue(_) => command("instead-list-stores"),
+        F::StoreRemoved(_) => both("instead-tombstone-stays", "instead-tombstone-stays-command"),
+        F::SchedulerNotFound | F::EvictBatch => command("instead-list-schedulers"),
         F::RuleContent(_)
         | F::RuleList(_)
         | F::NoDefaultRule
         | F::DefaultRuleDiffers
-        | F::TooManyRules => "instead-show-rules",
-        F::NoRoute | F::NotInRelease { .. } => "instead-other-release",
-        F::NotSimulated(_) => "instead-not-simulated",
+        | F::TooManyRules => command("instead-show-rules"),
+        F::NoRoute | F::NotInRelease { .. } => fact("instead-other-release"),
+        F::NotSimulated(_) => fact("instead-not-simulated"),
     }
 }
 
-fn of_table(fault: &TableFault) -> &'static str {
+fn of_table(fault: &TableFault) -> Instead {
     match fault {
         TableFault::Exists(_)
         | TableFault::SchemaExists(_)
         | TableFault::Unknown(_)
-        | TableFault::UnknownSchema(_) => "instead-list-tables",
+        | TableFault::UnknownSchema(_) => command("instead-list-tables"),
         TableFault::PolicyExists(_) | TableFault::UnknownPolicy(_) | TableFault::PolicyInUse(_) => {
-            "instead-list-rules"
+            command("instead-list-rules")
         }
-        TableFault::NoDatabase => "instead-use",
-        TableFault::Policy(_) => "instead-policy-options",
+        TableFault::NoDatabase => fact("instead-use"),
+        TableFault::Policy(_) => fact("instead-policy-options"),
         TableFault::NotAscending { .. }
         | TableFault::TooNarrow { .. }
         | TableFault::TooManyRegions
-        | TableFault::NoRegions => "instead-split-evenly",
+        | TableFault::NoRegions => fact("instead-split-evenly"),
     }
 }
 
-fn of_fault(fault: &FaultRefusal) -> &'static str {
+fn of_fault(fault: &FaultRefusal) -> Instead {
     match fault {
-        FaultRefusal::SameNodeOnBothSides(_) => "instead-two-groups",
-        FaultRefusal::NoRaftWithPd => "instead-link-of-pd",
-        FaultRefusal::RateTooHigh { .. } | FaultRefusal::DiskOverfull(_) => "instead-at-most-all",
+        FaultRefusal::SameNodeOnBothSides(_) => fact("instead-two-groups"),
+        FaultRefusal::NoRaftWithPd => fact("instead-link-of-pd"),
+        FaultRefusal::RateTooHigh { .. } | FaultRefusal::DiskOverfull(_) => {
+            fact("instead-at-most-all")
+        }
         FaultRefusal::StorePaused(_)
         | FaultRefusal::StoreNotPaused(_)
         | FaultRefusal::ApplyPaused(_)
-        | FaultRefusal::ApplyNotPaused(_) => "instead-see-faults",
+        | FaultRefusal::ApplyNotPaused(_) => command("instead-see-faults"),
     }
 }
 
-fn of_start(fault: &StartFault) -> &'static str {
+fn of_start(fault: &StartFault) -> Instead {
     match fault {
-        StartFault::NoVoter { .. } => "instead-voter-needed",
+        StartFault::NoVoter { .. } => fact("instead-voter-needed"),
         StartFault::DuplicatedAddress { .. } | StartFault::AddressInUse { .. } => {
-            "instead-other-address"
+            both("instead-other-address", "instead-other-address-command")
         }
-        StartFault::Exists(_) => "instead-other-id",
+        StartFault::Exists(_) => both("instead-other-id", "instead-other-id-command"),
         StartFault::ClusterIdMismatch { .. } | StartFault::WouldBootstrap(_) => {
-            "instead-cluster-id"
+            fact("instead-cluster-id")
         }
-        StartFault::Replaced { .. } => "instead-id-now",
+        StartFault::Replaced { .. } => command("instead-id-now"),
     }
 }
 
-fn of_pd(fault: PdFault) -> &'static str {
+fn of_pd(fault: PdFault) -> Instead {
     match fault {
-        PdFault::NoLeader | PdFault::Stopped | PdFault::UnreachableFromTidb => "instead-pd-leader",
-        PdFault::Running | PdFault::DisksInUse => "instead-see-processes",
-        PdFault::NotBootstrapped | PdFault::OtherCluster => "instead-cluster-id",
-        PdFault::AlreadyBootstrapped => "instead-empty-pd",
-        PdFault::AllocIdTooSmall { .. } => "instead-larger-id",
+        PdFault::NoLeader | PdFault::Stopped | PdFault::UnreachableFromTidb => {
+            both("instead-pd-leader", "instead-pd-leader-command")
+        }
+        PdFault::Running | PdFault::DisksInUse => command("instead-see-processes"),
+        PdFault::NotBootstrapped | PdFault::OtherCluster => fact("instead-cluster-id"),
+        PdFault::AlreadyBootstrapped => fact("instead-empty-pd"),
+        PdFault::AllocIdTooSmall { .. } => fact("instead-larger-id"),
     }
 }
 
-fn of_store(fault: StoreFault, gone: &'static str) -> &'static str {
+fn of_store(fault: StoreFault, gone: Instead) -> Instead {
     match fault {
-        StoreFault::NotFound => "instead-list-stores",
+        StoreFault::NotFound => command("instead-list-stores"),
         StoreFault::Removed | StoreFault::Destroyed => gone,
-        StoreFault::NotOffline => "instead-only-offline",
-        StoreFault::NotEnough { .. } => "instead-enough-stores",
-        StoreFault::NoLeaderStore => "instead-list-schedulers",
+        StoreFault::NotOffline => both("instead-only-offline", "instead-only-offline-command"),
+        StoreFault::NotEnough { .. } => {
+            both("instead-enough-stores", "instead-enough-stores-command")
+        }
+        StoreFault::NoLeaderStore => command("instead-list-schedulers"),
     }
 }

@@ -28,7 +28,7 @@ fn a_refusal_that_nothing_has_caused_only_says_what_would_be_right() {
     type_line(&mut model, "stop store 77");
     let entry = model.console.entries.last().expect("it is answered");
     assert_eq!(entry.asked, None);
-    let right = Lang::En.text(entry.right.expect("there are other stores"));
+    let right = entry.right.expect("there are other stores").text(true, Lang::En);
     assert!(right.contains("pd-ctl store"), "{right}");
 }
 
@@ -127,4 +127,17 @@ fn undo_passes_over_refused_commands_and_the_wait_that_belongs_to_them() {
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
     assert_eq!(model.world(0).fingerprint, before, "PD runs again");
+}
+
+#[test]
+fn a_refused_click_names_no_command_to_type() {
+    let mut model = page();
+    type_line(&mut model, &Request::Command(sim::PdCommand::StopPd.into()).to_string());
+    type_line(&mut model, "pd-ctl unsafe remove-failed-stores 6");
+    let entry = model.console.entries.last().expect("it is answered");
+    assert_eq!(menu::Note::of(entry, Lang::En).text, "PD answers only while it has a leader.");
+    assert_eq!(
+        entry.right.expect("it is refused").text(true, Lang::En),
+        "PD answers only while it has a leader. To see the faults in effect, run `faults`."
+    );
 }
