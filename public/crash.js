@@ -24,7 +24,7 @@ export function resetCount() {
 /** @param {number} crashes */
 function setCount(crashes) {
   try {
-    history.replaceState({ crashes }, "");
+    history.replaceState({ ...history.state, crashes }, "");
   } catch {
     // Browsers limit how often the history changes. A reload then restores the whole run.
   }

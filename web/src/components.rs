@@ -18,6 +18,7 @@ mod inspect;
 mod instruments;
 mod just_happened;
 mod knobs;
+mod lab_history;
 pub(crate) mod live_picture;
 mod log;
 mod menu;

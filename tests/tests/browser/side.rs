@@ -78,3 +78,19 @@ fn the_lab_opens_with_one_inspector_and_cuts_nothing_off_on_a_laptop() -> Result
     show_tools(&browser)?;
     browser.wait_for_count(tools, 4)
 }
+
+#[test]
+fn back_and_forward_lead_between_playground_and_lab() -> Result<()> {
+    let browser = Browser::blank("lab history")?;
+    tests::playground::open(&browser)?;
+    let is_lab = |wanted: bool| browser.wait_for_count("[data-testid=tools]", u64::from(wanted));
+    browser.click_at("[data-testid=toggle-lab]")?;
+    is_lab(true)?;
+    browser.execute("window.isSameDocument = true; history.back()", &[])?;
+    is_lab(false)?;
+    browser.execute("history.forward()", &[])?;
+    is_lab(true)?;
+    ensure!(browser.execute("return window.isSameDocument", &[])? == true, "the page was left");
+    tests::page::reload(&browser)?;
+    is_lab(true)
+}

@@ -5,6 +5,7 @@ use view::Lang;
 use yew::{Callback, Html, html};
 
 use super::instruments::has_panel;
+use super::lab_history::LabHistory;
 use super::menu::MenuBox;
 use super::palette::PaletteBox;
 use super::sends;
@@ -14,7 +15,7 @@ use super::world::target_name;
 use crate::effects;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
-use crate::model::{Model, Msg};
+use crate::model::{Mode, Model, Msg};
 
 /// Opens the palette.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
@@ -64,6 +65,9 @@ pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
                 <PaletteBox {lang} palette={palette.clone()} {target} send={send.clone()} />
             }
             { sheet(model, send) }
+            if matches!(model.mode, Mode::Playground | Mode::Lab) {
+                <LabHistory is_lab={model.mode == Mode::Lab} send={send.clone()} />
+            }
         </>
     }
 }
