@@ -171,6 +171,7 @@ branch-no-difference = no difference for users
 history = Branches and bookmarks
 quiet-for = no events for
 replaying = Replaying
+replaying-run = Replaying the run…
 shortcuts = Keyboard shortcuts
 start-afresh = Start over
 run-continued = Your last run was restored

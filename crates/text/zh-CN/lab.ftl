@@ -168,6 +168,7 @@ branch-no-difference = 对用户没有差异
 history = 分支与书签
 quiet-for = 无事件
 replaying = 正在重放
+replaying-run = 正在重放运行记录…
 shortcuts = 键盘快捷键
 start-afresh = 重新开始
 run-continued = 已恢复上次的运行

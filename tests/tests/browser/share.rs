@@ -77,3 +77,25 @@ fn no_name_is_markup() -> Result<()> {
     ensure!(browser.execute(ran, &[])? == json!([0, 0]), "a name has become an element");
     Ok(())
 }
+
+#[test]
+fn a_run_shows_no_cluster_until_it_is_replayed() -> Result<()> {
+    let browser = Browser::open("replaying")?;
+    browser.test_id("open-share")?.click()?;
+    browser.type_all("paste", "?incident=pd-9624&at=600000")?;
+    // The observer sees each state that is drawn, however quick the replay is.
+    let watch = "window.seen = new Set();
+        new MutationObserver(() => {
+            if (!document.querySelector('[data-testid=replaying]')) return;
+            const picture = document.querySelector('.picture-box');
+            seen.add(picture.checkVisibility({ opacityProperty: true }) ? 'cluster' : 'nothing');
+            if (document.querySelector('[data-testid=replaying-run]')) seen.add('label');
+        }).observe(document.body, { childList: true, subtree: true })";
+    browser.execute(watch, &[])?;
+    browser.test_id("open-pasted")?.click()?;
+    browser.wait_until("the moment of the link", || Ok(elapsed(&browser)? == "600000"))?;
+    browser.wait_for_count("[data-testid=replaying-run]", 0)?;
+    let seen = browser.execute("return [...seen]", &[])?;
+    ensure!(seen == json!(["nothing", "label"]), "during the replay: {seen}");
+    Ok(())
+}

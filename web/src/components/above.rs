@@ -52,11 +52,27 @@ pub(crate) fn held_button(held: &str, lang: Lang, send: &Callback<Msg>) -> Html 
     }
 }
 
+/// Stands in for the clusters while they are on their way to the moment that was asked for. The
+/// moments on that way would be taken for the result.
+fn replaying(model: &Model) -> Html {
+    let Some(percent) = model.runs.on_screen().replayed() else { return Html::default() };
+    let label = model.lang.text("replaying-run");
+    html! {
+        if model.shows_run() && !model.is_concealed() {
+            <div class="replaying" role="status" data-testid="replaying-run">
+                <p>{ label }</p>
+                <progress max="100" value={percent.to_string()} aria-label={label}></progress>
+            </div>
+        }
+    }
+}
+
 /// Everything that lies over the page.
 pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, target) = (model.lang, target_name(model));
     html! {
         <>
+            { replaying(model) }
             if model.shows_run() && !has_panel(model) { { why(model, send) } }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
