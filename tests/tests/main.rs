@@ -14,6 +14,7 @@ mod faults;
 mod exercises;
 mod fidelity;
 mod figure;
+mod first_view;
 mod fuzz;
 mod hibernation;
 mod incident;

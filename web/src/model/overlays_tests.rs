@@ -88,11 +88,11 @@ fn what_makes_no_sense_now_does_nothing_and_the_menu_stays() {
 #[test]
 fn a_menu_points_at_the_first_item_that_can_be_chosen() {
     let mut model = model();
-    let region = model.world(0).matrix.rows[0].region;
-    open_more(&mut model, Some(EntityRef::Peer(region, StoreId(5))));
+    let row = model.world(0).matrix.rows[0].clone();
+    open_more(&mut model, row.leader.map(|leader| EntityRef::Peer(row.region, leader)));
     let menu = model.overlays.menu.clone().expect("it is open");
     let is_idle = |item: &Item| matches!(item, Item::Act(action) if action.idle.is_some());
-    assert!(is_idle(&menu.items[0]), "no leader is there to be transferred");
+    assert!(is_idle(&menu.items[0]), "the leader cannot be transferred to itself");
     assert!(!is_idle(&menu.items[menu.active]));
     assert!(menu.items[..menu.active].iter().all(is_idle));
 }

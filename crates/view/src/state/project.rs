@@ -1,6 +1,7 @@
 //! From a cluster to a [`ClusterView`]. A [`Projector`] remembers the last view of its world and
 //! takes over each part that has not changed, so that equal parts are one part.
 
+mod opening;
 mod pd;
 mod resolvers;
 mod rows;
@@ -20,6 +21,7 @@ use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
 use crate::state::findings::{self, Findings};
 use crate::state::gauges::Gauges;
+use crate::state::marks::State;
 use crate::tools::log;
 
 /// Turns one cluster into views, moment by moment.
@@ -79,7 +81,7 @@ fn judged(
     {
         return (matrix, last.findings.clone());
     }
-    let diagnosis = Diagnosis::of(&cluster.snapshot());
+    let diagnosis = Diagnosis::of(&opening::snapshot(cluster));
     let outages = findings::outages(&diagnosis);
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);
@@ -131,11 +133,7 @@ fn headline(cluster: &Cluster, tables: &[TableRow], rows: &[Rc<RegionRow>]) -> H
         failed_resolves: cluster.failed_resolves(),
         orphaned_resolve_loops: cluster.orphaned_resolve_loops().len(),
         dead_peers: rows.iter().map(|row| row.dead).sum(),
-        // The first elections take a moment; until then nobody would miss a leader.
-        leaderless: match cluster.now() {
-            Millis::ZERO => 0,
-            _ => rows.iter().filter(|row| row.leader.is_none()).count(),
-        },
+        leaderless: rows.iter().filter(|row| row.states.has(State::Leaderless)).count(),
         refused: cluster.client_stats().refused(),
         lost: cluster.client_stats().lost(),
     }

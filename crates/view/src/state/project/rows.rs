@@ -9,9 +9,9 @@ use sim::pd::region_tree::RegionInfo;
 use sim::raft_client::Connection;
 use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
-use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
+use sim::{Cluster, DeadReason, RegionId, StoreId, TableId};
 
-use super::{EventCounts, kept, kept_one};
+use super::{EventCounts, kept, kept_one, opening};
 use crate::state::cluster_view::{
     AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
     Shape, Standing, TableRow,
@@ -217,12 +217,7 @@ fn shared(cluster: &Cluster, tables: &[TableRow], lanes: &Rc<[Lane]>) -> Shared 
     // `extend` inserts one by one; `collect` would sort first, and bring a sort into the page.
     let tables = tables.iter().enumerate();
     names.extend(tables.map(|(index, table)| (table.id, (index, table.name.clone()))));
-    Shared {
-        lanes: lanes.clone(),
-        names,
-        // The first elections take a moment; until then nobody would miss a leader.
-        is_settled: cluster.now() != Millis::ZERO,
-    }
+    Shared { lanes: lanes.clone(), names, is_settled: opening::is_settled(cluster) }
 }
 
 /// What the running peers of one region say of it, or PD where none runs.
@@ -254,6 +249,7 @@ fn survey(cluster: &Cluster) -> SortedMap<RegionId, Known<'_>> {
         }
     }
     for known in survey.values_mut() {
+        known.leader = known.leader.or_else(|| opening::first_leader(cluster, known.newest));
         // The leader's word counts, whatever a peer that does not lead has applied before it.
         if let Some(leader) = known.leader {
             known.newest = leader.region();
@@ -362,7 +358,7 @@ impl Frame<'_> {
     fn cell(&self, at: usize, known: &Known<'_>, pd: Option<&RegionInfo>) -> Cell {
         let (store, newest) = (self.stores[at], known.newest);
         let member = newest.peer_on(store.id());
-        let pd = pd.and_then(|info| pd_belief(info, store.id()));
+        let pd = pd.and_then(|info| pd_belief(info, store.id(), self.is_settled));
         let disk = disk(store, newest.id);
         let leads = known.leader.filter(|peer| peer.store() == store.id());
         let shape = match (member, disk) {
@@ -383,13 +379,13 @@ impl Frame<'_> {
     }
 }
 
-fn pd_belief(info: &RegionInfo, store: StoreId) -> Option<PdBelief> {
+fn pd_belief(info: &RegionInfo, store: StoreId, is_settled: bool) -> Option<PdBelief> {
     let peer = info.region.peer_on(store)?;
     Some(PdBelief {
         id: peer.id,
         role: peer.role,
         down: info.down_peers.iter().any(|(down, _)| down.id == peer.id),
-        pending: info.pending_peers.iter().any(|pending| pending.id == peer.id),
+        pending: is_settled && info.pending_peers.iter().any(|pending| pending.id == peer.id),
     })
 }
 
