@@ -48,3 +48,15 @@ fn only_a_region_without_a_majority_opens_as_an_outage() -> Result<()> {
     assert_eq!((leaders(&run), view(&run).findings.health), (Vec::new(), Health::Unavailable));
     Ok(())
 }
+
+#[test]
+fn a_store_moves_to_the_zone_of_its_new_label() -> Result<()> {
+    let text = "scenario x\nstore 1,2 tikv zone a\nstore 3 tikv zone b\ntable shop.orders\n";
+    let mut run = begun(Scenario::parse("x.scn", text)?)?;
+    let mut projector = Projector::default();
+    assert_eq!(projector.project(&run.worlds()[0].cluster).matrix.zones(), [("a", 2), ("b", 1)]);
+    run.issue(parse("pd-ctl store label 2 zone=c")?, Target::All);
+    let view = projector.project(&run.worlds()[0].cluster);
+    assert_eq!(view.matrix.zones(), [("a", 1), ("c", 1), ("b", 1)]);
+    Ok(())
+}

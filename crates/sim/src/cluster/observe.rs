@@ -6,6 +6,7 @@ use super::Cluster;
 use crate::base::ids::{PeerId, RegionId};
 use crate::base::region::{Key, Peer, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::store::StoreMeta;
 use crate::diagnosis::{
     InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts, Scheduling,
     Snapshot, Space, StoreFacts, TableFacts,
@@ -64,6 +65,12 @@ impl Cluster {
         }
     }
 
+    /// A store as PD has it on record, with the labels that were set with pd-ctl. Without a record,
+    /// it is as the store was configured.
+    pub fn store_meta<'a>(&'a self, store: &'a Store) -> &'a StoreMeta {
+        self.pd.stores().get(&store.id()).map_or(store.meta(), |record| &record.meta)
+    }
+
     /// The room on a store's disk.
     pub fn space(&self, store: &Store) -> Space {
         let disk = self.ctx.disks.space(store.id(), store.used_mib());
@@ -81,8 +88,7 @@ impl Cluster {
             false => Process::Stopped,
         };
         StoreFacts {
-            // PD has the labels that were set with pd-ctl.
-            meta: record.map_or(store.meta(), |record| &record.meta),
+            meta: self.store_meta(store),
             is_compute: false,
             record: record.map_or(Record::Missing, |record| Record::Status(record.status(now))),
             is_heard: Some(record.is_some_and(|record| !record.is_disconnected(now))),

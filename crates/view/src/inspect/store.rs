@@ -48,7 +48,8 @@ fn process(cluster: &Cluster, store: &Store, lang: Lang) -> Block {
         block.fact(lang.text("inspect-faults"), toned(faults.join("; "), Tone::Bad));
     }
     block.fact(lang.text("inspect-address"), plain(&store.meta().address));
-    let labels = store.meta().labels.iter().map(|(key, value)| format!("{key}={value}"));
+    let labels =
+        cluster.store_meta(store).labels.iter().map(|(key, value)| format!("{key}={value}"));
     block.fact(lang.text("inspect-labels"), plain(list(labels)));
     block
 }

@@ -102,7 +102,7 @@ pub struct Lane {
     pub store: StoreId,
     /// What it is.
     pub engine: Engine,
-    /// Its label `zone`; empty without one.
+    /// Its label `zone`, as PD has it; empty without one.
     pub zone: String,
     /// Its address.
     pub address: String,

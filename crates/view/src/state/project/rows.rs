@@ -69,7 +69,7 @@ fn lane(cluster: &Cluster, store: &Store, faults: &[Fault]) -> Lane {
             .any(|fault| matches!(fault, Fault::FilledDisk(id, ..) if *id == store.id())),
         store: store.id(),
         engine: store.meta().engine,
-        zone: store.meta().labels.get("zone").cloned().unwrap_or_default(),
+        zone: cluster.store_meta(store).label("zone").to_owned(),
         address: store.meta().address.clone(),
         process: if store.is_running() { Process::Running } else { Process::Stopped },
         has_lost_disk: store.has_lost_disk(),
