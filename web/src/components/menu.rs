@@ -114,7 +114,9 @@ fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callba
     let title = match &menu.items[group.start] {
         Item::Act(action) => Some(action.group.title(lang)),
         Item::Turn(..) => Some(lang.text("menu-also")),
-        Item::Fitting(_) | Item::Open(..) | Item::More(_) => None,
+        Item::Fitting(_) | Item::InZone(_) | Item::Edit(..) | Item::Open(..) | Item::More(_) => {
+            None
+        }
     };
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
@@ -129,7 +131,12 @@ fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let is_active = menu.active == at;
     let (idle, severe) = match item {
         Item::Act(Action { idle, care, .. }) => (idle.is_some(), *care == Care::Dangerous),
-        Item::Fitting(_) | Item::Open(..) | Item::More(_) | Item::Turn(..) => (false, false),
+        Item::Fitting(_)
+        | Item::InZone(_)
+        | Item::Edit(..)
+        | Item::Open(..)
+        | Item::More(_)
+        | Item::Turn(..) => (false, false),
     };
     let class = classes!(
         "menu-item",
@@ -145,10 +152,11 @@ fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
             onclick={sends(send, MenuMsg::Choose(Some(at)).into())}>
             <span class="menu-label">{ item.label().to_owned() }</span>
             { match item {
+                _ if item.needs_zone().is_some() => html! { <b aria-hidden="true">{ "›" }</b> },
                 Item::Act(Action { idle: Some(why), .. }) => html! { <em>{ why }</em> },
                 Item::Act(action) => html! { <code>{ action.request.to_string() }</code> },
-                Item::Fitting(choice) => lines(&choice.requests),
-                Item::Open(..) => Html::default(),
+                Item::Fitting(choice) | Item::InZone(choice) => lines(&choice.requests),
+                Item::Open(..) | Item::Edit(..) => Html::default(),
                 Item::More(_) | Item::Turn(..) => html! { <b aria-hidden="true">{ "›" }</b> },
             } }
         </div>

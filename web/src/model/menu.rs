@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use scenario::Target;
+use scenario::{Request, Target};
 use sim::{RegionId, StoreId};
 use view::control::actions::{Action, name_of};
+use view::control::zones;
 use view::guide::{Choice, Kind, fitting, fitting_group, stores_name};
 use view::{EntityRef, Lang};
 
@@ -94,6 +95,10 @@ pub(crate) struct Menu {
 pub(crate) enum Item {
     /// One of the few fitting actions.
     Fitting(Choice),
+    /// The chosen action in one zone.
+    InZone(Choice),
+    /// Opens the chosen action in the palette, to be changed.
+    Edit(Action, &'static str),
     /// Opens a Region in the picture.
     Open(RegionId, &'static str),
     /// Shows all actions.
@@ -109,8 +114,8 @@ impl Item {
     pub(crate) fn label(&self) -> &str {
         match self {
             Item::Act(action) => &action.label,
-            Item::Fitting(choice) => &choice.label,
-            Item::Open(_, label) | Item::More(label) => label,
+            Item::Fitting(choice) | Item::InZone(choice) => &choice.label,
+            Item::Open(_, label) | Item::More(label) | Item::Edit(_, label) => label,
             Item::Turn(_, name) => name,
         }
     }
@@ -119,8 +124,29 @@ impl Item {
     fn is_possible(&self) -> bool {
         match self {
             Item::Act(action) => action.idle.is_none(),
-            Item::Fitting(_) | Item::Open(..) | Item::More(_) | Item::Turn(..) => true,
+            Item::Fitting(_)
+            | Item::InZone(_)
+            | Item::Edit(..)
+            | Item::Open(..)
+            | Item::More(_)
+            | Item::Turn(..) => true,
         }
+    }
+
+    /// Its command, if a zone has to be chosen for it first.
+    pub(crate) fn needs_zone(&self) -> Option<&Request> {
+        let request = match self {
+            Item::Fitting(choice) if choice.requests.len() == 1 => &choice.requests[0],
+            Item::Act(action) if action.idle.is_none() => &action.request,
+            Item::Fitting(_)
+            | Item::Act(_)
+            | Item::InZone(_)
+            | Item::Edit(..)
+            | Item::Open(..)
+            | Item::More(_)
+            | Item::Turn(..) => return None,
+        };
+        zones::names_zone(request).then_some(request)
     }
 }
 
@@ -249,6 +275,28 @@ impl Model {
         others
     }
 
+    /// Runs the only choice of a button, or first asks for its zone.
+    pub(super) fn run_choice(&mut self, choice: Choice, place: Place) -> Update {
+        if self.ask_for_zone(&Item::Fitting(choice.clone()), &place) {
+            return Update::redraw();
+        }
+        self.run_requests(choice.requests, None, place)
+    }
+
+    /// Shows the menu of zones, if the item needs one. Returns whether it does.
+    fn ask_for_zone(&mut self, item: &Item, place: &Place) -> bool {
+        let (view, lang) = (self.world(place.world), self.lang);
+        let choices = item.needs_zone().and_then(|request| zones::choices(view, request, lang));
+        let Some(choices) = choices else { return false };
+        let mut items = Vec::from_iter(choices.into_iter().map(Item::InZone));
+        if let (Item::Act(action), Mode::Lab) = (item, self.mode) {
+            items.push(Item::Edit(action.clone(), lang.text("zone-edit")));
+        }
+        let name = item.label().trim_end_matches('…').to_owned();
+        self.show_menu(None, name, items, place.clone());
+        true
+    }
+
     fn choose_item(&mut self, item: Option<usize>) -> Update {
         // Another run with fewer clusters may have been opened since.
         let is_current = |menu: &&Menu| menu.place.world < self.frame.worlds.len();
@@ -259,8 +307,15 @@ impl Model {
         let Some(item) = menu.items.get(item.unwrap_or(menu.active)).cloned() else {
             return Update::nothing();
         };
+        if self.ask_for_zone(&item, &place) {
+            return Update::redraw();
+        }
         match item {
-            Item::Fitting(choice) => {
+            Item::Edit(action, _) => {
+                self.close_menu();
+                return self.act(action);
+            }
+            Item::Fitting(choice) | Item::InZone(choice) => {
                 self.close_menu();
                 return self.run_requests(choice.requests, choice.only.map(|_| place.world), place);
             }

@@ -360,3 +360,4 @@ mod stored;
 mod suspended;
 mod tab;
 mod time;
+mod zones;

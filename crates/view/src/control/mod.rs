@@ -2,3 +2,4 @@
 
 pub mod actions;
 pub mod build;
+pub mod zones;

@@ -87,7 +87,7 @@ impl Model {
         match button.choices(self.world(world), self.opened_region(), self.allowed, self.lang) {
             Err(reason) => self.show_note(button.label.to_owned(), Note::plain(reason), place),
             Ok(choices) if button.has_menu => self.show_choices(button.label, choices, place),
-            Ok(mut choices) => self.run_requests(choices.remove(0).requests, None, place),
+            Ok(mut choices) => self.run_choice(choices.remove(0), place),
         }
     }
 
