@@ -62,7 +62,8 @@ export function report(reason) {
  */
 function reportIfFatal(error) {
   const passedThrough = error instanceof Error && error.stack?.includes("wasm-function");
-  if (error instanceof WebAssembly.RuntimeError || passedThrough) report(String(error));
+  const isTrap = typeof WebAssembly !== "undefined" && error instanceof WebAssembly.RuntimeError;
+  if (isTrap || passedThrough) report(String(error));
 }
 
 addEventListener("error", (event) => reportIfFatal(event.error));

@@ -1,5 +1,5 @@
-// Reports a failed or cut download of the lab's files. This is a classic script without imports,
-// so that it runs even if the modules do not.
+// Reports a browser without WebAssembly, and a failed or cut download of the lab's files. This is a
+// classic script without imports, so that it runs even if the modules do not.
 (() => {
   const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
 
@@ -9,11 +9,18 @@
   /** @param {string} reason */
   async function show(reason) {
     await parsed;
-    const dialog = /** @type {HTMLDialogElement} */ (element("load-failure"));
+    // Without WebAssembly, no download would help.
+    const hasWasm = typeof WebAssembly !== "undefined";
+    const dialog = /** @type {HTMLDialogElement} */ (element(hasWasm ? "load-failure" : "no-wasm"));
     if (dialog.open) return;
     element("load-reason").textContent = reason;
     element("load-again").onclick = () => location.reload();
+    element("no-wasm-close").onclick = () => dialog.close();
     dialog.showModal();
+    // The static picture must not go on saying that the simulation starts.
+    for (const status of document.querySelectorAll(".poster-status")) status.textContent = "";
+    // A story keeps its frame hidden until it hears from it.
+    if (window.name === "stage") parent.postMessage("failed", "*");
   }
 
   /** @param {Event} event */

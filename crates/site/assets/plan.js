@@ -23,8 +23,11 @@ const startWorker = () => {
   };
   worker.onerror = (event) => (event.message ? answer.error(event.message) : answer.notLoaded());
 };
-startWorker();
+const hasWasm = typeof WebAssembly !== "undefined";
+if (hasWasm) startWorker();
+else status.textContent = page.dataset.noWasm;
 const send = (task, more = {}) => {
+  if (!hasWasm) return answer.error(page.dataset.noWasm);
   if (!worker) startWorker();
   sent += 1;
   if (task === "html") planned = sent;

@@ -113,6 +113,8 @@ addEventListener("DOMContentLoaded", () => {
       clearTimeout(live.timer);
       status.textContent = bar.dataset.ready ?? "";
       reveal();
+    } else if (data === "failed") {
+      reveal();
     } else if (data === "back") {
       stop();
     }

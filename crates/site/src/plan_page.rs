@@ -26,6 +26,7 @@ pub(crate) fn start(place: Place<'_>) -> Html {
         <>
             <main class="plan" data-root={root} data-working={lang.text("plan-page-working")}
                 data-not-loaded={lang.text("site-planner-not-loaded")}
+                data-no-wasm={lang.text("site-planner-no-wasm")}
                 data-not-copied={lang.text("site-not-copied")}
                 data-copied={lang.text("plan-page-copied")}
                 data-live={lang.text("plan-page-no-live")}>

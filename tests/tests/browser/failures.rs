@@ -1,7 +1,9 @@
 //! The lab explains failed downloads and endless filters, and works afterwards.
 
 use anyhow::{Result, ensure};
+use serde_json::json;
 use tests::browser::Browser;
+use tests::engine::Engine;
 use tests::page::{ENTER, enter, wait_for_text};
 use tests::site::{Failure, Site};
 
@@ -52,6 +54,32 @@ fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
         wait_for_text(&browser, ANSWER, answer)?;
         enter(&browser, COUNT)?;
         wait_for_text(&browser, ANSWER, "8888")?;
+    }
+    Ok(())
+}
+
+#[test]
+fn each_page_that_needs_webassembly_says_that_it_is_missing() -> Result<()> {
+    let browser = Browser::blank("no wasm")?;
+    if browser.engine() != Engine::Chromium {
+        eprintln!("left out: only Chromium runs a test's script before the page's");
+        return Ok(());
+    }
+    let source = json!({ "source": "delete window.WebAssembly" });
+    browser.devtools("Page.addScriptToEvaluateOnNewDocument", &source)?;
+    for (page, words) in [
+        ("../", "has no WebAssembly"),
+        ("../lab/", "has no WebAssembly"),
+        ("../lab/?embed=1", "has no WebAssembly"),
+        ("../zh/course/", "无法使用 WebAssembly"),
+    ] {
+        browser.visit(page)?;
+        let text = browser.find("#no-wasm[open]")?.text()?;
+        ensure!(text.contains(words) && browser.count("dialog[open]")? == 1, "{page}: {text}");
+    }
+    for (page, words) in [("../plan.html", "has no"), ("../zh/plan.html", "无法使用")] {
+        browser.visit(page)?;
+        wait_for_text(&browser, ".plan > [role=status]", &format!("{words} WebAssembly"))?;
     }
     Ok(())
 }
