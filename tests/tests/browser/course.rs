@@ -179,3 +179,25 @@ fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()
     axe.look(&browser, "class")?;
     ensure_no_errors(&browser)
 }
+
+/// Errors unless each element is on top at its center, without any scrolling.
+fn ensure_in_sight(browser: &Browser, selectors: &[&str]) -> Result<()> {
+    let script = "const it = document.querySelector(arguments[0]);
+        const { x, y, width, height } = it.getBoundingClientRect();
+        return it.contains(document.elementFromPoint(x + width / 2, y + height / 2))";
+    for selector in selectors {
+        browser.find(selector)?;
+        ensure!(browser.execute(script, &[json!(selector)])? == true, "{selector} is out of sight");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
+    let browser = Browser::blank("drill in sight")?;
+    browser.resize(1366, 768)?;
+    browser.visit("../course/?drill=101")?;
+    ensure_in_sight(&browser, &[&id("exercise-hint"), &id("finish-drill"), ".what-next"])?;
+    browser.click_at(&id("finish-drill"))?;
+    ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
+}

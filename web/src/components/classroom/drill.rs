@@ -59,14 +59,19 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
     };
     let finish = if attempt.is_solved() { "oncall-finish" } else { "oncall-give-up" };
     let is_ready = attempt.is_solved() && on_call.named.is_some();
+    let next = match (attempt.is_solved(), on_call.named.is_some()) {
+        (false, false) => "oncall-next-both",
+        (false, true) => "oncall-next-repair",
+        (true, false) => "oncall-next-name",
+        (true, true) => "oncall-next-debrief",
+    };
     html! {
         <>
-            <p class={classes!("alarm", class)} role="status" data-testid="alarm">
-                { lang.text(key) }
-            </p>
             <div class="turn">
                 <ul>{ harms(model, &attempt) }</ul>
-                <p class="mute">{ with_code(lang.text("oncall-how")) }</p>
+                if !attempt.is_solved() {
+                    <p class="mute">{ with_code(lang.text("oncall-how")) }</p>
+                }
                 { hints(model, &attempt) }
             </div>
             <fieldset class="causes-named">
@@ -80,12 +85,18 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
                     </label>
                 }) }
             </fieldset>
-            <div class="button-row">
-                { hint_button(model, &attempt, send) }
-                <button type="button" class={classes!(is_ready.then_some("primary"))}
-                    data-testid="finish-drill" onclick={sends(send, DrillMsg::Finish.into())}>
-                    { lang.text(finish) }
-                </button>
+            <div class="in-sight">
+                <div role="status">
+                    <p class={classes!("alarm", class)} data-testid="alarm">{ lang.text(key) }</p>
+                    <p class="what-next">{ lang.text(next) }</p>
+                </div>
+                <div class="button-row">
+                    { hint_button(model, &attempt, send) }
+                    <button type="button" class={classes!(is_ready.then_some("primary"))}
+                        data-testid="finish-drill" onclick={sends(send, DrillMsg::Finish.into())}>
+                        { lang.text(finish) }
+                    </button>
+                </div>
             </div>
         </>
     }
@@ -134,9 +145,11 @@ fn debrief(model: &Model, debrief: &Debrief, send: &Callback<Msg>) -> Html {
             <pre>{ debrief.solution.join("\n") }</pre>
             { hand_in(model, send) }
             if has_site(model) {
-                <a class="go-on" href={format!("?drill={next}")}>
-                    { lang.text("oncall-next") }
-                </a>
+                <div class="in-sight">
+                    <a class="go-on" href={format!("?drill={next}")}>
+                        { lang.text("oncall-next") }
+                    </a>
+                </div>
             }
         </>
     }
