@@ -201,3 +201,18 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     browser.click_at(&id("finish-drill"))?;
     ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
 }
+
+#[test]
+fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
+    let browser = Browser::blank("lesson console")?;
+    browser.resize(1366, 768)?;
+    browser.visit("../course/?lesson=address-cache")?;
+    browser.test_id("to-task")?.click()?;
+    browser.test_id("exercise-outcome")?;
+    enter(&browser, "metrics store 1")?;
+    wait_for_text(&browser, &id("last-answer"), "tikv_server_resolve_store_total")?;
+    let hides = "return [...document.querySelectorAll('.answers, .answers pre')]
+        .some(it => it.scrollWidth > it.clientWidth)";
+    ensure!(browser.execute(hides, &[])? == false, "the ends of lines are hidden");
+    Ok(())
+}

@@ -15,6 +15,9 @@ use crate::model::console::{Entry, EntryKind};
 use crate::model::console_offers::Offers;
 use crate::model::{Console, ConsoleMsg, Msg};
 
+/// An answer with more lines is drawn as one text, because it is drawn again with each key.
+const MOST_BLOCKS: usize = 100;
+
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
@@ -239,13 +242,18 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What a tool said: a sentence is broken where it is too long; what has lines of its own, a table
-/// or JSON, keeps them and can be scrolled, also by keyboard.
+/// What a tool said. Long lines wrap, since their values are at their ends. Each line is a block
+/// with a hanging indent, so that the rows of a table can still be told apart.
 fn answered(text: &str) -> Html {
-    match text.trim_end().contains('\n') {
-        true => html! { <pre class="laid-out" tabindex="0">{ text }</pre> },
-        false => html! { <pre>{ text }</pre> },
+    let lines = text.split_inclusive('\n');
+    if !(2..=MOST_BLOCKS).contains(&lines.clone().count()) {
+        return html! { <pre>{ text }</pre> };
     }
+    let block = |line: &str| {
+        let is_border = line.starts_with("+-") && line.trim_end().ends_with("-+");
+        html! { <span class={classes!(is_border.then_some("border"))}>{ line }</span> }
+    };
+    html! { <pre class="laid-out">{ for lines.map(block) }</pre> }
 }
 
 /// The line, with the word that is wrong marked.
