@@ -216,3 +216,20 @@ fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
     ensure!(browser.execute(hides, &[])? == false, "the ends of lines are hidden");
     Ok(())
 }
+
+#[test]
+fn a_lesson_on_a_phone_leads_to_its_console_and_skips_time() -> Result<()> {
+    let browser = Browser::blank("lesson on a phone")?;
+    browser.resize(390, 844)?;
+    browser.visit("../course/?lesson=full-disk")?;
+    browser.test_id("to-task")?.click()?;
+    browser.test_id("exercise-outcome")?;
+    ensure_in_sight(&browser, &[&id("to-console"), &id("lesson-skip-time")])?;
+    let now = || Ok::<u64, anyhow::Error>(tests::page::elapsed(&browser)?.parse()?);
+    let before = now()?;
+    browser.tap(&id("lesson-skip-time"))?;
+    browser.wait_until("a minute later", || Ok(now()? >= before + 60_000))?;
+    browser.tap(&id("to-console"))?;
+    browser.find("#console-input:focus")?;
+    ensure_in_sight(&browser, &["#console-input"])
+}

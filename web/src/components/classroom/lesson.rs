@@ -12,6 +12,7 @@ use crate::components::{sends, with_code};
 use crate::model::classroom::lesson::{
     LessonMsg, STAGE, Sitting, Stage, is_set_up, lesson_steps, result_of,
 };
+use crate::model::guide::GuideMsg;
 use crate::model::{Mode, Model, Msg};
 
 /// The panel.
@@ -27,6 +28,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
     let task = scenario.exercise.as_ref().filter(|_| stage != Stage::Task);
     html! {
         <aside class="lesson" aria-labelledby="course-title" data-testid="lesson">
+            { covered_controls(model, stage, send) }
             <p class="kicker">{ place(model, sitting) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(scenario.title.get(lang)) }</h1>
             { problem(model) }
@@ -68,6 +70,28 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
                 { all_lessons(model) }
             </footer>
         </aside>
+    }
+}
+
+/// On a small screen the panel covers the console and the clock, so it has buttons for both.
+fn covered_controls(model: &Model, stage: Stage, send: &Callback<Msg>) -> Html {
+    html! {
+        if model.mode != Mode::Embed && (model.has_console() || stage == Stage::Task) {
+            <div class="covered-controls">
+                if model.has_console() {
+                    <button type="button" data-testid="to-console"
+                        onclick={sends(send, LessonMsg::ToConsole.into())}>
+                        { model.lang.text("console") }
+                    </button>
+                }
+                if stage == Stage::Task {
+                    <button type="button" data-testid="lesson-skip-time"
+                        onclick={sends(send, Msg::Guide(GuideMsg::Skip))}>
+                        { model.lang.text("lesson-skip-time") }
+                    </button>
+                }
+            </div>
+        }
     }
 }
 

@@ -28,6 +28,8 @@ pub(crate) enum LessonMsg {
     Continue,
     /// Go to the task without the remaining steps.
     ToTask,
+    /// Bring the console into view, where the lesson's panel covers it.
+    ToConsole,
     Restart,
 }
 
@@ -264,6 +266,7 @@ impl Model {
             }
             (LessonMsg::Continue, Stage::After(step)) => sitting.read = Read::Before(step + 1),
             (LessonMsg::ToTask, _) => sitting.read = Read::All,
+            (LessonMsg::ToConsole, _) => effects.push(Effect::Focus("console-input".into())),
             (LessonMsg::Restart, _) => {
                 let is_built_in = sitting.is_built_in;
                 *sitting = Sitting { is_built_in, is_touched: true, ..Sitting::default() };
