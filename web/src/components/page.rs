@@ -49,7 +49,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> H
             if !is_embedded {
                 { share_dialog(model, send) }
                 { settings(model, send) }
-                <Deferred may_wait={false} after=4><Glossary {lang} /></Deferred>
+                <Deferred may_wait={false} after=4>
+                    <Glossary {lang} is_lab={model.mode == Mode::Lab} />
+                </Deferred>
             }
             <p class="unseen" role="status" data-testid="outcome">
                 { for shows_cluster.then(|| announcement(model)) }

@@ -14,7 +14,7 @@ use crate::effects;
 use crate::model::branches::BranchRow;
 use crate::model::runs::SavedRun;
 use crate::model::session::Bookmark;
-use crate::model::{BookmarkMsg, BranchMsg, Model, Msg, Preference, SavingMsg, Seek, Sheet};
+use crate::model::{BookmarkMsg, BranchMsg, Mode, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
 /// The sheet over the page, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
@@ -81,7 +81,7 @@ fn keys(model: &Model, send: &Callback<Msg>) -> Html {
                 { lang.text("shortcuts-one-character") }
             </button>
             <h3>{ lang.text("glossary") }</h3>
-            <div class="glossary">{ term::entries(lang) }</div>
+            <div class="glossary">{ term::entries(lang, model.mode == Mode::Lab) }</div>
         </>
     }
 }

@@ -10,6 +10,7 @@ pub(crate) const SHEET: &str = "glossary";
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lang: Lang,
+    pub(crate) is_lab: bool,
 }
 
 /// All terms.
@@ -34,17 +35,17 @@ impl Component for Glossary {
                         { lang.text("close") }
                     </button>
                 </div>
-                { entries(lang) }
+                { entries(lang, ctx.props().is_lab) }
             </section>
         }
     }
 }
 
 /// Each term with its meaning.
-pub(crate) fn entries(lang: Lang) -> Html {
+pub(crate) fn entries(lang: Lang, is_lab: bool) -> Html {
     html! {
         <dl tabindex="0">
-            { for glossary::alphabetical().into_iter().map(|entry| html! {
+            { for glossary::alphabetical(is_lab).into_iter().map(|entry| html! {
                 <div key={entry.id}>
                     <dt>{ entry.term }</dt>
                     <dd>{ entry.meaning(lang) }</dd>

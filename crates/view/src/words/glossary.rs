@@ -24,9 +24,13 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     GLOSSARY.iter().find(|entry| entry.id == id)
 }
 
-/// All entries in the order in which a glossary lists them.
-pub fn alphabetical() -> Vec<&'static Entry> {
-    let mut entries: Vec<&Entry> = GLOSSARY.iter().collect();
+/// The IDs of the terms that are RegionScope's own, and appear only in the lab.
+const OF_THE_LAB: [&str; 4] = ["invariant", "fingerprint", "knob", "divergence"];
+
+/// The entries of a page's glossary, in its order.
+pub fn alphabetical(is_lab: bool) -> Vec<&'static Entry> {
+    let is_listed = |entry: &&Entry| is_lab || !OF_THE_LAB.contains(&entry.id);
+    let mut entries: Vec<&Entry> = GLOSSARY.iter().filter(is_listed).collect();
     entries.sort_by_key(|entry| entry.term.to_lowercase());
     entries
 }
@@ -36,8 +40,10 @@ const fn entry(id: &'static str, term: &'static str, key: &'static str) -> Entry
 }
 
 /// All entries, the basic ones first.
-pub const GLOSSARY: [Entry; 46] = [
+pub const GLOSSARY: [Entry; 51] = [
     entry("tikv", "TiKV", "term-tikv"),
+    entry("tidb", "TiDB", "term-tidb"),
+    entry("tiup", "TiUP", "term-tiup"),
     entry("raft", "Raft", "term-raft"),
     entry("store", "store", "term-store"),
     entry("region", "Region", "term-region"),
@@ -63,9 +69,12 @@ pub const GLOSSARY: [Entry; 46] = [
     entry("pd", "PD", "term-pd"),
     entry("heartbeat", "heartbeat", "term-heartbeat"),
     entry("operator", "operator", "term-operator"),
+    entry("scheduler", "scheduler", "term-scheduler"),
     entry("placement-rule", "placement rule", "term-placement-rule"),
     entry("blocked-repair", "blocked repair", "term-blocked-repair"),
     entry("up", "Up", "term-up"),
+    entry("disconnected", "Disconnected", "term-disconnected"),
+    entry("store-down", "Down", "term-store-down"),
     entry("offline", "Offline", "term-offline"),
     entry("tombstone", "Tombstone", "term-tombstone"),
     entry("erased", "erased store", "term-erased"),
@@ -108,6 +117,17 @@ mod tests {
         let parts = parts.into_iter().chain(["create empty", "exit force leaders", "finish"]);
         let places: Vec<Option<usize>> = parts.map(|part| printed.find(part)).collect();
         assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{printed}: {places:?}");
+    }
+
+    #[test]
+    fn only_the_lab_lists_the_terms_of_the_simulator() {
+        let has = |is_lab, term| alphabetical(is_lab).iter().any(|entry| entry.term == term);
+        for term in ["TiDB", "TiUP", "Down", "Disconnected", "scheduler"] {
+            assert!(has(false, term) && has(true, term), "{term}");
+        }
+        for term in ["fingerprint", "invariant", "divergence", "behavior"] {
+            assert!(!has(false, term) && has(true, term), "{term}");
+        }
     }
 
     #[test]
