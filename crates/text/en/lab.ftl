@@ -207,6 +207,7 @@ key-step = Next step of the incident
 key-bookmark = Add or remove a bookmark
 key-undo = Undo the last command. With Shift: redo
 key-walk = Enter the picture. There, the arrow keys move and Enter selects
+key-hint-picture = Arrow keys move through the picture. Enter selects.
 key-find = Find Regions
 key-let-go = Clear the selection or close the panel
 key-history = Branches and bookmarks

@@ -204,6 +204,7 @@ key-step = 案例的下一步
 key-bookmark = 添加或移除书签
 key-undo = 撤销上一条命令。按住 Shift：重做
 key-walk = 进入图示，然后用方向键移动，按 Enter 选择
+key-hint-picture = 用方向键在图中移动，按 Enter 选择。
 key-find = 查找 Region
 key-let-go = 取消选择或关闭面板
 key-history = 分支与书签

@@ -47,3 +47,13 @@ fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
         Ok(output.text()?.contains("\"state_name\": \"Up\""))
     })
 }
+
+#[test]
+fn the_picture_names_its_keys_while_the_keyboard_is_in_it() -> Result<()> {
+    let browser = Browser::open("key hint")?;
+    let is_shown =
+        || browser.execute("return document.querySelector('.key-hint').offsetWidth > 0", &[]);
+    ensure!(is_shown()? == false, "the hint is shown to everybody");
+    browser.press(tests::keys::DOWN)?;
+    browser.wait_until("the hint", || Ok(is_shown()? == true))
+}

@@ -15,7 +15,7 @@ use super::world::target_name;
 use crate::effects;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
-use crate::model::{Mode, Model, Msg};
+use crate::model::{Mode, Model, Msg, ViewForm};
 
 /// Opens the palette.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
@@ -73,6 +73,9 @@ pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             { replaying(model) }
+            if model.view_form() == ViewForm::Picture {
+                <p class="key-hint" role="note">{ lang.text("key-hint-picture") }</p>
+            }
             if model.shows_run() && !has_panel(model) { { why(model, send) } }
             if let Some(menu) = &model.overlays.menu {
                 <MenuBox {lang} menu={menu.clone()} target={target.clone()} send={send.clone()} />
