@@ -8,7 +8,7 @@ use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
 use view::tools::answer;
-use view::why::refused::right;
+use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 
 use crate::checks::{Checks, Verdict};
@@ -64,7 +64,8 @@ impl Exchange {
     fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
         let lang = Lang::En;
         let refused = |refusal| {
-            (answer::refused(cluster, &refusal, lang), Some(right(&refusal).text(true, lang)), true)
+            let hint = full_width(&issued.request.to_string()).unwrap_or(right(&refusal));
+            (answer::refused(cluster, &refusal, lang), Some(hint.text(true, lang)), true)
         };
         let (answer, hint, failed) = match (&issued.outcomes[0], &issued.request) {
             (Some(Outcome::Refused(refusal)), _) => refused(refusal.clone()),

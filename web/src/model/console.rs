@@ -8,7 +8,7 @@ use text::text;
 use view::Lang;
 use view::tools::answer;
 use view::why::Question;
-use view::why::refused::{Instead, question, right};
+use view::why::refused::{Instead, full_width, question, right};
 
 use super::console_offers::Offers;
 use super::inspect::Asked;
@@ -121,7 +121,7 @@ impl Entry {
             kind: EntryKind::Refused,
             wrong_at: None,
             asked: question.map(|question| Asked { world, question }),
-            right: Some(right(refusal)),
+            right: full_width(line).or(Some(right(refusal))),
         }
     }
 

@@ -127,7 +127,8 @@ impl Model {
                     kind: EntryKind::Refused,
                     wrong_at: Some(error.column),
                     asked: None,
-                    right: error.problem.right().map(refused::command),
+                    right: refused::full_width(line)
+                        .or(error.problem.right().map(refused::command)),
                 });
                 None
             }

@@ -141,3 +141,13 @@ fn a_refused_click_names_no_command_to_type() {
         "PD answers only while it has a leader. To see the faults in effect, run `faults`."
     );
 }
+
+#[test]
+fn a_full_width_colon_or_comma_is_pointed_out() {
+    let mut model = page();
+    for line in ["tiup cluster stop regionscope -N tikv-1\u{ff1a}20160", "stop store 5\u{ff0c}6"] {
+        type_line(&mut model, line);
+        let right = model.console.entries.last().and_then(|entry| entry.right);
+        assert_eq!(right.and_then(|right| right.fact), Some("instead-half-width"), "{line}");
+    }
+}
