@@ -810,7 +810,7 @@ term-lost-write = 已向客户端确认、但在 unsafe recovery 之后不复存
 
 ## Forms
 
-build-store = 添加 store
+build-store = 扩容 store
 build-table = 创建表
 build-split = 分裂 Region
 build-replicas = 设置 TiFlash 副本
@@ -827,7 +827,7 @@ field-name = 表名
 field-region = Region
 field-policy = 策略
 field-table = 表
-field-replica-count = 副本数
+field-replica-count = TiFlash 副本数
 field-rows = 行数
 field-region-count = Region 数
 

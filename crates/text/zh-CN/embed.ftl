@@ -2,7 +2,7 @@
 
 ## Header
 
-header-playground = 演练场
+header-playground = 沙盒
 header-incidents = 故障案例
 header-lab = 实验室
 header-menu = 菜单
