@@ -11,7 +11,7 @@
   const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
   if (src.startsWith("http")) dataset.root = new URL("..", src).pathname;
   if (query.get("embed") === "1") dataset.mode = "embed";
-  for (const name of ["actions", "touch", "open", "side"]) {
+  for (const name of ["actions", "touch", "open", "side", "stage"]) {
     const value = query.get(name);
     if (value !== null) dataset[name] = value;
   }

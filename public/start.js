@@ -9,7 +9,7 @@ import { keepOffline } from "./offline.js";
 // focus back.
 for (const kind of ["click", "keydown"]) {
   addEventListener(kind, ({ key, target }) => {
-    for (const panel of document.querySelectorAll(".knobs[open], .whole-legend[open]")) {
+    for (const panel of document.querySelectorAll(".knobs[open], .layers[open], .ran[open]")) {
       const inside = panel.contains(target);
       if (key ? key !== "Escape" : inside) continue;
       panel.open = false;

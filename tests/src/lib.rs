@@ -11,6 +11,8 @@ pub mod operator;
 
 pub mod judge;
 
+pub mod drawing;
+
 pub mod facts;
 
 pub mod golden;

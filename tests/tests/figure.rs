@@ -1,17 +1,22 @@
 //! What the figure says of each incident fits what there is to see, in both languages.
 
+use std::collections::BTreeSet;
+
+use figure::drawing::{Drawing, Shape};
 use figure::moment::Format;
 use figure::{Half, Moment, Story, Task};
 use scenario::story::{Health, Look, Subject};
 use scenario::{Run, Saved, Scenario, Text, library};
 use view::guide::{self, Verdict};
-use view::picture::{Detail, Picture, compose};
 use view::state::replicas::Mark;
 use view::{Lang, Projector};
 
 /// The most words of a sentence, and the most Chinese characters.
 const WORDS: usize = 20;
 const CHARACTERS: usize = 60;
+
+/// The most letters of a step's title.
+const TITLE: usize = 56;
 
 #[test]
 fn each_story_fits_its_run() {
@@ -24,9 +29,9 @@ fn each_story_fits_its_run() {
             for half in &moment.halves {
                 check_half(half, &place, &mut faults);
             }
-            check_pictures(moment, &place, &mut faults);
             check_live(moment, &story.addresses[at], &place, &mut faults);
         }
+        check_scenes(&story, &mut faults);
         if !story.task.as_ref().is_some_and(begins_there) {
             faults.push(format!("{}: the link does not lead to the exercise", story.id));
         }
@@ -40,6 +45,38 @@ fn each_story_fits_its_run() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
+    let mut faults = Vec::new();
+    let ids = library::LESSONS.iter().map(|(id, _)| *id).chain(library::tour());
+    for scenario in ids.filter_map(library::load) {
+        let mut story = Story::tell(&Scenario { exercise: None, ..scenario });
+        let steps = story.scenario.steps.iter().filter(|step| !step.optional);
+        // A step without a title only sets the cluster up.
+        let (shown, moments): (Vec<_>, _) =
+            steps.zip(story.moments).filter(|(step, _)| step.has_title()).unzip();
+        for step in shown.iter().filter(|step| step.looks.is_empty()) {
+            faults.push(format!("{}, “{}”: has no `look`", story.id, step.title.en));
+        }
+        story.moments = moments;
+        check_scenes(&story, &mut faults);
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn incidents_have_distinct_titles() {
+    let words =
+        |title: &Text| Vec::from_iter(title.en.to_lowercase().split(' ').map(str::to_owned));
+    let titles = Vec::from_iter(library::titles().map(|(_, title)| words(&title)));
+    for (at, title) in titles.iter().enumerate() {
+        for other in &titles[..at] {
+            let shared = title.iter().zip(other).take_while(|(a, b)| a == b).count();
+            assert!(shared < 4, "{title:?} begins like {other:?}");
+        }
+    }
 }
 
 #[test]
@@ -84,41 +121,58 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
     if run.now() != moment.at || !run.is_idle() {
         faults.push(format!("{place}: the live run is not at the end of this step"));
     }
-    let views = run.worlds().iter().map(|world| Projector::default().project(&world.cluster));
-    let (views, detail) = (Vec::from_iter(views), Detail::default());
-    let size = Format::Wide.size(moment);
-    let clusters: Vec<_> = views.iter().map(|view| (view, &detail)).collect();
-    let (live, shown) = (compose(&clusters, &moment.focus(0), size), moment.pictures(size));
-    let members = |picture: &Picture| {
-        let mut members = Vec::new();
-        for row in picture.rows() {
-            let marks = row.members.iter().map(|one| (one.store, one.mark.without_leader()));
-            members.extend(row.regions.iter().map(|id| (*id, Vec::from_iter(marks.clone()))));
-        }
-        members.sort();
-        members
-    };
-    for (at, view) in views.iter().enumerate() {
-        // Releases that look alike share the first half.
-        let side = at.min(moment.halves.len() - 1);
-        if Verdict::of(view) != moment.halves[side].verdict {
-            faults.push(format!("{place}: live cluster {at} has another verdict"));
-        }
-        if members(&live[at]) != members(&shown[side]) {
-            faults.push(format!("{place}: live cluster {at} has other members"));
+    for half in &moment.halves {
+        let worlds = run.worlds().iter();
+        for world in worlds.filter(|it| it.release.is_some_and(|it| half.releases.contains(&it))) {
+            let view = Projector::default().project(&world.cluster);
+            if Verdict::of(&view) != half.verdict || !view::picture::look_alike(&view, &half.view) {
+                faults.push(format!(
+                    "{place}: live, {:?} has another verdict or other members",
+                    world.release
+                ));
+            }
         }
     }
 }
 
-/// Every format shows Regions, and opens the one that the step names.
-fn check_pictures(moment: &Moment, place: &str, faults: &mut Vec<String>) {
+/// Every step can be read in every format and language, shows the Region that it names, and can be
+/// told from the step before it by its picture alone.
+fn check_scenes(story: &Story, faults: &mut Vec<String>) {
     for format in Format::ALL {
-        let picture = &moment.pictures(format.size(moment))[0];
-        let opened = picture.opened.as_ref().map(|opened| opened.row.regions[0]);
-        if opened != moment.focus(0).open || picture.rows().all(|row| row.members.is_empty()) {
-            faults.push(format!("{place}: {format:?} lacks the Regions that the step is about"));
+        let mut before: Option<Drawing> = None;
+        for moment in &story.moments {
+            let place = format!("{}, “{}”, {format:?}", story.id, moment.title.en);
+            let pictures = Lang::ALL.map(|lang| (moment.picture(format.size(), lang), lang));
+            if moment.scene.region().is_some_and(|it| pictures[0].0.scene.region() != Some(it)) {
+                faults.push(format!("{place}: lacks the Region that it opens"));
+            }
+            let [drawing, chinese] = pictures.map(|(picture, lang)| Drawing::of(&picture, lang));
+            for fault in
+                [&drawing, &chinese].iter().flat_map(|it| tests::drawing::faults(it, format.size()))
+            {
+                faults.push(format!("{place}: {fault}"));
+            }
+            if before.is_some_and(|before| !is_told_apart(&before, &drawing)) {
+                faults.push(format!("{place}: looks like the step before"));
+            }
+            before = Some(drawing);
         }
     }
+}
+
+/// Whether at least a few shapes or words have changed. Numbers alone do not count.
+fn is_told_apart(before: &Drawing, after: &Drawing) -> bool {
+    let look = |item: &figure::drawing::Item| {
+        let shape = match &item.shape {
+            Shape::Text(text) => text.words.replace(char::is_numeric, ""),
+            shape @ (Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_)) => {
+                format!("{shape:.0?}")
+            }
+        };
+        format!("{shape} {:?} {:.1}", Vec::from_iter(item.colors()), item.opacity)
+    };
+    let [before, after] = [before, after].map(|it| BTreeSet::from_iter(it.items.iter().map(look)));
+    before.symmetric_difference(&after).count() >= 6
 }
 
 fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
@@ -130,11 +184,15 @@ fn check_texts(scenario: &Scenario, faults: &mut Vec<String>) {
         let place = format!("{id}, step {}", at + 1);
         let about: Vec<_> = step.looks.iter().map(|look| look.release).collect();
         let both = scenario.releases.compared().map(Some);
-        if about != [None] && about != both {
+        if about != [None] && about != both && !step.looks.iter().any(|look| look.is_only) {
             faults.push(format!("{place}: one `look` for both releases, or one for each"));
         }
-        if step.looks.iter().any(|look| look.sentence.en.is_empty()) {
-            faults.push(format!("{place}: says nothing"));
+        if step.looks.iter().filter(|look| !look.sentence.en.is_empty()).count() != 1 {
+            faults.push(format!("{place}: the narrator has one `say`"));
+        }
+        // A longer title would take a second line from the scene in a frame.
+        if step.title.en.chars().count() > TITLE || step.title.zh.chars().count() > TITLE * 2 / 3 {
+            faults.push(format!("{place}: the title is too long"));
         }
     }
     let looks = scenario.steps.iter().flat_map(|step| &step.looks);

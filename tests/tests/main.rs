@@ -44,4 +44,5 @@ mod tikv_merge;
 mod tikv_names;
 mod tikv_raft_client;
 mod tikv_unsafe_recovery;
+mod tour;
 mod why;

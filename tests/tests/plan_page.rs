@@ -12,6 +12,8 @@ use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
 use tests::console::type_line;
 use tests::project;
+use view::picture::Mark;
+use view::picture::files::Caption;
 use view::{Lang, Projector};
 
 /// A recorded cluster before its recovery.
@@ -118,13 +120,16 @@ fn dead_learners_on_a_living_store_are_drawn_dead_and_apart() {
         page.contains("incidents/tikv-18440.html") && !page.contains("Recovery plan"),
         "{page}"
     );
-    let (_, rows) = page.split_once("<tbody>").expect("there is a picture");
-    let (rows, _) = rows.split_once("</tbody>").expect("it ends");
-    let row = |table| rows.split("<tr").find(|row| row.contains(table)).expect("it has a row");
-    let (broken, healthy) = (row("stock"), row("item"));
-    assert!(broken.contains("order_line") && !broken.contains("item"), "{broken}");
-    assert!(broken.contains("data-mark=\"dead\"") && !broken.contains("\"learner\""), "{broken}");
-    assert!(healthy.contains("data-mark=\"learner\"") && !healthy.contains("dead"), "{healthy}");
+    let snapshot = case("inside-18440", &[]);
+    let picture = Page::of(&report(&snapshot, None)).picture(1_100, 15);
+    let marks = |name: &str| {
+        let mut blocks = picture.panels[0].blocks.iter();
+        let block = blocks.find(|it| it.caption.as_ref().is_some_and(|it| it.name.contains(name)));
+        Vec::from_iter(block.expect(name).rows[0].members.iter().map(|member| member.mark))
+    };
+    let (broken, healthy) = (marks("stock +1"), marks("item"));
+    assert!(broken.contains(&Mark::Dead) && !broken.contains(&Mark::Learner), "{broken:?}");
+    assert!(healthy.contains(&Mark::Learner) && !healthy.contains(&Mark::Dead), "{healthy:?}");
 }
 
 #[test]
@@ -223,17 +228,15 @@ fn tables_of_a_large_cluster_are_folded() {
             start = end;
         }
     }
-    let text = html(&snapshot, None);
-    let rows = text.matches("<tr").count();
-    assert!((40..70).contains(&rows), "{rows} rows in two tables");
+    let picture = Page::of(&report(&snapshot, None)).picture(1_100, 15);
+    let blocks = &picture.panels[0].blocks;
+    assert!((20..35).contains(&blocks.len()), "{} rows", blocks.len());
+    assert_eq!(html(&snapshot, None).matches("<th scope=\"row\"").count(), blocks.len());
     // Each table of a row has lost so many Regions; those of the last row have together.
-    let (members, _) = text.split_once("losses").expect("there is a second half");
-    let number = |text: &str, before: &str, after: &str| -> Option<usize> {
-        text.split_once(before)?.1.split_once(after)?.0.parse().ok()
-    };
-    let rows = members.split("class=\"name\"").skip(1).filter_map(|row| {
-        let (names, hit) = row.split_once("<b ")?;
-        Some((1 + number(names, " and ", " more").unwrap_or(0), number(hit, ">", " of ")?))
+    let rows = blocks.iter().filter_map(|block| {
+        let Caption { name, fault } = block.caption.as_ref()?;
+        let others = name.split_once(" +").map_or(Some(0), |(_, count)| count.parse().ok())?;
+        Some((1 + others, fault.as_ref()?.1[0].split_once(" of ")?.0.parse().ok()?))
     });
     let mut rows: Vec<(usize, usize)> = rows.collect();
     rows.pop().expect("the Region after the tables is lost, too");
@@ -253,7 +256,7 @@ fn dead_store_can_be_ticked_again_among_many() {
         snapshot.stores.insert(id, store);
     }
     let text = html(&snapshot, Some(&BTreeSet::from([1, 6, 8].map(StoreId))));
-    assert!(text.contains("failed-4") && !text.contains("failed-2"), "{text}");
+    assert!(text.contains("\"switch:4\"") && !text.contains("\"switch:2\""), "{text}");
 }
 
 #[test]

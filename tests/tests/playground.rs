@@ -1,20 +1,23 @@
-//! The playground: its suggestions lead to the bug and to the cures, and its picture and verdict
-//! agree with the simulation after any offered actions.
+//! Free play: its suggestions lead to the bug and to the cures, and after any offered actions the
+//! picture, the verdict and the narrator agree with the simulation.
 
-use scenario::{Outcome, Run, Saved, Target, library, parse};
+use figure::drawing::{Color, Drawing};
+use scenario::{Outcome, Request, Run, Saved, Target, library, parse};
 use sim::disk::DiskUsage;
 use sim::fault::{Fault, Node};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
-use sim::{Cluster, DeadReason, EventKind, RegionId, StoreId};
+use sim::{Cluster, DeadReason, EventKind, Millis, RegionId, StoreId};
 use view::guide::{
-    Allowed, Awaited, Bar, Choice, Health, Kind, Sentence, Suggestion, Verdict, continues, fitting,
+    Action, Allowed, Awaited, Bar, Choice, Health, Kind, Narrated, Narration, Sentence, Suggestion,
+    Verdict, action_label, continues, fitting,
 };
-use view::picture::{Detail, Focus, Mark, Picture, Size, compose};
-use view::state::cluster_view::Standing;
-use view::why::WhyGraph;
+use view::picture::{Condition, Detail, Focus, Mark, Panel, Picture, Side, Sign, Size, compose};
+use view::scene::{Distance, Layer, Scene, worst_region};
+use view::state::cluster_view::{Space, Standing};
+use view::why::{Question, WhyGraph};
 use view::{ClusterView, EntityRef, Lang, Projector};
 
 /// A run with the views that the screen would show.
@@ -22,13 +25,16 @@ struct Visit {
     run: Run,
     projectors: Vec<Projector>,
     views: Vec<ClusterView>,
+    /// The label and moment of the last action, and the number of events before it in each cluster.
+    action: Option<(String, Millis, Vec<usize>)>,
 }
 
 impl Visit {
     fn of(id: &str) -> Visit {
         let saved = Saved::opening(library::load(id).expect("it is in the library"));
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
-        let mut visit = Visit { run, projectors: vec![Projector::default(); 2], views: Vec::new() };
+        let projectors = vec![Projector::default(); 2];
+        let mut visit = Visit { run, projectors, views: Vec::new(), action: None };
         visit.wait(0);
         visit
     }
@@ -44,14 +50,14 @@ impl Visit {
     }
 
     fn enter(&mut self, line: &str) {
-        self.run.issue(parse(line).expect("it can be read"), Target::All);
-        self.run.finish_script();
-        self.wait(0);
+        let requests = vec![parse(line).expect("it can be read")];
+        self.choose(&Choice { label: line.to_owned(), kind: Kind::Fail, requests, only: None });
     }
 
     /// Returns whether every command was accepted.
     fn choose(&mut self, choice: &Choice) -> bool {
         let before = self.run.issued().len();
+        let events = Vec::from_iter(self.views.iter().map(|view| view.events));
         for request in &choice.requests {
             assert_eq!(parse(&request.to_string()).as_ref(), Ok(request), "links hold the text");
             self.run.issue(request.clone(), choice.only.map_or(Target::All, Target::One));
@@ -59,6 +65,17 @@ impl Visit {
         }
         assert!(choice.requests.is_sorted_by(continues), "{}: not one undo", choice.label);
         self.wait(0);
+        let done = self.run.issued()[before..].iter();
+        let done = Vec::from_iter(done.filter_map(|issued| match &issued.request {
+            Request::Command(command) if issued.outcomes.contains(&Some(Outcome::Done)) => {
+                Some((issued.at, command))
+            }
+            Request::Command(_) | Request::Query(_) | Request::Wait(_) => None,
+        }));
+        let commands = Vec::from_iter(done.iter().map(|(_, command)| *command));
+        if let Some(label) = action_label(&commands, &self.views[0], Lang::En) {
+            self.action = Some((label, done[0].0, events));
+        }
         let mut outcomes = self.run.issued()[before..].iter().flat_map(|it| &it.outcomes);
         !outcomes.any(|outcome| matches!(outcome, Some(Outcome::Refused(_))))
     }
@@ -70,7 +87,8 @@ impl Visit {
             let mut awaited =
                 awaited.flat_map(|(at, it)| Awaited::all(self.cluster(at), it, &Verdict::of(it)));
             let is_busy = awaited.any(|awaited| !awaited.is_long());
-            match Suggestion::of(&Vec::from_iter(&self.views), Allowed::ALL, is_busy, Lang::En) {
+            match Suggestion::of(&Vec::from_iter(&self.views), Allowed::ALL, is_busy, &[], Lang::En)
+            {
                 Suggestion::Do(choice) => return Some(choice),
                 Suggestion::StartOver => return None,
                 Suggestion::Watch => self.wait(SECOND),
@@ -92,10 +110,42 @@ impl Visit {
 
     fn sentence(&self, world: usize) -> String {
         let events = self.cluster(world).events();
-        let Sentence { text, why } = Sentence::of(&self.views[world], events, Lang::En);
+        let Sentence { text, why } =
+            Sentence::of(&self.views[world], &Verdict::of(&self.views[world]), events, Lang::En);
         let is_answered = why.is_none_or(|why| why.answer(events).is_some());
         assert!(is_answered, "no answer to {why:?} after {}", self.lines());
         text
+    }
+
+    /// The narrator's words on one cluster.
+    fn narration(&self, world: usize) -> Narration {
+        let (view, events) = (&self.views[world], self.cluster(world).events());
+        let cluster = Narrated { view, verdict: &Verdict::of(view), events, release: "it" };
+        let Some((label, at, before)) = &self.action else {
+            return Narration::of(&[cluster], None, Lang::En);
+        };
+        let earlier = events[..before[world]].iter().filter(|event| event.at == *at);
+        let commands_before =
+            &[earlier.filter(|it| matches!(it.kind, EventKind::Commanded(_))).count()];
+        Narration::of(&[cluster], Some(Action { label, at: *at, commands_before }), Lang::En)
+    }
+
+    /// The picture of some clusters.
+    fn picture(&self, worlds: &[usize], scene: &Scene, size: Size) -> Picture {
+        let detail = |at: &usize| Detail::of(self.cluster(*at), &self.views[*at], scene);
+        let details = Vec::from_iter(worlds.iter().map(detail));
+        let side = |(&cluster, detail)| Side {
+            cluster,
+            view: &self.views[cluster],
+            detail,
+            heading: None,
+        };
+        compose(
+            &Vec::from_iter(worlds.iter().zip(&details).map(side)),
+            scene,
+            &Focus::default(),
+            size,
+        )
     }
 
     fn lines(&self) -> String {
@@ -118,8 +168,7 @@ fn three_suggestions_show_the_bug_beside_the_fix_at_any_pace() {
             visit.wait(pause);
             assert_eq!(visit.follow().as_deref(), Some(label), "pause {pause}");
         }
-        visit.suggestion();
-        visit.wait(10 * SECOND);
+        visit.wait(MINUTE);
         assert_eq!(visit.verdicts(), [BLOCKED, ONE_COPY], "pause {pause}");
         assert!(visit.sentence(0).contains("still listed on store 503"), "{}", visit.sentence(0));
         assert!(visit.sentence(1).ends_with("TiFlash is back."), "{}", visit.sentence(1));
@@ -136,11 +185,13 @@ fn an_election_is_traced_to_the_failure_of_the_previous_leader() {
         visit.enter(line);
         let is_elected = (0..120).any(|_| {
             visit.wait(SECOND / 2);
-            visit.sentence(0).contains("won the election")
+            let events = &visit.cluster(0).events()[before..];
+            events.iter().any(|event| matches!(event.kind, EventKind::BecameLeader { .. }))
         });
         assert!(is_elected, "{line}");
         let events = visit.cluster(0).events();
-        let why = Sentence::of(&visit.views[0], events, Lang::En).why;
+        let last = events.iter().rposition(|it| matches!(it.kind, EventKind::BecameLeader { .. }));
+        let why = last.map(|at| Question::Event(sim::EventId(at as u64)));
         let election = why.and_then(|why| why.answer(events)).expect("it has an answer");
         let root = WhyGraph::of(events, election).chain(events).pop().expect("it has a root");
         let kind = &events[root.0 as usize].kind;
@@ -170,28 +221,61 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
 fn at_the_bug() -> Visit {
     let mut visit = Visit::of(library::PLAYGROUND);
     (0..3).for_each(|_| drop(visit.follow()));
-    visit.suggestion();
+    visit.wait(MINUTE);
     visit
 }
 
 #[test]
-fn further_suggestions_show_the_lookup_loop_and_the_cures() {
+fn further_suggestions_cure_the_bug_and_the_lookup_loop() {
     let mut visit = at_the_bug();
-    for (label, verdict, sentence) in [
-        ("Add 2 TiKV stores", BLOCKED, "still listed"),
-        ("As in the incident: lose PD's records", BLOCKED, "logs an error each time"),
-        ("Remove the dead learners", "cannot look up store 502", "until it is restarted"),
-        ("Restart", HEALTHY, "no store is looking one up"),
-    ] {
-        let followed = visit.follow().unwrap_or_default();
-        assert!(followed.starts_with(label), "{followed}, not {label}");
-        visit.suggestion();
-        visit.wait(MINUTE);
-        let verdicts = visit.verdicts();
-        assert!(verdicts[0].ends_with(verdict) && verdicts[1] == HEALTHY, "{label}: {verdicts:?}");
-        assert!(visit.sentence(0).contains(sentence), "{label}: {}", visit.sentence(0));
+    let menu = fitting(&visit.views[0], Some(EntityRef::Pd), Allowed::ALL, Lang::En);
+    assert!(visit.choose(menu.last().expect("PD can lose its records")));
+    visit.wait(MINUTE);
+    let followed = Vec::from_iter(std::iter::from_fn(|| visit.follow()).take(9));
+    for label in ["Remove the dead learners", "Add 2 TiKV stores", "Restart"] {
+        assert!(followed.iter().any(|it| it.starts_with(label)), "no {label} in {followed:?}");
     }
+    visit.wait(MINUTE);
+    assert_eq!(visit.verdicts(), [HEALTHY; 2], "{followed:?}");
+}
+
+#[test]
+fn the_headline_names_an_action_only_if_it_caused_the_state() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    visit.enter("stop store 1");
+    visit.wait(MINUTE);
+    assert_eq!(visit.narration(0).headline, "TiKV 1 stopped: writes go on, with 2 of 3 replicas.");
+    visit.enter("stop store 2");
+    let outage = "8 Regions have no majority, so their writes stop.";
+    assert_eq!(visit.narration(0).headline, format!("TiKV 2 stopped: {outage}"));
+    // A learner has no vote, and PD has no part in a write.
+    for line in ["stop store 502", "stop pd"] {
+        visit.enter(line);
+        assert_eq!(visit.narration(0).headline, outage, "{line}");
+    }
+}
+
+#[test]
+fn a_recovery_without_any_store_is_called_hopeless() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    for line in ["stop store 1,2,502,5,503", "wait 30s"] {
+        visit.enter(line);
+    }
+    assert!(visit.sentence(0).contains("Start the stores again"), "{}", visit.sentence(0));
+    visit.enter("pd-ctl unsafe remove-failed-stores 1,2,502,5,503");
+    assert_eq!(visit.narration(0).headline, "No TiKV store is left, and the data is gone.");
+    assert!(visit.sentence(0).contains("backup"), "{}", visit.sentence(0));
     assert_eq!(visit.suggestion(), None);
+}
+
+#[test]
+fn a_refused_suggestion_gives_way_to_another() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    visit.enter("stop store 1,2");
+    let recovery = visit.suggestion().expect("Regions have no majority");
+    let refused = Vec::from_iter(recovery.requests.last());
+    let next = Suggestion::of(&[&visit.views[0]], Allowed::ALL, false, &refused, Lang::En);
+    assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start 2 stores"), "{next:?}");
 }
 
 #[test]
@@ -200,7 +284,6 @@ fn both_releases_look_up_a_listed_member_and_one_logs_less() {
     let menu = fitting(&visit.views[0], Some(EntityRef::Pd), Allowed::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(5 * MINUTE);
-    assert!(visit.sentence(0).contains("logs an error each time"), "{}", visit.sentence(0));
     assert!(visit.sentence(1).contains("warns only once a minute"), "{}", visit.sentence(1));
     let logged = |at: usize| visit.views[at].matrix.arcs.iter().map(|it| it.logged).sum::<u64>();
     assert!(5 * logged(1) < logged(0), "{} and {}", logged(0), logged(1));
@@ -244,9 +327,8 @@ fn one_copy_is_not_healthy_although_tiflash_is_available() {
 fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
     let mut visit = Visit::of(library::PLAYGROUND);
     let is_silent = |visit: &Visit| {
-        let size = Size { width: 1_200, height: 700 };
-        let pictures = compose(&[(&visit.views[0], &Detail::default())], &Focus::default(), size);
-        pictures[0].blocks.iter().any(|block| block.is_tiflash_silent)
+        let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
+        picture.panels[0].blocks.iter().any(|block| block.is_tiflash_silent)
     };
     visit.enter("stop store 502");
     visit.wait(30 * SECOND);
@@ -278,7 +360,7 @@ fn menus_begin_with_the_actions_that_the_cures_name() {
 /// What the bar, PD, the stores, the tables and the peers offer, as one list each.
 fn offers(view: &ClusterView, allowed: Allowed) -> Vec<Vec<Choice>> {
     let menu = |entity| fitting(view, Some(entity), allowed, Lang::En);
-    let buttons = Bar::of(&[view], allowed, false, Lang::En).buttons.into_iter();
+    let buttons = Bar::of(&[view], allowed).buttons.into_iter();
     let peers = view.matrix.rows.iter().flat_map(|row| {
         view.matrix.members(row).map(|(_, lane)| EntityRef::Peer(row.region, lane.store))
     });
@@ -292,13 +374,13 @@ fn offers(view: &ClusterView, allowed: Allowed) -> Vec<Vec<Choice>> {
 }
 
 #[test]
-fn marks_and_verdicts_equal_the_simulation_after_random_actions() {
-    let (mut marks, mut healths) = (Vec::new(), Vec::new());
+fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
+    let (mut marks, mut healths, mut causes) = (Vec::new(), Vec::new(), 0);
     for seed in 0..24 {
         let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
         for _ in 0..12 {
             let views = Vec::from_iter(&visit.views);
-            let offered = match Suggestion::of(&views, Allowed::ALL, false, Lang::En) {
+            let offered = match Suggestion::of(&views, Allowed::ALL, false, &[], Lang::En) {
                 Suggestion::Do(choice) if random.once_in(2) => vec![choice],
                 Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
                     random.one_of(&offers(views[0], Allowed::ALL))
@@ -309,23 +391,40 @@ fn marks_and_verdicts_equal_the_simulation_after_random_actions() {
             }
             for longest in [0, 2 * SECOND, 20 * SECOND, MINUTE] {
                 visit.wait(random.between(0, longest));
-                let (detail, context) = (Detail::default(), visit.lines());
-                let clusters = Vec::from_iter(visit.views.iter().map(|view| (view, &detail)));
-                let size = Size { width: 1_600, height: random.one_of(&[420, 1_200]) };
-                for (at, picture) in compose(&clusters, &Focus::default(), size).iter().enumerate()
+                let context = visit.lines();
+                let size = Size::new(2_400, random.one_of(&[420, 1_200]));
+                // The pointer keeps every store's own card, so each mark can be compared.
+                let focus =
+                    Focus { unfolded: Vec::from_iter((0..600).map(StoreId)), ..Focus::default() };
+                let detail = Detail::default();
+                let sides = [0, 1].map(|at| Side {
+                    cluster: at,
+                    view: &visit.views[at],
+                    detail: &detail,
+                    heading: None,
+                });
+                for (at, panel) in
+                    compose(&sides, &Scene::default(), &focus, size).panels.iter().enumerate()
                 {
                     let verdict = Verdict::of(&visit.views[at]);
-                    check_picture(picture, visit.cluster(at), &context);
+                    check_picture(panel, visit.cluster(at), &context);
                     check_verdict(&verdict, visit.cluster(at), &context);
                     visit.sentence(at);
-                    marks.extend(picture.rows().flat_map(|row| &row.members).map(|it| it.mark));
+                    causes += usize::from(check_headline(&visit, at, &context));
+                    marks.extend(panel.rows().flat_map(|row| &row.members).map(|it| it.mark));
                     healths.push(verdict.health);
                 }
+                check_any_scene(&visit, &mut random, &context);
             }
         }
     }
-    use Mark::{Dead, Empty, Follower, ForceLeader, Leader, Leaderless, Learner, Stopped};
-    for mark in [Leader, ForceLeader, Follower, Learner, Empty, Leaderless, Stopped, Dead] {
+    assert!(causes > 50, "only {causes} headlines named an action");
+    use Mark::{
+        Dead, Follower, ForceLeader, Leader, Leaderless, Learner, Pending, Stopped, StrandedLeader,
+    };
+    for mark in
+        [Leader, StrandedLeader, ForceLeader, Follower, Learner, Pending, Leaderless, Stopped, Dead]
+    {
         assert!(marks.contains(&mark), "no run showed {mark:?}");
     }
     for health in [Health::Healthy, Health::Degraded, Health::Unavailable] {
@@ -333,13 +432,102 @@ fn marks_and_verdicts_equal_the_simulation_after_random_actions() {
     }
 }
 
-fn check_picture(picture: &Picture, cluster: &Cluster, context: &str) {
+/// A headline names the last action only if one of its commands is in the cause graph of the state.
+/// Returns whether it does.
+fn check_headline(visit: &Visit, world: usize, context: &str) -> bool {
+    let (Narration { headline, cause, .. }, events) =
+        (visit.narration(world), visit.cluster(world).events());
+    let Some((label, _, before)) = &visit.action else { return false };
+    assert_eq!(
+        headline.starts_with(&format!("{label}:")),
+        cause.is_some(),
+        "{headline}: {context}"
+    );
+    let Some((command, effect)) = cause else { return false };
+    assert!(
+        matches!(events[command.0 as usize].kind, EventKind::Commanded(_)),
+        "{headline}: {context}"
+    );
+    assert!(before[world] <= command.0 as usize, "{headline} names an earlier action: {context}");
+    assert!(WhyGraph::of(events, effect).contains(command), "{headline}: {context}");
+    true
+}
+
+/// A scene of free play at a random distance and size can be read, and shows every fault.
+fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
+    let worlds: &[usize] = if random.once_in(2) { &[0] } else { &[0, 1] };
+    let views = Vec::from_iter(worlds.iter().map(|at| &visit.views[*at]));
+    let close = worst_region(&views, None).map_or(Distance::Cluster, Distance::Region);
+    let mut scene = Scene::following(&views, random.one_of(&[close, Distance::Cluster]));
+    if random.once_in(3) {
+        scene.layers = scene.layers.with(Layer::Caches, false).with(Layer::Disks, false);
+    }
+    let (width, height) = random.one_of(&[(1_345, 579), (956, 519), (676, 280), (366, 500)]);
+    let (size, lang) = (Size::new(width, height), random.one_of(&Lang::ALL));
+    let picture = visit.picture(worlds, &scene, size);
+    let drawing = Drawing::of(&picture, lang);
+    let context = format!("{size:?} {scene:?} {worlds:?} {lang:?}: {context}");
+    assert_eq!(tests::drawing::faults(&drawing, size), [""; 0], "{context}");
+    for (side, panel) in picture.panels.iter().enumerate() {
+        check_signs(panel, &picture.scene, visit.cluster(side), &context);
+        let items = drawing.items.iter().filter(|item| item.side() == side);
+        let mut colors = items.flat_map(|item| item.colors());
+        let shows_a_fault =
+            colors.any(|it| matches!(it, Color::Warn | Color::Broken | Color::Dark));
+        assert!(shows_a_fault || views[side].findings.health == Health::Healthy, "{context}");
+    }
+}
+
+/// Each store with a fault is on a card that shows it, and each Region without writes is in a
+/// broken row or counted as broken.
+fn check_signs(panel: &Panel, scene: &Scene, cluster: &Cluster, context: &str) {
+    let card = |id: StoreId| {
+        panel.columns.iter().find(|it| it.stores.contains(&id)).expect("no store is left out")
+    };
+    for store in cluster.stores() {
+        let card = card(store.id());
+        assert_eq!(card.is_running, store.is_running(), "{context}");
+        if store.is_running()
+            && cluster.disk(store.id()).is_some_and(|it| it.usage() != DiskUsage::Normal)
+        {
+            // TiFlash goes on writing to a full disk, so its sign is the milder one.
+            let has_gauge = scene.layers.has(Layer::Disks) && card.space != Space::Enough;
+            let has_sign =
+                card.signs.iter().any(|it| matches!(it, Sign::DiskFull | Sign::LowSpace));
+            assert!(has_gauge || has_sign, "{context}");
+        }
+    }
+    for fault in cluster.faults() {
+        let Fault::Cut(links) = fault else { continue };
+        for (from, to) in
+            links.from.iter().flat_map(|from| links.to.iter().map(move |to| (from, to)))
+        {
+            let stores = [from, to]
+                .map(|end| if let Node::Store(id) = end { Some(card(*id)) } else { None });
+            let says_so = |sign: &Sign| matches!(sign, Sign::CutOff | Sign::NoLink(_) | Sign::NoPd);
+            let is_shown =
+                stores.iter().flatten().any(|it| !it.is_running || it.signs.iter().any(says_so));
+            assert!(is_shown, "{from:?} to {to:?}: {context}");
+        }
+    }
+    let is_in_a_row = |id| {
+        panel.rows().any(|row| row.condition == Condition::Broken && row.regions.contains(&id))
+    };
+    let hidden = cluster.region_ids().filter(|id| !can_commit(cluster, *id) && !is_in_a_row(*id));
+    assert!(hidden.count() <= panel.rest.map_or(0, |rest| rest.broken), "{context}");
+}
+
+fn check_picture(picture: &Panel, cluster: &Cluster, context: &str) {
     assert_eq!(picture.columns.len(), cluster.stores().count(), "{context}");
     for (at, column) in picture.columns.iter().enumerate() {
         let store = cluster.store(column.stores[0]).expect("a column is a store");
         let status = cluster.pd().stores().get(&store.id()).map(|it| it.status(cluster.now()));
         assert_eq!(column.is_running, store.is_running(), "{context}");
-        assert_eq!(column.standing, status.map_or(Standing::Unknown, Standing::Known), "{context}");
+        assert_eq!(
+            column.standing,
+            Some(status.map_or(Standing::Unknown, Standing::Known)),
+            "{context}"
+        );
         for row in picture.rows() {
             let drawn = row.members.iter().find(|member| member.column == at);
             let real = Vec::from_iter(row.regions.iter().map(|id| mark(cluster, *id, store.id())));
@@ -363,7 +551,11 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<Mark> {
     let Some(member) = region.peer_on(store) else { return machine.peer(id).map(|_| Mark::Stray) };
     let leader = cluster.leader_of(id);
     if let Some(leader) = leader.filter(|leader| leader.store() == store) {
-        return Some(leader.force_leader().map_or(Mark::Leader, |_| Mark::ForceLeader));
+        return Some(match leader.force_leader() {
+            Some(_) => Mark::ForceLeader,
+            None if has_majority(cluster, id, |_| true) => Mark::Leader,
+            None => Mark::StrandedLeader,
+        });
     }
     let has_data = machine.peer(id).map(|peer| peer.is_initialized());
     let is_down = info.is_some_and(|it| it.down_peers.iter().any(|(peer, _)| peer.id == member.id));
@@ -373,7 +565,7 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<Mark> {
         _ if has_data.is_none() && machine.tombstone_of(id) == Some(member.id) => Mark::Dead,
         _ if is_down && has_data != Some(false) => Mark::Down,
         _ if has_data != Some(true) || info.is_some_and(|it| it.is_pending(member.id)) => {
-            if member.role == PeerRole::Learner { Mark::Empty } else { Mark::Behind }
+            Mark::Pending
         }
         (_, PeerRole::Learner) => Mark::Learner,
         _ if leader.is_none() => Mark::Leaderless,
@@ -382,8 +574,15 @@ fn mark(cluster: &Cluster, id: RegionId, store: StoreId) -> Option<Mark> {
     })
 }
 
-/// Whether a Region's leader can reach a majority of the old and of the new voters.
 fn can_commit(cluster: &Cluster, id: RegionId) -> bool {
+    has_majority(cluster, id, |store| {
+        cluster.disk(store).is_some_and(|it| it.usage() == DiskUsage::Normal)
+    })
+}
+
+/// Whether a Region's leader can reach a majority of the old and of the new voters, on stores that
+/// count.
+fn has_majority(cluster: &Cluster, id: RegionId, counts: impl Fn(StoreId) -> bool) -> bool {
     let Some(leader) = cluster.leader_of(id).filter(|it| it.force_leader().is_none()) else {
         return false;
     };
@@ -395,7 +594,7 @@ fn can_commit(cluster: &Cluster, id: RegionId) -> bool {
     let answers = |peer: &&Peer| {
         let (a, b) = (leader.store().into(), peer.store.into());
         cluster.store(peer.store).is_some_and(|store| store.peer(id).is_some())
-            && cluster.disk(peer.store).is_some_and(|disk| disk.usage() == DiskUsage::Normal)
+            && counts(peer.store)
             && !is_cut(a, b)
             && !is_cut(b, a)
     };

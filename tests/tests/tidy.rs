@@ -27,7 +27,7 @@ const BANNED: [(&str, &str, &[&str]); 6] = [
 ];
 
 /// Names that once stood here, and the terms of the field that took their place.
-const REPLACED: [(&str, &str); 21] = [
+const REPLACED: [(&str, &str); 20] = [
     ("Agenda", "EventQueue"),
     ("Ailment", "HealthIssue"),
     ("Deed", "RunInput or SweepAction"),
@@ -40,7 +40,6 @@ const REPLACED: [(&str, &str); 21] = [
     ("Mishap", "MessageFault"),
     ("Peace", "Convergence"),
     ("Remedy", "Fix"),
-    ("Scene", "TestCluster, MenuContext or MatrixView"),
     ("StandIns", "FakeStores"),
     ("Tally", "EventCounts or FindingCount"),
     ("Thing", "EntityRef"),

@@ -7,12 +7,13 @@ use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use yew::{Callback, Component, Context, Html, Properties};
 
-use crate::components::live_picture::DotFeed;
+use crate::components::live_picture::SceneFeed;
 use crate::components::page;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
 use crate::model::classroom::PROGRESS;
 use crate::model::classroom::editor::EditorMsg;
+use crate::model::clock::LONGEST_FRAME_MS;
 use crate::model::keys::key_msg;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
@@ -52,7 +53,7 @@ impl PartialEq for Props {
 pub(crate) struct App {
     model: Model,
     storage: Option<RunStorage<BrowserArea>>,
-    feed: Rc<DotFeed>,
+    feed: Rc<SceneFeed>,
     /// Whether the first run has been drawn.
     is_ready: bool,
     frame: Option<AnimationFrame>,
@@ -66,6 +67,7 @@ pub(crate) struct App {
     _gestures: Option<Gestures>,
     _fragment: Option<EventListener>,
     _return: Option<EventListener>,
+    _story: Option<EventListener>,
     /// The line of the editor to select once it is drawn.
     line: Option<usize>,
     shortcuts: Shortcuts,
@@ -103,6 +105,7 @@ impl Component for App {
             _gestures: gestures,
             _fragment: listen_to_fragment(ctx),
             _return: has_overview.then(|| listen_to_return(ctx)).flatten(),
+            _story: screen::on_parent_line(ctx.link().callback(|it| ScreenMsg::FromStory(it))),
             line: None,
             feed: Rc::default(),
             is_ready: false,
@@ -122,17 +125,20 @@ impl Component for App {
         let mut passed = 0.0;
         let update = if let Msg::Frame(at) = msg {
             passed = at - self.last_frame.replace(at).unwrap_or(at);
-            self.frame(passed)
+            self.frame = None;
+            if self.model.has_work() { self.frame(passed) } else { Update::default() }
         } else {
             self.model.update(msg)
         };
         let redraw = self.perform(ctx, update);
         if redraw {
-            self.model.compose_pictures();
             self.focused_part = self.focused_part.take().or_else(effects::Focus::in_picture);
         }
         let is_still = screen::setting("data-motion").is_some_and(|motion| motion == "less");
-        self.feed.publish(if is_still { Vec::new() } else { self.model.move_dots(passed) });
+        self.feed.publish(self.model.draw_scene(passed.min(LONGEST_FRAME_MS), !is_still));
+        if let Some(line) = self.model.line_for_story() {
+            screen::tell_parent(&line);
+        }
         self.shortcuts.set(shortcuts_of(&self.model));
         self.ask_for_frame(ctx);
         redraw
@@ -173,7 +179,6 @@ impl Component for App {
 impl App {
     /// Lets the model work for one frame, `passed` milliseconds after the last.
     fn frame(&mut self, passed: f64) -> Update {
-        self.frame = None;
         let mut update = self.model.update(Msg::Frame(passed));
         let work_ms = if self.model.is_replaying() { REPLAY_MS } else { WORK_MS };
         let until = effects::now_ms() + work_ms;
@@ -251,9 +256,11 @@ impl App {
                     let packed = self.send.reform(|html| EditorMsg::Packed(html).into());
                     editor::pack(&run, &title, move |html| packed.emit(html));
                 }
-                Effect::FocusPicture => screen::focus_picture(),
+                Effect::FocusPicture => _ = effects::deferred(0, screen::focus_picture).forget(),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
-                Effect::TellParent(word) => screen::tell_parent(word),
+                Effect::ScrollTo(id) => screen::scroll_to(id),
+                Effect::TellParent(line) => screen::tell_parent(&line),
+                Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
                 Effect::Remember(name, value) => _ = storage::remember(name, &value),

@@ -33,10 +33,10 @@ mod side;
 mod steps;
 mod term;
 mod time_bar;
-mod time_labels;
 mod time_line;
 mod time_tools;
 mod time_marks;
+mod tour;
 mod why;
 mod world;
 

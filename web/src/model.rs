@@ -31,7 +31,10 @@ pub(crate) mod share;
 pub(crate) mod sheet;
 pub(crate) mod storage;
 pub(crate) mod story;
+pub(crate) mod stage;
+pub(crate) mod tour;
 mod update;
+pub(crate) mod viewing;
 mod worlds;
 
 use sim::sorted::SortedSet;
@@ -72,7 +75,9 @@ use session::{Session, WorldKnobs};
 pub(crate) use share::{AddressMsg, Share, ShareMsg};
 pub(crate) use sheet::Sheet;
 use story::Story;
+use tour::{Tour, TourMsg};
 use update::Settings;
+use viewing::{ViewMsg, Viewing};
 pub(crate) use worlds::{MOST_WORLDS, WorldMsg};
 
 /// The most that is simulated ahead to find the next event, in milliseconds.
@@ -135,6 +140,10 @@ pub(crate) enum Msg {
     Side(SideMsg),
     /// Something about the screen and its pictures.
     Screen(ScreenMsg),
+    /// Another distance, layer or side.
+    View(ViewMsg),
+    /// A control of the tour.
+    Tour(TourMsg),
     /// Something about the page's address.
     Address(AddressMsg),
     /// Something about sharing.
@@ -282,8 +291,12 @@ pub(crate) enum Effect {
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
     ScrollToPicture,
-    /// Post this word to the embedding page.
-    TellParent(&'static str),
+    /// Scroll to the element of this ID, and give it the focus.
+    ScrollTo(&'static str),
+    /// Post this line to the embedding page.
+    TellParent(String),
+    /// Keep this many pixels below the scene for the controls, as the story around the frame does.
+    SetBarHeight(u32),
     /// Open this address in a new tab.
     OpenTab(String),
     /// Remember a preference.
@@ -365,7 +378,9 @@ pub(crate) struct Model {
     /// The actions that the author of an embedded cluster offers.
     pub(crate) allowed: Allowed,
     pub(crate) screen: Screen,
-    pictures: Pictures,
+    pub(crate) viewing: Viewing,
+    pub(crate) tour: Tour,
+    pub(crate) pictures: Pictures,
     /// What lies over the page.
     pub(crate) sheet: Option<Sheet>,
     /// The forms for building a cluster.
@@ -449,6 +464,8 @@ impl Model {
             mode: Mode::default(),
             allowed: Allowed::default(),
             screen: Screen::default(),
+            viewing: Viewing::default(),
+            tour: Tour::default(),
             pictures: Pictures::default(),
             sheet: None,
             guide: Guide::default(),
@@ -539,7 +556,7 @@ impl Model {
             }
         }
         self.frame = frame;
-        self.find_split();
+        self.viewing.split.search(self.runs.on_screen().timeline());
         self.graph.look(&self.frame.worlds, &self.differing);
         self.tell();
     }

@@ -15,6 +15,7 @@ use crate::model::classroom::{Memory, PROGRESS, Page};
 use crate::model::hand_in::HELP;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
+use crate::model::stage::StoryFrame;
 use crate::model::storage::RunStorage;
 use crate::model::{
     AddressMsg, ClassroomMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme,
@@ -59,10 +60,16 @@ fn replay(mut opened: Opened, deadline: f64) {
 }
 
 fn open(lang: Lang) -> Opened {
-    let scenario = library::load(library::PLAYGROUND).expect("it is part of the program");
+    let mode = Mode::from_name(&setting("data-mode").unwrap_or_default());
+    let id = match library::tour().next() {
+        Some(first_act) if mode == Mode::Playground => first_act,
+        Some(_) | None => library::PLAYGROUND,
+    };
+    let scenario = library::load(id).expect("it is part of the program");
     let Saved { scenario, record, .. } = Saved::opening(scenario);
     let mut model = Model::with(Session::open(Rc::new(scenario), record, OnReady::default()));
-    model.mode = Mode::from_name(&setting("data-mode").unwrap_or_default());
+    model.mode = mode;
+    model.screen.story_frame = setting("data-stage").map(|_| StoryFrame::default());
     model.allowed = setting("data-actions").map(|it| Allowed::parse(&it)).unwrap_or_default();
     model.screen.root = setting("data-root");
     model.screen.story = setting("data-story");
@@ -73,10 +80,12 @@ fn open(lang: Lang) -> Opened {
     }
     let mut opened = if model.mode == Mode::Embed { embedded(model) } else { stored(model) };
     opened.send(Msg::Prefer(Preference::Lang(lang)));
-    let screen = &mut opened.model.screen;
-    screen.open = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId).or(screen.open);
-    screen.open_in_host = screen.open;
-    screen.side = setting("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
+    let model = &mut opened.model;
+    model.viewing.side = setting("data-side").and_then(|side| side.parse().ok()).unwrap_or(0);
+    model.screen.open_in_host = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId);
+    if let Some(region) = model.screen.open_in_host {
+        model.open_region(region);
+    }
     opened
 }
 

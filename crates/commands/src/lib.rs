@@ -38,6 +38,7 @@ mod complete;
 mod error;
 mod flags;
 mod json;
+pub mod look;
 pub mod menu;
 mod not_modelled;
 mod pasted;

@@ -1,42 +1,79 @@
-//! The action bar, the same on the static first screen and in the live one.
+//! The controls below and beside a scene, the same on the static first screen and in the live one.
+//! Each button names itself in `data-touch`, so that a click on the static one can be played later.
 
+use text::text;
 use view::Lang;
-use view::guide::{Bar, Suggestion};
-use yew::{Callback, Html, html};
+use view::guide::Button;
+use view::scene::Distance;
+use yew::{Callback, Html, classes, html};
 
-/// The name of the first button, in `data-touch`.
+/// The name of the filled button.
 pub const SUGGESTION: &str = "suggestion";
 
-/// Draws the bar. `press` gets the `data-touch` of a button: `suggestion` or `action:KIND`.
-pub fn action_bar(bar: &Bar, lang: Lang, press: Option<&Callback<String>>) -> Html {
-    let click = |name: String| press.map(|press| press.reform(move |_| name.clone()));
-    let suggestion = bar.suggestion.as_ref().map(|suggestion| {
-        let label = match suggestion {
-            Suggestion::Do(choice) => &choice.label,
-            Suggestion::Watch => lang.text("bar-watch"),
-            Suggestion::StartOver => lang.text("bar-start-over"),
-        };
-        // A button that is `disabled` would lose the focus between two suggestions.
-        html! {
-            <button type="button" class="suggested" id={SUGGESTION} data-touch={SUGGESTION}
-                aria-label={format!("{} {label}", lang.text("bar-next"))}
-                aria-disabled={(*suggestion == Suggestion::Watch).then_some("true")}
-                onclick={click(SUGGESTION.to_owned())}>{ label }</button>
-        }
-    });
+/// The names of the buttons for one Region and for the whole cluster.
+pub const DISTANCES: [&str; 2] = ["distance:region", "distance:cluster"];
+
+/// The filled button.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Suggested {
+    /// Its words.
+    pub label: String,
+    /// Whether it does nothing now. It stays, because a disabled button would lose the focus.
+    pub is_waiting: bool,
+}
+
+/// Draws the filled button and the others. `press` gets the name of a button.
+pub fn action_bar(
+    suggested: Option<&Suggested>,
+    buttons: &[Button],
+    lang: Lang,
+    press: Option<&Callback<String>>,
+) -> Html {
+    let click = |name: &'static str| press.map(|press| press.reform(move |_| name.to_owned()));
     html! {
         <div class="action-bar" role="group" aria-label={lang.text("actions")}>
-            { suggestion }
+            if let Some(Suggested { label, is_waiting }) = suggested {
+                <button type="button" class="suggested" id={SUGGESTION} data-touch={SUGGESTION}
+                    aria-label={format!("{} {label}", lang.text("bar-next"))}
+                    aria-disabled={is_waiting.then_some("true")}
+                    onclick={click(SUGGESTION)}>{ label }</button>
+            }
             <div class="action-others">
-                { for bar.buttons.iter().map(|button| {
-                    let name = format!("action:{}", button.kind.name());
-                    html! {
-                        <button type="button" id={name.clone()} data-touch={name.clone()}
-                            aria-haspopup={button.has_menu.then_some("menu")}
-                            onclick={click(name.clone())}>{ button.label }</button>
-                    }
+                { for buttons.iter().map(|button| html! {
+                    <button type="button" id={button.name()} data-touch={button.name()}
+                        aria-haspopup={button.has_menu().then_some("menu")}
+                        onclick={click(button.name())}>{ button.label(lang) }</button>
                 }) }
             </div>
+        </div>
+    }
+}
+
+/// The switch between one Region and the whole cluster.
+pub fn distance_switch(distance: Distance, lang: Lang, press: Option<&Callback<String>>) -> Html {
+    let button = |name: &'static str, key, is_on: bool| {
+        let onclick = press.map(|press| press.reform(move |_| name.to_owned()));
+        html! {
+            <button type="button" data-touch={name} aria-pressed={is_on.to_string()} {onclick}>
+                { lang.text(key) }
+            </button>
+        }
+    };
+    html! {
+        <div class="view-switch" role="group" aria-label={lang.text("view-distance")}>
+            { button(DISTANCES[0], "view-one-region", distance != Distance::Cluster) }
+            { button(DISTANCES[1], "view-whole-cluster", distance == Distance::Cluster) }
+        </div>
+    }
+}
+
+/// One dash for each step of the tour, filled up to the one at the place `at`.
+pub fn tour_progress(at: usize, count: usize, lang: Lang) -> Html {
+    let dash = |step| html! { <i class={classes!((step <= at).then_some("done"))}></i> };
+    html! {
+        <div class="tour-progress" role="img" data-testid="tour-progress"
+            aria-label={text!(lang, "tour-progress", step = at + 1, count)}>
+            { for (0..count).map(dash) }
         </div>
     }
 }

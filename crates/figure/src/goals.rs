@@ -50,7 +50,7 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
         text!(lang, "exercise-goal", goals = goals.collect::<Vec<_>>().join(" · "))
     };
     let subject = other.unwrap_or(Subject::Tables(tables));
-    Look { release: None, subject, stores, open: None, outcome: None, sentence: Text::of(said) }
+    Look { subject, stores, sentence: Text::of(said), ..Look::default() }
 }
 
 /// The stores with replicas that have to change, or else all that have some of these tables.

@@ -1,5 +1,5 @@
-//! The HTML that the static pages and the live page share: the picture of a cluster, its verdict,
-//! and the parts around them.
+//! The HTML that the static pages and the live page share: the drawing of a scene, and the
+//! parts around it.
 //!
 //! [`Story::tell`] plays a scenario and keeps a [`Moment`] after each step, which [`moment`] draws.
 
@@ -10,10 +10,10 @@ pub mod header;
 pub mod moment;
 mod render;
 pub mod screen;
+pub mod staging;
 pub mod story;
 pub mod terms;
-pub mod verdict;
 
-pub use moment::release;
 pub use render::render;
+pub use staging::release;
 pub use story::{Cure, Half, Moment, Story, Task};

@@ -3,22 +3,23 @@
 use std::rc::Rc;
 
 use scenario::story::{Cause, Exercise, Health, Look, Subject};
-use scenario::{
-    Issued, Outcome, Query, Record, Request, Run, Saved, Scenario, Step, Text, Wait, World,
-};
+use scenario::{Issued, Outcome, Query, Record, Request, Run, Saved, Scenario, Step, Text, Wait};
 use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Cluster, Command, Millis, RegionId, Release, StoreId};
 use text::{Lang, text};
 use view::guide::{self, Verdict};
-use view::picture::{self, Detail, Emphasis, Focus, Part, Picture, Size};
+use view::picture::{Detail, Focus, Heading, Picture, Side, Size, compose};
+use view::scene::{Distance, Scene};
 use view::state::replicas::{Mark, Replicas, StoreColumn};
 use view::why::{Path, Question};
 use view::words::narration::Names;
 use view::words::phrases;
-use view::{ClusterView, EntityRef, Projector};
+use view::{ClusterView, Projector};
 
+use crate::drawing::Drawing;
 use crate::goals;
+use crate::staging::{self, Sides};
 
 /// What the commands of a real cluster begin with, if they are no SQL.
 const REAL_PROGRAMS: [&str; 6] = ["curl", "pd-ctl", "pd-recover", "pd-server", "tikv-ctl", "tiup"];
@@ -68,14 +69,18 @@ pub struct Moment {
     pub title: Text,
     /// The longer explanation.
     pub more: Text,
-    /// One picture while both releases are the same, then one for each.
+    /// The scene that the step's `look` selects.
+    pub scene: Scene,
+    /// One side while both releases are the same, then one for each.
     pub halves: Vec<Half>,
+    /// Whether its one side stands for all releases, and so needs no heading.
+    pub is_shared: bool,
     /// Whether the simulation stands as the step says; `None` if it says nothing that can be
     /// checked.
     pub is_as_expected: Option<bool>,
 }
 
-/// The picture of one release, or of several that are the same.
+/// The side of one release, or of several that are the same.
 #[derive(Clone)]
 pub struct Half {
     /// The releases.
@@ -86,6 +91,10 @@ pub struct Half {
     pub view: ClusterView,
     /// The health of the whole cluster.
     pub verdict: Verdict,
+    /// Its place among the clusters of the run.
+    cluster: usize,
+    /// Its heading in each language.
+    headings: [Heading; 2],
     /// The Raft logs and messages that the view does not record.
     detail: Rc<Detail>,
     /// The replicas that an exercise asks for.
@@ -124,10 +133,9 @@ impl Story {
         while let Some(step) = run.start_next_step() {
             run.finish_script();
             let worlds = run.worlds().iter().zip(&mut projectors);
-            let halves = worlds.map(|(world, projector)| {
-                Half::of(world, &projector.project(&world.cluster), &scenario.steps[step].looks)
-            });
-            moments.push(Moment::of(&scenario.steps[step], run.now(), halves.collect()));
+            let views: Vec<ClusterView> =
+                worlds.map(|(it, projector)| projector.project(&it.cluster)).collect();
+            moments.push(Moment::of(&run, &scenario.steps[step], &views));
             // The record has no later step, so the live cluster continues from exactly here.
             addresses.push(address(scenario, run.record()));
         }
@@ -159,89 +167,78 @@ impl Story {
 }
 
 impl Moment {
-    /// One picture will do while the releases look the same and the step says the same of both.
-    fn of(step: &Step, at: Millis, mut halves: Vec<Half>) -> Moment {
-        let first = &halves[0];
-        let is_same = |half: &Half| {
-            half.look == first.look
-                && half.verdict == first.verdict
-                && picture::look_alike(&half.view, &first.view)
-        };
-        if halves.iter().all(is_same) {
-            let releases = halves.iter().flat_map(|half| half.releases.clone()).collect();
-            halves.truncate(1);
-            halves[0].releases = releases;
-        }
+    /// The end of a step, at which the run's clusters are in the states of `views`.
+    fn of(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
+        let views: Vec<&ClusterView> = views.iter().collect();
+        let releases: Vec<Option<Release>> = run.worlds().iter().map(|it| it.release).collect();
+        let scene = staging::scene_of(&step.looks);
+        let scene = scene.unwrap_or_else(|| Scene::following(&views, Distance::Cluster));
+        let half =
+            |at: usize| Half::of(run, at, views[at], staging::look_for(step, releases[at]), &scene);
+        let mut halves: Vec<Half> = (0..views.len()).map(half).collect();
         let checked: Vec<bool> = halves.iter().filter_map(Half::is_as_expected).collect();
-        let is_as_expected =
-            (!checked.is_empty()).then(|| checked.iter().all(|is_as_expected| *is_as_expected));
-        Moment { at, title: step.title.clone(), more: step.text.clone(), halves, is_as_expected }
-    }
-
-    /// The picture of each half. They are composed together, so that their rows align.
-    pub fn pictures(&self, size: Size) -> Vec<Rc<Picture>> {
-        let clusters: Vec<_> = self.halves.iter().map(|half| (&half.view, &*half.detail)).collect();
-        let picture = |side| picture::compose(&clusters, &self.focus(side), size).swap_remove(side);
-        (0..clusters.len()).map(picture).map(Rc::new).collect()
-    }
-
-    /// What a half emphasizes. The subject decides the layout, so it is that of the first `look`.
-    pub fn focus(&self, side: usize) -> Focus {
-        let half = &self.halves[side];
-        let looks = || self.halves.iter().filter_map(|half| half.look.as_ref());
-        let subject = looks().next().map(|look| &look.subject);
-        let stores = half.look.as_ref().map(|look| look.stores.clone()).unwrap_or_default();
-        let all = half.replicas.stores.iter().map(|one| one.store);
-        Focus {
-            open: looks().find_map(|look| look.open),
-            wanted: half.wanted.clone(),
-            ..subject.map(|subject| focus_of(subject, stores, all)).unwrap_or_default()
+        let is_as_expected = (!checked.is_empty()).then(|| !checked.contains(&false));
+        let sides = staging::sides_of(step, &releases, &views);
+        match sides {
+            Sides::Shared => {
+                halves.truncate(1);
+                halves[0].releases = releases.into_iter().flatten().collect();
+            }
+            Sides::One(at) => halves = vec![halves.swap_remove(at)],
+            Sides::All => {}
         }
+        let title = if step.has_title() { &step.title } else { &run.scenario().title };
+        let (title, more, is_shared) = (title.clone(), step.text.clone(), sides == Sides::Shared);
+        Moment { at: run.now(), title, more, scene, halves, is_shared, is_as_expected }
     }
-}
 
-/// Points at a subject on some `stores`, in a cluster that has `all` of them.
-pub fn focus_of(
-    subject: &Subject,
-    stores: Vec<StoreId>,
-    mut all: impl Iterator<Item = StoreId>,
-) -> Focus {
-    let part = match subject {
-        // To emphasize everything would only tint the picture.
-        Subject::Tables(names) if names.is_empty() && all.all(|one| stores.contains(&one)) => None,
-        Subject::Tables(names) => Some(Part::Tables(names.clone())),
-        Subject::States => Some(Part::Pd),
-        Subject::Lookups => Some(Part::Caches),
-        Subject::Routes => None,
-    };
-    Focus {
-        selected: (*subject == Subject::Routes).then_some(EntityRef::Pd),
-        emphasis: part.map(|part| Emphasis { part, stores }),
-        ..Focus::default()
+    /// The narrator's sentence; empty if the scenario has none.
+    pub fn sentence(&self, lang: Lang) -> String {
+        staging::sentence(self.halves.iter().filter_map(|half| half.look.as_ref()), lang)
+    }
+
+    /// The scene, laid out for a size.
+    pub fn picture(&self, size: Size, lang: Lang) -> Picture {
+        let mut sides = Vec::new();
+        for Half { cluster, view, detail, headings, .. } in &self.halves {
+            let heading = (!self.is_shared).then(|| headings[lang as usize].clone());
+            sides.push(Side { cluster: *cluster, view, detail, heading });
+        }
+        let focus = Focus { wanted: self.halves[0].wanted.clone(), ..Focus::default() };
+        compose(&sides, &self.scene, &focus, size)
+    }
+
+    /// The scene as shapes, with the messages that are under way.
+    pub fn drawing(&self, size: Size, lang: Lang) -> Drawing {
+        Drawing::still(&self.picture(size, lang), lang)
     }
 }
 
 impl Half {
-    fn of(world: &World, view: &ClusterView, looks: &[Look]) -> Half {
-        let own = looks.iter().find(|look| look.release.is_some() && look.release == world.release);
-        let look = own.or(looks.iter().find(|look| look.release.is_none())).cloned();
+    /// The cluster at a place of a run, which is in the state of `view`.
+    fn of(
+        run: &Run,
+        cluster: usize,
+        view: &ClusterView,
+        look: Option<&Look>,
+        scene: &Scene,
+    ) -> Half {
+        let world = &run.worlds()[cluster];
         let mut half = Half {
             releases: world.release.into_iter().collect(),
             replicas: Rc::new(Replicas::of(view)),
             view: view.clone(),
             verdict: Verdict::of(view),
-            detail: Rc::new(Detail::of(&world.cluster, looks.iter().find_map(|look| look.open))),
+            cluster,
+            headings: Lang::ALL
+                .map(|lang| staging::heading(run.scenario(), look, world.release, lang)),
+            detail: Rc::new(Detail::of(&world.cluster, view, scene)),
             wanted: Vec::new(),
-            look,
+            look: look.cloned(),
             why: Vec::new(),
         };
         half.why = half.why(&world.cluster);
         half
-    }
-
-    /// The sentence about the picture; empty if the scenario has none.
-    pub fn sentence(&self, lang: Lang) -> &str {
-        self.look.as_ref().map_or("", |look| look.sentence.get(lang))
     }
 
     /// Whether the sentence speaks of this table.
@@ -368,9 +365,9 @@ impl Cure {
         };
         let world = &run.worlds()[0];
         let own = scenario.steps[step].looks.first();
-        let look = own.or(last.and_then(|last| last.halves[0].look.as_ref())).cloned();
+        let look = own.or(last.and_then(|last| last.halves[0].look.as_ref()));
         let seen = Projector::default().project(&world.cluster);
-        let half = Half::of(world, &seen, &Vec::from_iter(look));
+        let half = Half::of(&run, 0, &seen, look, &Scene::default());
         Cure {
             title: title.clone(),
             text: text.clone(),
@@ -430,13 +427,16 @@ impl Task {
     fn of(scenario: &Scenario, exercise: &Exercise) -> Task {
         let mut run = run(scenario, &scenario.releases[..1]);
         run.play_to_exercise();
-        let world = &run.worlds()[0];
-        let mut half = Half::of(world, &Projector::default().project(&world.cluster), &[]);
-        half.look = Some(goals::look(exercise, &half.replicas));
+        let view = Projector::default().project(&run.worlds()[0].cluster);
+        let look = goals::look(exercise, &Replicas::of(&view));
+        let scene = staging::scene_of(std::slice::from_ref(&look)).unwrap_or_default();
+        let mut half = Half::of(&run, 0, &view, Some(&look), &scene);
         let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
         half.wanted = half.replicas.wanted(&goals);
         let (title, more) = (exercise.title.clone(), Text::default());
-        let start = Moment { at: run.now(), title, more, halves: vec![half], is_as_expected: None };
+        let (at, halves) = (run.now(), vec![half]);
+        let start =
+            Moment { at, title, more, scene, halves, is_shared: true, is_as_expected: None };
         Task {
             is_early: exercise.before.is_some(),
             start,

@@ -46,6 +46,11 @@ const INCIDENTS: &[Incident] = scenarios![
 /// Clusters to begin with: nothing is done in them but what somebody does.
 const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster", "playground"];
 
+/// The front page's tour, in order. A file with a `cause` begins an act, and one without continues
+/// the act before it.
+const TOUR: &[Incident] =
+    scenarios!["tour", "tour-replica", "tour-lookups", "tour-lookups-cure", "tour-check"];
+
 /// The ID and file of each lesson, sorted by ID.
 pub const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
@@ -56,10 +61,19 @@ pub const DRILLS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/drills.r
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
 
 impl Scenario {
-    /// When the playground's warm-up ends; `None` for other scenarios. The warm-up is its only
-    /// step, and is played before the cluster is shown.
+    /// Whether it is a part of the front page's tour.
+    pub fn is_tour(&self) -> bool {
+        tour().any(|id| id == self.id)
+    }
+
+    /// The end of the warm-up of the playground or of a tour file; `None` for other scenarios.
+    /// The warm-up is the first step, and is played before the cluster is shown.
     pub fn warm_up(&self) -> Option<Millis> {
-        let (PLAYGROUND, [step]) = (self.id.as_str(), self.steps.as_slice()) else { return None };
+        let is_playground = self.id == PLAYGROUND && self.steps.len() == 1;
+        if !is_playground && !self.is_tour() {
+            return None;
+        }
+        let step = self.steps.first()?;
         step.lines.iter().try_fold(Millis::ZERO, |end, line| match line.request {
             Request::Wait(Wait::For(ms)) => Some(end.after(ms)),
             Request::Wait(Wait::Until { .. }) => None,
@@ -71,6 +85,11 @@ impl Scenario {
 /// The ids of all incidents, in the order in which they are listed.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     INCIDENTS.iter().map(|incident| incident.id)
+}
+
+/// The IDs of the tour's files, in order.
+pub fn tour() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
+    TOUR.iter().map(|part| part.id)
 }
 
 /// The scenario of this ID.
@@ -109,7 +128,8 @@ fn titles_of(scenarios: &'static [Incident]) -> impl Iterator<Item = (&'static s
 
 /// The text of the scenario's file, as it can be saved and changed.
 pub fn text(id: &str) -> Option<&'static str> {
-    let incidents = INCIDENTS.iter().chain(CLUSTERS).map(|incident| (incident.id, incident.text));
+    let incidents =
+        INCIDENTS.iter().chain(CLUSTERS).chain(TOUR).map(|incident| (incident.id, incident.text));
     let mut all = incidents.chain(LESSONS.iter().chain(DRILLS).copied());
     all.find(|(known, _)| *known == id).map(|(_, text)| text)
 }

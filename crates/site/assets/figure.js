@@ -19,13 +19,13 @@ const begin = () => {
     return value === null || known.includes(value) ? value : unknown(name, value, known);
   };
   // Documentation asks for its own release, such as `8.5` or `v7.5.1`. Its side was simulated.
-  const isSecond = (releases) => {
+  const sideOfRelease = (releases) => {
     const name = asked.get("release")?.replace(/^v/, "");
-    if (name === undefined) return false;
+    if (name === undefined) return undefined;
     const sides = new Map(Object.entries(JSON.parse(document.body.dataset.sides ?? "{}")));
     const line = /^(\d+\.\d+)(\.\d+)?$/.exec(name)?.[1];
     if (!sides.has(name) && !line) unknown("release", name, releases);
-    return (sides.get(name) ?? sides.get(line)) === 1;
+    return sides.get(name) ?? sides.get(line);
   };
   const actions = document.body.dataset.actions?.split(",") ?? [];
   for (const name of asked.get("actions")?.split(",") ?? []) {
@@ -59,13 +59,13 @@ const begin = () => {
     card.setAttribute("role", "status");
     card.append(Object.assign(document.createElement("b"), { textContent: name.textContent }));
     card.append(" ", meaning.textContent);
-    (term.closest(".halves") ?? term.closest("p")).after(card);
+    term.closest("p").after(card);
     card.scrollIntoView({ block: "nearest" });
   };
   // What has been opened over the picture closes with Escape, and with a click beside it.
   const closeOthers = (kept) => {
     if (isNotes) return;
-    const card = document.querySelector(".halves + .card");
+    const card = document.querySelector(".say + .card");
     if (!kept?.closest(".card, .term")) card?.remove();
     for (const open of document.querySelectorAll(".doors details[open]")) {
       if (open.contains(kept)) continue;
@@ -104,11 +104,11 @@ const begin = () => {
     let at = first;
 
     const show = (to) => {
+      const before = at;
       at = Math.min(Math.max(to, first), steps.length);
       const shown = steps.at(at - 1);
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
-      story.dispatchEvent(new Event("step"));
       headline.classList.toggle("unseen", at !== 0);
       shown.querySelector("h2").hidden = at === 0;
       dots.forEach((dot, index) => {
@@ -122,8 +122,10 @@ const begin = () => {
       const isLast = at === steps.length;
       go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
       go.hidden = isLast && !causes;
-      const said = shown.querySelectorAll("h2, .half h3, .verdict, .say");
-      find(":scope > [role=status]").textContent = at === 0 ? "" : [...said].map((one) => one.textContent.replace(/[^.?!。？！]$/, "$&.")).join(" ");
+      story.dispatchEvent(new CustomEvent("step", { detail: { isNext: before > 0 && at === before + 1 } }));
+      const said = [...shown.querySelectorAll("h2, .say")].map((one) => one.textContent);
+      said.push(shown.querySelector(".picture").getAttribute("aria-label"));
+      find(":scope > [role=status]").textContent = at === 0 ? "" : said.map((one) => one.replace(/[^.?!。？！]$/, "$&.")).join(" ");
     };
     const move = (by) => {
       const isOver = story.matches(".ended");
@@ -161,14 +163,15 @@ const begin = () => {
       if (event) story.scrollIntoView();
     };
 
-    // Where there is room for one release only, the headings of both are the switch between them.
-    const choose = (second) => {
-      story.toggleAttribute("data-second", second);
-      all(".sides button").forEach((button, index) => {
-        button.setAttribute("aria-pressed", (index % 2 === 1) === second);
-      });
-    };
-    all(".sides button").forEach((button, index) => (button.onclick = () => choose(index % 2 === 1)));
+    // The reader's release is named beside the side that it behaves like.
+    const side = sideOfRelease(story.dataset.releases.split(" "));
+    if (side !== undefined && first === 0) {
+      const note = Object.assign(document.createElement("p"), { className: "your-release" });
+      const like = story.dataset.sides.split("|")[side];
+      note.textContent = document.body.dataset.like.replace("%1", asked.get("release")).replace("%2", like);
+      story.dataset.side = side;
+      headline.before(note);
+    }
 
     // On a stage the lab opens over the story, at the same moment. The next key of a clicker leads
     // back to the story as it was left: here, or by a message from the lab.
@@ -224,7 +227,6 @@ const begin = () => {
     stage.onclick = () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen());
     story.addEventListener("fullscreenchange", () => show(at));
     story.classList.add("live");
-    choose(isSecond(story.dataset.releases.split(" ")));
     show(Number(choice("step", steps.map((_, index) => `${index + 1}`)) ?? 0));
     complain();
     followAddress();

@@ -10,7 +10,7 @@ let worker;
 let [sent, planned] = [0, 0];
 // The example makes room for a cluster of one's own.
 let isExample = false;
-// The stores that are ticked as failed, once the reader has changed that.
+// The stores that are switched off, once the reader has changed that.
 let failed;
 // Where it is said what came of the last click: beside its button, if there is a place.
 let said = status;
@@ -83,12 +83,13 @@ const answer = {
     answer.error(page.dataset.notLoaded);
   },
   html(text) {
-    const focused = document.activeElement?.id;
+    const focused = document.activeElement?.getAttribute("data-target");
     result.innerHTML = text;
     said = status;
     page.classList.add("planned");
     status.textContent = "";
-    if (focused) document.getElementById(focused)?.focus();
+    // Of the picture's two sizes, only the visible one takes the focus.
+    for (const control of result.querySelectorAll(`[data-target="${focused}"]`)) control.focus();
   },
   live: (text) => openRun(text, new URL("lab/", root)),
   cure: (text) => openRun(text, new URL("playground.html", location)),
@@ -113,13 +114,34 @@ page.addEventListener("change", ({ target }) => {
     add(target.files);
     target.value = "";
   }
-  if (target.name !== "failed") return;
-  failed ??= new Set([...result.querySelectorAll("[name=failed][checked]")].map((box) => box.value));
-  if (target.checked) failed.add(target.value);
-  else failed.delete(target.value);
+});
+/**
+ * The stores of a switch in the picture.
+ * @param {Element} control
+ * @returns {string[]}
+ */
+const storesOf = (control) => control.getAttribute("data-target").split(":")[1].split(",");
+/**
+ * Plans again with the stores of a switch failed, or running.
+ * @param {Element} control
+ * @returns {void}
+ */
+const flip = (control) => {
+  failed ??= new Set([...result.querySelectorAll("[role=switch][aria-checked=false]")].flatMap(storesOf));
+  for (const store of storesOf(control)) {
+    if (control.getAttribute("aria-checked") === "true") failed.add(store);
+    else failed.delete(store);
+  }
   send("html", { failed: [...failed].join() });
+};
+result.addEventListener("keydown", (event) => {
+  if (!event.target.matches("[role=switch]") || ![" ", "Enter"].includes(event.key)) return;
+  event.preventDefault();
+  flip(event.target);
 });
 page.addEventListener("click", ({ target }) => {
+  const control = target.closest("[role=switch]");
+  if (control) flip(control);
   // A link may lead into a finding that is folded.
   const linked = target.closest(".result a[href^='#']")?.hash.slice(1);
   document.getElementById(linked ?? "")?.closest("details")?.setAttribute("open", "");
@@ -138,26 +160,6 @@ page.addEventListener("click", ({ target }) => {
     });
   }
 });
-// Two tables side by side name the same tables: each row is as high as the one beside it.
-const align = () => {
-  const halves = [...result.querySelectorAll(".summary tbody")].map((body) => [...body.rows]);
-  for (const row of halves.flat()) row.style.height = "";
-  if (halves.length < 2 || halves[0][0]?.offsetTop !== halves[1][0]?.offsetTop) return;
-  halves[0].forEach((row, at) => {
-    const height = Math.max(row.offsetHeight, halves[1][at]?.offsetHeight ?? 0);
-    for (const half of halves) if (half[at]) half[at].style.height = `${height}px`;
-  });
-};
-new ResizeObserver(align).observe(result);
-result.addEventListener(
-  "toggle",
-  ({ target }) => {
-    const row = target.closest(".summary tr")?.sectionRowIndex;
-    if (row === undefined) return;
-    for (const names of result.querySelectorAll(`.summary tbody tr:nth-child(${row + 1}) details`)) names.open = target.open;
-  },
-  true,
-);
 addEventListener("dragover", (event) => event.preventDefault());
 // A folder stands for all files in it, and in its folders.
 const filesIn = async (entry) => {

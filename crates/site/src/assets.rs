@@ -13,7 +13,6 @@ use crate::{Bundle, Files, plan_page};
 pub(crate) const FIGURE_CSS: &str = concat!(
     include_str!("../../figure/assets/tokens.css"),
     include_str!("../../figure/assets/picture.css"),
-    include_str!("../../figure/assets/verdict.css"),
     include_str!("../../figure/assets/header.css"),
     include_str!("../assets/figure.css"),
     include_str!("../assets/story.css"),

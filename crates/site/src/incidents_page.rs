@@ -6,13 +6,36 @@ use yew::{Html, html};
 use crate::layout;
 use crate::pages::Place;
 
+/// The text key of each group's name, and its incidents. Any other story comes after them.
+const GROUPS: [(&str, &[&str]); 4] = [
+    ("incidents-tiflash", &["tikv-18440", "pd-9624", "tikv-18458", "pd-10924"]),
+    ("incidents-recovery", &["pd-5044", "tikv-18197", "tikv-12644", "pd-6107"]),
+    ("incidents-lookups", &["tikv-9590", "tikv-17875", "cache-masks-the-change", "tikv-19980"]),
+    (
+        "incidents-records",
+        &["pd-10350", "live-store-tombstone", "recovered-region-refused", "tikv-18872"],
+    ),
+];
+
 /// The page's `main` element.
 pub(crate) fn list(stories: &[Story], place: Place<'_>) -> Html {
+    let group_of =
+        |story: &Story| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
+    let group = |(at, key): (Option<usize>, &'static str)| {
+        let own: Vec<&Story> = stories.iter().filter(|story| group_of(story) == at).collect();
+        html! {
+            if !own.is_empty() {
+                <h2>{ place.lang.text(key) }</h2>
+                <ul>{ for own.into_iter().map(|story| card(story, place)) }</ul>
+            }
+        }
+    };
+    let named = GROUPS.iter().enumerate().map(|(at, (key, _))| (Some(at), *key));
     html! {
         <main class="incidents" id="incidents">
             <h1>{ place.lang.text("header-incidents") }</h1>
             <p>{ place.lang.text("incidents-description") }</p>
-            <ul>{ for stories.iter().map(|story| card(story, place)) }</ul>
+            { for named.chain([(None, "incidents-other")]).map(group) }
         </main>
     }
 }
@@ -23,7 +46,9 @@ fn card(story: &Story, place: Place<'_>) -> Html {
     let name = |release| figure::release(release, lang);
     html! {
         <li>
-            <h2><a {href}>{ story.title.get(lang) }</a></h2>
+            <img alt="" width="359" height="249" loading="lazy"
+                src={place.to(lang, &format!("pictures/{}-card.svg", story.id))} />
+            <h3><a {href}>{ story.title.get(lang) }</a></h3>
             <p>{ story.opening.get(lang) }</p>
             <p class="incident-facts">
                 if let Some([faulty, fixed]) = story.releases.pair() {

@@ -120,7 +120,11 @@ impl LivePage<'_> {
 
 /// The place and the words for `live-page.js` to report wrong parameters.
 fn parameter_problems(lang: Lang) -> Html {
-    let scenarios: Vec<_> = library::clusters().map(|(id, _)| id).chain(library::ids()).collect();
+    let scenarios: Vec<_> = library::clusters()
+        .map(|(id, _)| id)
+        .chain(library::ids())
+        .chain(library::tour())
+        .collect();
     html! {
         <div class="parameter-problems" role="alert" lang={lang.tag()} hidden=true
             data-message={text!(lang, "parameter-invalid", given = "%1", expected = "%2")}

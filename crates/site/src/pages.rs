@@ -4,6 +4,7 @@
 use figure::header::{Section, folder};
 use figure::{Story, moment};
 use futures::executor::block_on;
+use scenario::library;
 use text::{Lang, text};
 use yew::{Html, html};
 
@@ -87,7 +88,10 @@ pub(crate) fn all(
     address: Option<&str>,
 ) -> Files {
     let mut files = Files::new();
-    let poster = Poster::simulate();
+    let first_act = library::tour().next().expect("the tour has an act");
+    let [tour, poster] = [first_act, library::PLAYGROUND].map(Poster::simulate);
+    let acts: Vec<Story> =
+        library::tour().filter_map(library::load).map(|it| Story::tell(&it)).collect();
     let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
     let sides: Vec<_> = stories.iter().map(|story| sides::attribute(&story.scenario)).collect();
     let place =
@@ -95,7 +99,10 @@ pub(crate) fn all(
     for (lang, roots) in [(Lang::En, ["", "../"]), (Lang::Zh, ["../", "../../"])] {
         let [top, below] = roots.map(|root| place(lang, root));
         let mut pages = Files::new();
-        add_live_pages(&mut pages, &poster, story, top);
+        add_live_pages(&mut pages, [&tour, &poster], story, top);
+        for story in stories.iter().chain(&acts) {
+            add_thumbnail(&mut pages, story, lang);
+        }
         let course = LivePage { mode: Mode::Course, name: COURSE, place: below, story };
         put(&mut pages, COURSE, &course.html(&poster));
         put(&mut pages, PLAN, &plan(top));
@@ -125,12 +132,25 @@ pub(crate) fn all(
     files
 }
 
-fn add_live_pages(files: &mut Files, poster: &Poster, story: Option<&str>, place: Place<'_>) {
-    for (name, mode) in
-        [(FRONT, Mode::Playground), (PLAYGROUND, Mode::Playground), (LIVE, Mode::Embed)]
-    {
-        put(files, name, &LivePage { mode, name, place, story }.html(poster));
+/// The picture of a story's first cause, or of its end, for a card that links to it.
+fn add_thumbnail(files: &mut Files, story: &Story, lang: Lang) {
+    let moment = story.causes.first().map(|cause| &story.moments[cause.step]);
+    if let Some(moment) = moment.or(story.moments.last()) {
+        let file = figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
+        put(files, &format!("pictures/{}-card.svg", story.id), &file);
     }
+}
+
+fn add_live_pages(
+    files: &mut Files,
+    [tour, poster]: [&Poster; 2],
+    story: Option<&str>,
+    place: Place<'_>,
+) {
+    for name in [FRONT, PLAYGROUND] {
+        put(files, name, &LivePage { mode: Mode::Playground, name, place, story }.html(tour));
+    }
+    put(files, LIVE, &LivePage { mode: Mode::Embed, name: LIVE, place, story }.html(poster));
     put(files, "pictures/playground.svg", &poster.svg_file(place.lang));
 }
 
@@ -287,6 +307,7 @@ fn page(
             </head>
             <body class={is_embedded.then_some("embedded")}
                 data-sides={sides.map(str::to_owned)} data-actions={embedding::action_names()}
+                data-like={text!(lang, "figure-your-release", asked = "%1", release = "%2")}
                 data-unknown={text!(lang, "figure-unknown", asked = "%1", known = "%2")}>
                 { body }
             </body>

@@ -1,51 +1,53 @@
-//! The static first screen of the live pages: the playground's cluster at its first moment.
+//! The static first screen of the live pages: the tour or the playground at its first moment.
 
 use std::rc::Rc;
 
-use figure::action_bar::action_bar;
-use figure::drawing::{self, ClusterPicture};
+use figure::action_bar::{Suggested, action_bar, distance_switch, tour_progress};
+use figure::drawing::{self, Drawing, SceneView};
 use figure::header::{Section, SiteHeader, other_language};
-use figure::screen::{self, ClusterPanel, Screen};
-use figure::verdict::verdict;
+use figure::screen::{self, Screen};
+use figure::{staging, terms};
 use scenario::{Run, Saved, library};
 use text::Lang;
-use view::guide::{Allowed, Bar, Sentence, Verdict};
-use view::picture::{Detail, Focus, Picture, Size, compose};
+use view::guide::{Allowed, Bar, Sentence, Suggestion, Verdict};
+use view::picture::{Detail, Focus, Side, Size, compose};
+use view::scene::Scene;
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
 
 use crate::live_pages::{LivePage, Mode};
 use crate::pages::Place;
 
-/// The sizes of the picture's box on common screens. `poster.css` chooses by these names.
-fn sizes(mode: Mode) -> [(&'static str, Size); 5] {
-    let size = |width, height| Size { width, height };
-    let [phone, laptop, desktop] = match mode {
-        Mode::Playground => [size(364, 456), size(1023, 454), size(1147, 583)],
-        Mode::Lab | Mode::Course => [size(364, 456), size(918, 435), size(1062, 597)],
-        Mode::Embed => [size(304, 474), size(676, 400), size(940, 560)],
+/// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
+fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
+    let [phone, tablet, laptop, desktop] = match mode {
+        Mode::Playground => [(366, 476), (956, 519), (1276, 480), (1345, 579)],
+        Mode::Lab | Mode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
+        Mode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
-    let (tiny, frame) = (size(304, 217), size(684, 274));
-    [("tiny", tiny), ("phone", phone), ("frame", frame), ("laptop", laptop), ("desktop", desktop)]
+    let (tiny, frame) = ((296, 240), (616, 262));
+    let names = ["tiny", "phone", "frame", "tablet", "laptop", "desktop"];
+    let sizes = [tiny, phone, frame, tablet, laptop, desktop];
+    std::array::from_fn(|at| (names[at], Size::new(sizes[at].0, sizes[at].1)))
 }
 
-/// The run that the app opens if the address names none.
+/// A run that the app opens if the address names none.
 pub(crate) struct Poster {
     run: Run,
     view: ClusterView,
 }
 
 impl Poster {
-    /// Simulates the playground up to its first moment.
-    pub(crate) fn simulate() -> Poster {
-        let scenario = library::load(library::PLAYGROUND).expect("it is in the library");
+    /// Simulates a scenario of the library up to its first moment.
+    pub(crate) fn simulate(id: &str) -> Poster {
+        let scenario = library::load(id).expect("it is in the library");
         let Saved { scenario, record, .. } = Saved::opening(scenario);
         let run = Run::replay(scenario, &record).expect("the library's scenarios run");
         let view = Projector::default().project(&run.worlds()[0].cluster);
         Poster { run, view }
     }
 
-    /// The picture as a file, for a link in Markdown.
+    /// The whole cluster as a file, for a link in Markdown.
     pub(crate) fn svg_file(&self, lang: Lang) -> String {
         drawing::export(&self.view, self.run.scenario().title.get(lang), lang)
     }
@@ -70,7 +72,6 @@ impl Poster {
                 if !is_embed {
                     <SiteHeader {lang} {root} {current} {translation}>
                         // Invisible, to keep the room of the app's controls.
-                        <span class="screen-link">{ lang.text("share") }</span>
                         <span class="header-tool full-screen"></span>
                         <span class="header-tool"></span>
                     </SiteHeader>
@@ -92,54 +93,70 @@ impl Poster {
     fn screen(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, place, .. } = *page;
         let (lang, view, cluster) = (place.lang, &self.view, &self.run.worlds()[0].cluster);
-        let detail = Detail::of(cluster, None);
-        let draw = |size| Rc::new(compose(&[(view, &detail)], &Focus::default(), size).remove(0));
-        let pictures = sizes(mode).map(|(name, size)| (name, draw(size)));
-        let [.., (_, largest)] = &pictures;
-        let sized = |(name, picture): &(&'static str, Rc<Picture>)| {
+        let scenario = self.run.scenario();
+        let first_step = &scenario.steps[0];
+        let scene = staging::scene_of(&first_step.looks).unwrap_or_else(Scene::default);
+        let detail = Detail::of(cluster, view, &scene);
+        let sized = |(name, size): (&'static str, Size)| {
+            let side = Side { cluster: 0, view, detail: &detail, heading: None };
+            let picture = compose(&[side], &scene, &Focus::default(), size);
             html! {
-                <div class="poster-size" data-size={*name}>
-                    <ClusterPicture picture={picture.clone()} {lang} interactive=true />
+                <div class="poster-size" data-size={name}>
+                    <SceneView drawing={Rc::new(Drawing::still(&picture, lang))} interactive=true />
                 </div>
             }
         };
-        let [first, second] = self.run.scenario().releases.compared().map(|release| {
-            html! { <span class="release-choice"><span>{ release.name() }</span></span> }
-        });
-        let and = lang.text("cluster-and");
-        let sentence = Sentence::of(view, cluster.events(), lang).text;
-        let panel = ClusterPanel {
-            index: 0,
-            heading: html! { <h2>{ "TiKV " }{ first }<span>{ and }</span>{ second }</h2> },
-            label: lang.text("cluster").to_owned(),
-            verdict: verdict(&Verdict::of(view), lang),
-            picture: pictures.iter().map(sized).collect(),
-            sentence: html! { <p class="happening">{ sentence }</p> },
+
+        // The tour has its words in its file. Free play has those of the narrator.
+        let (headline, sentence, label) = if scenario.is_tour() {
+            let next = scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned());
+            (first_step.title.get(lang), staging::sentence(first_step.looks.iter(), lang), next)
+        } else {
+            let sentence = Sentence::of(view, &Verdict::of(view), cluster.events(), lang).text;
+            let label = match Suggestion::of(&[view], Allowed::ALL, false, &[], lang) {
+                Suggestion::Do(choice) => Some(choice.label),
+                Suggestion::Watch | Suggestion::StartOver => None,
+            };
+            (lang.text("guide-intro"), sentence, label)
         };
-        let bar = Bar::of(&[view], Allowed::ALL, true, lang);
+        let suggested = label.map(|label| Suggested { label, is_waiting: false });
+        let release = |release: sim::Release| {
+            html! { <span class="release-choice"><span>{ release.name() }</span></span> }
+        };
         screen::screen(Screen {
-            headline: html! { <h1>{ lang.text("guide-intro") }</h1> },
-            clusters: vec![panel],
-            legend: screen::legend(&[largest], lang),
-            actions: html! { <div class="guide-row">{ action_bar(&bar, lang, None) }</div> },
+            headline: html! { <h1>{ headline }</h1> },
+            sentence: html! { <p>{ terms::with_code(&sentence) }</p> },
+            view: html! {
+                <>
+                    <span class="layers"><span>{ lang.text("view-layers") }</span></span>
+                    { distance_switch(scene.distance, lang, None) }
+                </>
+            },
+            scene: sizes(mode).into_iter().map(sized).collect(),
+            tour: html! {
+                if scenario.is_tour() { { tour_progress(0, scenario.steps.len(), lang) } }
+            },
+            actions: action_bar(
+                suggested.as_ref(),
+                &Bar::of(&[view], Allowed::ALL).buttons,
+                lang,
+                None,
+            ),
             links: links(page),
             time: status(mode, place),
+            releases: scenario.releases.compared().into_iter().map(release).collect(),
             ..Screen::default()
         })
     }
 }
 
-/// The playground's links, which work before the simulation has loaded.
+/// The one link of the playground that works before the simulation has loaded.
 fn links(page: &LivePage<'_>) -> Html {
-    let (place, lang) = (page.place, page.place.lang);
     html! {
         if page.mode == Mode::Playground {
-            if let Some(story) = page.story {
-                <a class="screen-link" href={place.to(lang, &format!("incidents/{story}.html"))}>
-                    { lang.text("lab-story") }
-                </a>
-            }
-            <a class="screen-link" href={place.lab_at("")}>{ lang.text("lab-open") }</a>
+            <a class="screen-link" href={page.place.lab_at("")}>
+                { page.place.lang.text("lab-open") }
+            </a>
         }
     }
 }

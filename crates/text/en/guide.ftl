@@ -13,6 +13,7 @@ verdict-emptied = { $count ->
     [one] data of { $count } Region lost
    *[other] data of { $count } Regions lost
 }
+verdict-hopeless = no TiKV store is left, and the data is gone
 verdict-no-findings = every Region has all its replicas
 verdict-gap = some rows belong to no Region
 verdict-no-majority = { $count ->
@@ -60,23 +61,37 @@ verdict-tables = { $count } tables
 
 ## The headline
 
-guide-intro = A TiKV cluster simulator: break it, and see why.
-guide-headline = { $action }: { $outcome }.
-guide-headline-in = { $action }: in { $release }, { $outcome }.
+guide-intro = A simulated TiKV cluster. Break it, and see why.
+headline = { $clause }.
+headline-after = { $action }: { $clause }.
+headline-in = In { $release }, { $clause }.
+state-no-majority = { $count ->
+    [one] one Region has no majority, so its writes stop
+   *[other] { $count } Regions have no majority, so their writes stop
+}
+state-no-leader = { $count ->
+    [one] Region { $region } needs a new leader
+   *[other] { $count } Regions need a new leader
+}
+state-recovery-failed = unsafe recovery has failed, and writes still stop
+state-pd-silent = without PD, nothing is repaired
+state-blocked = { $count ->
+    [one] { $tables } never gets its TiFlash replica
+   *[other] { $tables } never get their TiFlash replicas
+}
+state-lookups = store { $from } keeps asking for store { $to }
+state-dead-learners = writes work, but dead learners stay listed
+state-few-replicas = writes go on, with { $count } of { $wanted } replicas
+state-stopped-members = { $count ->
+    [one] writes go on without one replica
+   *[other] writes go on without { $count } replicas
+}
+state-cut = links are cut, but writes go on
+state-healthy = the cluster is healthy
 guide-stores = { $count ->
     [one] { $count } store
    *[other] { $count } stores
 }
-outcome-recovering = PD rebuilds the Regions from what is left
-outcome-no-majority = without a majority, Regions accept no writes
-outcome-electing = writes wait for new leaders
-outcome-lookups = dead replicas still cause endless lookups
-outcome-orphaned = no dead replica is left, but the lookups go on
-outcome-pd = nothing is repaired until PD answers again
-outcome-blocked = { $tables } never gets its TiFlash replica
-outcome-dead-learners = writes are back, but dead learners remain
-outcome-degraded = every Region accepts writes
-outcome-healthy = the cluster is healthy
 
 ## Actions that were taken, in the headline and on the time line
 
@@ -95,7 +110,7 @@ did-cut = Links cut
 did-network = Network changed
 did-heal = Links restored
 did-load = Load changed
-did-tiflash = Replicas set to { $count }
+did-tiflash = TiFlash replicas set to { $count }
 did-write = One write
 did-scale-in = Scale-in of { $store }
 did-split = Region split
@@ -105,32 +120,36 @@ did-remove = { $count ->
 }
 did-lead = Leader transfer
 did-command = Command run
-did-differ = Releases differ
 
 ## The sentence under a cluster: two lines at most
 
-now-healthy = Each row is a Region: a range of a table. Its leader takes every write and copies it to the followers.
-now-healthy-tiflash = Each row is a Region: a range of a table. Its leader copies writes to followers, which vote, and learners, which do not.
+now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
+now-hopeless = Unsafe recovery needs a survivor. Only a backup helps now; here, you can also undo or start over.
+now-no-majority = A write needs most of the voters. Start the stores again; if they are lost for good, run unsafe recovery.
+now-partitioned = No side of the partition has most of the voters. Restore the links: no data is lost.
+now-voters-silent = A write needs most of the voters, and too few of them answer.
+now-voters-lost = Most voters are lost for good. Only unsafe recovery or a backup is left, and both can lose writes.
+now-recovery-failed = Regions still have no majority. Run it again with every failed store, or restore a backup.
+now-report-missing = PD waits for a report from store { $store }, which is stopped. Start it, or the recovery times out.
+now-learners-out = Store { $store } is out of service. Its replicas are learners, which have no vote.
+now-learners-left = Recovery destroyed learners of { $tables } on store { $store }, but left them on the list.
+now-learners-block = Dead learners of { $tables } are still listed on store { $store }, so PD adds none.
+now-all-lost = { $count ->
+    [one] { $sentence } Each release lost { $count } write.
+   *[other] { $sentence } Each release lost { $count } writes.
+}
 now-repaired = Every Region has all its replicas again, and no dead replica is left.
-now-no-lookups = No Region lists a replica on a lost store, and no store is looking one up.
 now-event = { $event }.
 now-elected = Store { $store } won the election in Region { $region }: a majority of the voters made it the leader.
 now-new-replica = Region { $region } has a new, empty replica on store { $store }. The leader sends it a snapshot of the data.
 now-snapshot = A snapshot filled the replica of Region { $region } on store { $store }. From here on, it follows the leader's log.
-now-removed = Region { $region } no longer lists a replica on store { $store }.
 now-started = Store { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
-now-disconnected = PD has not heard from store { $store } for 20 seconds. It waits for max-store-down-time before it replaces replicas.
 now-down = Store { $store } is Down. PD replaces each of its replicas if another store can take it.
 now-tombstone = Store { $store } is now a Tombstone: PD has removed it from the cluster for good.
-now-forgotten = PD has lost its store records. Stores must restart to register again, and address lookups for lost stores will fail.
 now-appended = The leader on store { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
 now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
-}
-now-no-majority = { $learners ->
-    [0] A write or an election needs most of a Region's voters, and too few can be reached.
-   *[other] A write or an election needs most of a Region's voters, and too few can be reached. Learners have no vote.
 }
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
@@ -141,9 +160,6 @@ now-force = In each Region without a majority, PD forces the survivor with the n
 now-demote = The forced leaders take the vote from the failed replicas. The survivors are then a majority again.
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
-now-recovery-failed = Unsafe recovery failed, and Regions still have no majority.
-now-learners-left = Recovery destroyed the learners of { $tables } on store { $store }, but their Regions still list them.
-now-learners-block = The destroyed learners of { $tables } are still listed on store { $store }. That store is up, so PD keeps them and adds none.
 now-learners-removed = The destroyed learners are no longer listed. But { $table } wants more TiFlash replicas than there are TiFlash stores.
 now-tiflash-back = The destroyed learners are no longer listed, so PD could add new ones. TiFlash is back.
 now-tiflash-coming = TiFlash for { $table } needs a learner in each Region. Its progress lags: leaders report to PD, and TiDB polls.
@@ -171,6 +187,7 @@ choice-restart = Restart { $stores }
 choice-resume = Resume { $stores }
 choice-fail-zone = Fail zone { $zone }
 choice-reconnect = Restore the cut links
+choice-restore-link = Restore the link
 choice-start-pd = Start PD
 choice-stop-pd = Stop PD
 choice-recover = Run unsafe recovery
@@ -184,7 +201,6 @@ choice-add = { $count ->
    *[other] Add { $count } { $engine } stores
 }
 choice-lose-records = Make PD lose its records
-choice-lose-records-suggested = As in the incident: lose PD's records
 choice-remove-learners = Remove the dead learners
 choice-write = Write a row
 choice-isolate = Isolate from the network
@@ -197,7 +213,6 @@ choice-lead = Make it the leader
 bar-fail = Fail something
 bar-recovery = Unsafe recovery
 bar-tiflash = TiFlash replicas
-bar-scale = Add a store
 bar-next = Suggested next:
 bar-watch = Watch what happens…
 bar-start-over = Start over
@@ -206,7 +221,8 @@ bar-nothing = No action is available here.
 bar-busy = The last action has not finished yet. Let the cluster run for a moment.
 bar-commands = Commands that ran
 guide-more = More
-guide-open-region = Show the Raft log
+guide-open-region = See it from close by
+guide-slow-link = Messages to this store arrive late or not at all, so its replicas lag behind their leaders. Writes do not wait for it while the other voters are a majority.
 guide-refused = Refused
 guide-refused-in = Refused in { $release }
 guide-cached = Store { $from } keeps the address of store { $to } for 60 seconds. If it has to connect after that, it asks PD again.
@@ -282,3 +298,34 @@ did-fill-disk = Disk of store { $store } filled
 did-free-disk = Disk of store { $store } freed
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
+
+## The view of a scene
+
+view-distance = Distance
+view-one-region = One Region
+view-whole-cluster = Whole cluster
+view-layers = Layers
+layer-messages = Messages
+layer-logs = Raft logs
+layer-raft = Terms and indexes
+layer-caches = Address caches
+layer-disks = Disks
+layer-both = Releases side by side
+
+## The tour
+
+tour-progress = Step { $step } of { $count }
+tour-skip = Skip ahead
+tour-return = Back to the tour
+tour-to-ending = What went wrong?
+tour-to-causes = Back to the three causes
+tour-ending = You have reproduced tikv#18440.
+tour-ending-all = You have seen all three causes of tikv#18440.
+tour-seen = The real incident had three causes. You have seen { $count } of them.
+tour-seen-all = Each has a cure that works today.
+tour-repair = Repair it yourself
+tour-next = Next: see it happen
+tour-see = See it happen
+tour-again = See it again
+tour-without-link = Try it without the slow link
+tour-course = Take the course

@@ -32,10 +32,6 @@ as-system = System
 contrast-more = Higher
 motion-less = Reduced
 glossary = Glossary
-cluster-show-one = Show as one
-cluster-show-both = Show both
-cluster-alike = Both releases look the same so far
-cluster-and = and
 cluster-with-bug = with the bug
 cluster-fixed = with the fix
 release = Release
@@ -366,7 +362,6 @@ view-picture = Picture
 view-heat = Heatmap
 view-table = Table
 heat-keys = Regions by their most severe state. Use the arrow keys to select, Enter to zoom in, 0 to show all
-legend-all = Legend
 
 ## Sharing
 

@@ -1,135 +1,205 @@
-## Marks and legend
+### The labels of a scene. A key that ends in -short is used where the longer one does not fit.
 
-legend-store = store
-legend-store-means = a server: TiKV for transactions, TiFlash for analytics
-picture-region = Region
-legend-region-means = a slice of a table, copied to several stores
-picture-leader = leader
+## Replicas: the role, and the line below it
+
+picture-leader = Leader
 picture-leader-means = takes the writes
-picture-force-leader = force leader
-picture-force-leader-means = leads without a majority
-picture-follower = follower
+picture-stranded = Stranded leader
+picture-stranded-short = Stranded
+picture-stranded-means = has no majority
+picture-force-leader = Force leader
+picture-force-leader-short = Forced
+picture-force-leader-means = needs no majority
+picture-voter = Voter
+picture-would-help = Would help
+picture-would-help-short = Start
+picture-follower = Follower
 picture-follower-means = copies and votes
-picture-learner = learner
-picture-learner-means = copies, has no vote
-picture-learner-long = learner: no vote
-picture-joint = joint
-picture-joint-means = gains or loses its vote
-picture-empty = pending
-picture-empty-means = waits for a snapshot
-picture-behind = behind
-picture-behind-means = a voter that has to catch up
-picture-leaderless = no leader
-picture-leaderless-means = a voter that knows no leader
-picture-stray = leftover
-picture-stray-means = no longer a member
-picture-down = down
-picture-down-means = does not answer its leader
+picture-leaderless-means = has no leader
+picture-candidate = Candidate
+picture-candidate-means = asks for votes
+picture-learner = Learner
+picture-new-learner = New learner
+picture-learner-means = has no vote
+picture-tiflash-means = for analytics, no vote
+picture-joint = Joint
+picture-joint-means = changes its role
+picture-pending = Pending
+picture-pending-means = needs a snapshot
+picture-stray = Leftover
+picture-stray-means = is no member
+picture-down = Down
+picture-down-means = does not answer
 picture-stopped = stopped
-picture-stopped-means = its store is off
-picture-dead = dead
-picture-dead-means = gone, but still listed; red in a broken Region
-legend-leads-some = leads some
-legend-leads-some-means = of the Regions in this row
-legend-stale = PD differs
-legend-stale-means = PD has another member here, or none
-legend-goal = goal
-legend-goal-means = has to change
-picture-message = message
+picture-destroyed = Destroyed
+picture-dead = Dead
+picture-dead-means = but still a member
+picture-ahead = is ahead, cannot lead
+picture-ahead-short = is ahead
+picture-behind = may lead, is behind
+picture-behind-short = is behind
+picture-term = term { $term }
+picture-asleep = { $term }, hibernating
 picture-member = { $role } on { $store }
-picture-summary = Cluster. Stores: { $stores }. Regions: { $regions }.
+picture-summary = Stores: { $stores }. Regions: { $regions }
+
+## The application and the Raft logs
+
+picture-app = Your app
+picture-block = Each block
+picture-block-write = is one write
+picture-block-entry = is a log entry
+picture-entry = entry { $index }
+picture-has = has { $index }
+picture-vote = Vote?
+picture-pre-vote = Pre-vote?
+picture-granted = Yes
+picture-rejected = No
+picture-snapshot = Snapshot
+picture-transfer = Take over
 
 ## PD
 
-picture-pd-role = the scheduler, sees stores as
-picture-pd-role-short = sees stores as
+picture-pd-is = the scheduler,
+picture-pd-lists = lists the members
 picture-pd-silent = Does not answer
-picture-pd-recovery = Unsafe recovery, stage { $step }: { $stage }
-picture-pd-listed = Cannot add a learner on { $store }: a dead one is still listed
-picture-pd-listed-short = A dead learner blocks store { $store }
-picture-pd-operator = Runs { $name } on Region { $region }
-picture-pd-operators = Runs { $name } on Region { $region }, and { $more } more
+picture-pd-recovery = Recovery: { $stage }
 picture-pd-recovery-failed = Unsafe recovery failed
-picture-pd-no-leader = Cannot repair a Region without a leader
-picture-pd-store-up = Keeps a silent replica until its store is Down
-picture-pd-no-store = No store can take a replica right now
-picture-pd-orphan-kept = Keeps an unhealthy Region's extra peer
-picture-pd-idle = Watches the stores
+picture-pd-listed = “Still listed, so I add none”
+picture-pd-listed-short = “Still listed”
+picture-pd-added = “Not listed, so I added one”
+picture-pd-added-short = “Added one”
+picture-pd-held = The change waits for a healthy table
+picture-pd-held-short = The change waits
+picture-pd-adding = Adding a replica
+picture-pd-removing = Removing a replica
+picture-pd-moving = Moving a replica
+picture-pd-roles = Changing a replica's role
+picture-pd-leaders = Moving a leader
+picture-pd-splitting = Splitting a Region
+picture-pd-merging = Merging Regions
+picture-pd-store-up = Waits until the store is Down
+picture-pd-no-store = No store can take a replica
+picture-pd-orphan-kept = Keeps an extra replica
 picture-stage-collect = collect the stores' reports
 picture-stage-tombstone = destroy learners that are ahead
 picture-stage-merge = force leaders for merges
-picture-stage-force = force leaders
+picture-stage-force = force a leader
 picture-stage-demote = demote the failed voters
 picture-stage-create = create empty Regions
 picture-stage-exit = end the forced leadership
-picture-no-record = no record
+picture-no-record = No record
+picture-all-up = All stores are Up
+picture-still-up = Still thinks: Up
+picture-owes-report = Waits for its report
+picture-owes-report-short = No report
 
-## Stores and links
+## Stores, zones and links
 
-picture-stores = Stores
 picture-running = running
 picture-in-pd = { $state } in PD
-picture-owes-report = PD waits for its report
 picture-disk = disk { $percent }%
-picture-zone = zone { $name }
-picture-zone-stopped = zone { $name }, stopped
-picture-link-cut = link cut
+picture-disk-lost = disk lost
+picture-disk-lost-short = lost
+picture-disk-full = disk full
+picture-disk-full-short = full
+picture-low-space = low space
+picture-zone = Zone { $name }
+picture-zone-off = off
+picture-zone-lost = lost
+picture-cut-off = cut off
+picture-cut-off-short = cut
+picture-no-pd = cut off from PD
+picture-no-pd-short = no PD
+picture-no-link = no link to { $store }
+picture-no-address = no address for { $store }
 picture-link-unreliable = unreliable link
-picture-link-slow = slow link +{ $seconds } s
+picture-link-lossy = lossy
+picture-link-delay = slow link +{ $delay }
+picture-link-slow = slow link
+picture-link-slow-short = slow
 
 ## Tables and Regions
 
-picture-table = Table
 picture-tables = { $count } tables
 picture-no-table = other data
-picture-writes = writes
-picture-writes-fail = writes fail
-picture-some-writes-fail = some writes fail
-picture-some-fail = some fail
+picture-writes = Writes
+picture-writes-fail = Writes fail
+picture-some-fail = Some fail
 picture-tiflash-fails = TiFlash fails
-picture-lost = writes lost: { $count }
+picture-lost = { $count ->
+    [one] { $count } write lost
+   *[other] { $count } writes lost
+}
 picture-lost-short = { $count } lost
-picture-index = index, Region { $region }
 picture-regions = { $count } Regions
-picture-rest = Other Regions: { $regions }
-picture-rest-troubled = Other Regions: { $regions }, unhealthy: { $troubled }
-
-## The opened Region
-
-picture-log = Raft log
-picture-log-long = Raft log, ■ committed
-picture-no-log = no data
-picture-last-entry = last entry
-picture-term = term
-picture-candidate = candidate
-picture-asleep = { $role }, hibernating
-picture-timer = election in { $seconds } s
-picture-entry = entry { $index }
-picture-commit = commit { $index }
-picture-has = has { $index }
-picture-vote = vote for me
-picture-pre-vote = would you vote?
-picture-granted = yes
-picture-rejected = no
-picture-snapshot = snapshot
-picture-transfer = take over
-picture-heartbeat = heartbeat
+picture-rest = { $count ->
+    [one] { $count } more Region
+   *[other] { $count } more Regions
+}
+picture-rest-broken = { $count } broken
+picture-rest-at-risk = { $count } at risk
+picture-show-all = Show all Regions
 
 ## Address caches
 
 picture-cache = Address cache
-picture-cache-what = where other stores are
-picture-cache-what-short = of each store
-picture-cache-age = (PD tells; kept 60 s)
-picture-cache-age-short = valid for 60 s
-picture-cache-sign-retry = ↻ asks again
-picture-cache-sign-blacklisted = ✕ blacklisted
-picture-cache-more = and { $count } more
-picture-cache-of = Address cache of { $store }: { $entries }
-picture-cache-retry = retry { $seconds } s
+picture-cache-short = Cache
+picture-cache-of = Address cache of { $store }
+picture-cache-retry = retry in { $seconds } s
 picture-cache-asking = asks PD
 picture-cache-blacklisted = blacklisted
-picture-cache-dialing = { $address } (not connected)
-picture-cache-expired = { $address } (expired; looked up at the next reconnect)
-picture-lookup = Where is { $store }? → { $answer }
-picture-lookup-logged = { $lookup }, log lines: { $lines }
+picture-cache-never = never
+picture-cache-dialing = { $host }, no answer
+picture-where = Where is store { $store }?
+picture-not-found = Not found
+picture-no-answer = No answer
+picture-answered-times = { $answer }, { $count } times
+picture-given-up = { $answer }. It stops asking
+
+## The large value of a contrast
+
+large-finished = Finished
+large-failed = Failed
+large-running = Running
+large-idle = Not run
+large-held = Held back
+large-accepted = Accepted
+measure-recovery = unsafe recovery
+measure-unavailable = { $count ->
+    [one] Region unavailable
+   *[other] Regions unavailable
+}
+measure-change = replica change
+measure-tiflash = TiFlash replica
+measure-stopped = { $count ->
+    [one] store stopped
+   *[other] stores stopped
+}
+measure-dead = { $count ->
+    [one] dead member
+   *[other] dead members
+}
+measure-lost = { $count ->
+    [one] write lost
+   *[other] writes lost
+}
+measure-state = store { $store } in PD
+measure-routes = { $count ->
+    [one] Region wrong in PD
+   *[other] Regions wrong in PD
+}
+measure-blacklisted = { $count ->
+    [one] live store blacklisted
+   *[other] live stores blacklisted
+}
+measure-lookups = { $count ->
+    [one] failed lookup
+   *[other] failed lookups
+}
+measure-log-lines = { $count ->
+    [one] log line
+   *[other] log lines
+}
+measure-voters = TiKV replicas
+measure-verdict = whole cluster

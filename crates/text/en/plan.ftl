@@ -328,21 +328,19 @@ plan-page-unavailable = { $count ->
 }
 plan-page-available = every Region has its majority
 plan-page-unavailable-of = { $hit } of { $all } unavailable
-plan-page-stores-row = stores
 plan-page-failed-list = Failed stores:
-plan-page-no-record = PD has no record of store { $id }
 plan-page-and-more = { $name } and { $more } more
 plan-page-it-gives = { $count ->
-    [one] It gives { $count } Region its majority back.
-   *[other] It gives { $count } Regions their majority back.
+    [one] The marked store would give { $count } Region its majority back.
+   *[other] The marked store would give { $count } Regions their majority back.
 }
 plan-page-either-gives = { $count ->
-    [one] Either one gives { $count } Region its majority back.
-   *[other] Either one gives { $count } Regions their majority back.
+    [one] Any one of the marked stores would give { $count } Region its majority back.
+   *[other] Any one of the marked stores would give { $count } Regions their majority back.
 }
 plan-page-together-give = { $count ->
-    [one] Together they give { $count } Region its majority back.
-   *[other] Together they give { $count } Regions their majority back.
+    [one] Together, marked stores would give { $count } Region its majority back.
+   *[other] Together, marked stores would give { $count } Regions their majority back.
 }
 plan-page-if-gone = If gone for good
 plan-page-tables-hit = { $count ->
@@ -357,24 +355,21 @@ plan-page-regions-hit = { $count ->
 plan-page-definition-lost = cannot be read: its definition is lost
 plan-page-tiflash-empty = empty
 plan-page-tables-hit-at-least = at least { $count } tables hit
-plan-page-afterwards = after the recovery
 plan-page-column-writes = data
 plan-page-column-tiflash = TiFlash, { $release }
 plan-page-writes-safe = safe
 plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
+plan-page-has-finding = △ See below
+plan-page-tick = Switch a store off or on to see what its failure or return would change.
 plan-page-each = { $number } each
 plan-page-in-total = { $number } in total
 plan-page-live = Open in the lab
-plan-page-mark-replica = TiKV replica
-plan-page-mark-tiflash = TiFlash replica
-plan-page-mark-dead = dead: still a member, but it will never answer
 plan-page-good-to-know = Good to know
 plan-page-ticket = Copy for a ticket
 plan-page-cannot-tell = A recovery loses the writes that only failed stores have. These files cannot tell how many
 plan-page-only-if = Only if the data of the failed stores is lost for good
 plan-page-to-check = To check after the recovery
-plan-page-tick = Click the number of a store to see what its failure or return would change
 plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` in place of `pd-ctl`.
 plan-page-start-again = To start a store again
 plan-page-copy = Copy

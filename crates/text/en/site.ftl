@@ -2,10 +2,17 @@
 
 ## Figure
 
-figure-both = { $first } and { $second }
 figure-before = TiKV before { $next }
 figure-master = Master branch
 figure-proposed = Proposed fix
+figure-unreleased = unreleased
+figure-said-of = { $release }: { $sentence }
+figure-your-release = Your release, { $asked }, behaves like { $release } here.
+incidents-recovery = Unsafe recovery goes wrong
+incidents-tiflash = TiFlash replicas stay away
+incidents-lookups = Stores cannot find each other
+incidents-records = Replicas and records get stuck
+incidents-other = Other stories
 figure-more = More
 figure-why = Why?
 figure-what-happened = In order:
@@ -18,7 +25,6 @@ figure-step-count = { $count ->
 figure-live = Try it live
 figure-live-cluster = Live cluster
 figure-live-loading = Starting the simulation…
-figure-live-ready = The cluster runs on from this step.
 figure-live-return = Back to the story (Esc)
 figure-back = Back
 figure-next = Next

@@ -3,24 +3,25 @@
 ## The verdict
 
 verdict-healthy = 正常
-verdict-degraded = 降级
+verdict-degraded = 部分异常
 verdict-unavailable = 不可用
 verdict-lost = 丢失 { $count } 次写入
 verdict-emptied = { $count } 个 Region 的数据丢失
+verdict-hopeless = 已没有可用的 TiKV store，数据全部丢失
 verdict-no-findings = 所有 Region 的副本齐全
 verdict-gap = 部分数据行不属于任何 Region
 verdict-no-majority = { $count } 个 Region 失去多数派
 verdict-no-leader = { $count } 个 Region 没有可用的 leader
 verdict-recovering = 正在执行 unsafe recovery
 verdict-pd-silent = PD 无响应
-verdict-dead-learners = 失效的 learner 挡住了 { $tables } 的 TiFlash 副本
+verdict-dead-learners = 残留的 Learner 导致 { $tables } 的 TiFlash 副本无法补齐
 verdict-tiflash = { $tables } 缺少 TiFlash 副本
 verdict-tiflash-few-stores = { $count } 个 TiFlash store 放不下 { $wanted } 个副本
 verdict-tiflash-no-store = 没有可用的 TiFlash store
 verdict-tiflash-coming = { $tables } 的 TiFlash 副本正在同步
 verdict-tiflash-partial = { $tables } 的 TiFlash 副本不完整
 verdict-few-replicas = TiKV 副本只剩 { $count }/{ $wanted }
-verdict-dead-members = 副本列表中仍有 { $count } 个失效副本
+verdict-dead-members = 副本列表中仍有 { $count } 个残留副本
 verdict-stopped-members = { $count } 个副本位于已停止的 store 上
 verdict-store = store { $store } 未正常服务
 verdict-offline = store { $store } 正在缩容（Offline）
@@ -33,27 +34,34 @@ verdict-tables = { $count } 张表
 
 ## The headline
 
-guide-intro = TiKV 集群模拟器：动手制造故障，看清原因。
-guide-headline = { $action }：{ $outcome }。
-guide-headline-in = { $action }：在 { $release } 中，{ $outcome }。
+guide-intro = 一个模拟的 TiKV 集群：弄坏它，看看为什么
+headline = { $clause }
+headline-after = { $action }：{ $clause }
+headline-in = 在 { $release } 中，{ $clause }
+state-no-majority = { $count } 个 Region 失去多数派，写入中断
+state-no-leader = { $count ->
+    [one] Region { $region } 需要新的 Leader
+   *[other] { $count } 个 Region 需要新的 Leader
+}
+state-recovery-failed = unsafe recovery 失败，写入仍然中断
+state-pd-silent = PD 无响应，任何故障都不会被修复
+state-blocked = { $count ->
+   *[other] { $tables } 的 TiFlash 副本一直无法补齐
+}
+state-lookups = store { $from } 不停地查询 store { $to } 的地址
+state-dead-learners = 写入正常，但残留的 Learner 仍在成员列表中
+state-few-replicas = 写入正常，但 { $wanted } 个副本只剩 { $count } 个
+state-stopped-members = 写入正常，但有 { $count } 个副本不可用
+state-cut = 网络中断，但写入正常
+state-healthy = 集群状态正常
 guide-stores = { $count } 个 store
-outcome-recovering = PD 正用幸存的副本重建 Region
-outcome-no-majority = 失去多数派的 Region 无法写入
-outcome-electing = 写入在等待新的 leader
-outcome-lookups = 失效的副本仍在引发无休止的地址解析
-outcome-orphaned = 已没有失效的副本，地址解析却仍在继续
-outcome-pd = PD 恢复响应之前，副本无法修复
-outcome-blocked = { $tables } 始终得不到 TiFlash 副本
-outcome-dead-learners = 写入已恢复，但失效的 learner 仍在
-outcome-degraded = 所有 Region 均可写入
-outcome-healthy = 集群状态正常
 
 ## Actions that were taken, in the headline and on the time line
 
 did-stop = { $stores } 已停止
 did-start = { $stores } 已启动
 did-restart = { $stores } 已重启
-did-add = 已添加 { $count } 个 store
+did-add = 已扩容 { $count } 个 store
 did-lose-disk = store { $store } 磁盘丢失
 did-lose-records = PD 丢失记录
 did-lose-records-restart = PD 丢失记录，store 已重启
@@ -62,39 +70,40 @@ did-cut = 链路中断
 did-network = 网络已变更
 did-heal = 链路已恢复
 did-load = 负载已变更
-did-tiflash = 副本数设为 { $count }
+did-tiflash = TiFlash 副本数设为 { $count }
 did-write = 写入一行
 did-scale-in = 缩容 store { $store }
 did-split = 分裂 Region
 did-remove = 移除 { $count } 个副本
 did-lead = 转移 leader
 did-command = 已执行命令
-did-differ = 版本出现差异
 
 ## The sentence under a cluster: two lines at most
 
-now-healthy = 每一行是一个 Region，即表的一段数据。leader 接收写入，并复制给 follower。
-now-healthy-tiflash = 每一行是一个 Region，即表的一段数据。leader 把写入复制给参与投票的 follower 和不投票的 learner。
-now-repaired = 所有 Region 的副本都已补齐，没有遗留失效的副本。
-now-no-lookups = 没有 Region 的副本位于已丢失的 store 上，也没有 store 在解析它们的地址。
+now-healthy = Region 是表的一段数据。它的 Leader 接收每次写入，再复制到其他 store。
+now-hopeless = unsafe recovery 至少需要一个幸存的 store。现在只能从备份恢复；在这里也可以撤销或重新开始。
+now-no-majority = 写入需要多数 Voter。请重新启动这些 store；如果它们已永久丢失，则执行 unsafe recovery。
+now-partitioned = 网络分区的任何一侧都没有多数 Voter。恢复网络即可，数据不会丢失。
+now-voters-silent = 写入需要多数 Voter，但有响应的 Voter 太少。
+now-voters-lost = 多数 Voter 已永久丢失。只能执行 unsafe recovery 或从备份恢复，两者都可能丢失写入。
+now-recovery-failed = Region 仍然没有多数派。请指定所有故障 store 再执行一次，或从备份恢复。
+now-report-missing = PD 在等待 store { $store } 的报告，但它已停止。请启动它，否则恢复会超时。
+now-learners-out = store { $store } 已停止服务。它上面的副本是 Learner，不参与投票。
+now-learners-left = 恢复销毁了 { $tables } 在 store { $store } 上的 Learner，却没有把它们移出列表。
+now-learners-block = { $tables } 在 store { $store } 上残留的 Learner 仍在列表中，所以 PD 不会添加新的。
+now-all-lost = { $sentence }每个版本都丢失了 { $count } 次写入。
+now-repaired = 所有 Region 的副本都已补齐，也没有残留副本。
 now-event = { $event }。
 now-elected = store { $store } 赢得了 Region { $region } 的选举：多数 voter 选它为 leader。
 now-new-replica = Region { $region } 在 store { $store } 上有了新的空副本，leader 将向它发送数据快照。
 now-snapshot = 快照已填充 Region { $region } 在 store { $store } 上的副本，此后它跟随 leader 的日志。
-now-removed = Region { $region } 已移除 store { $store } 上的副本。
 now-started = store { $store } 已启动，地址缓存为空。需要联系其他 store 时，它会向 PD 解析地址。
-now-disconnected = PD 已有 20 秒未收到 store { $store } 的心跳。超过 max-store-down-time 后才会替换其副本。
 now-down = store { $store } 已变为 Down。只要有其他 store 可以接收，PD 就会替换其副本。
 now-tombstone = store { $store } 已变为 Tombstone：PD 已将其永久移出集群。
-now-forgotten = PD 的 store 记录全部丢失。store 必须重启才能重新注册，已丢失的 store 将无法解析地址。
 now-appended = store { $store } 上的 leader 把这一行记为第 { $index } 条日志，并等待多数 voter 确认。
 now-committed = { $learners ->
     [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
    *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
-}
-now-no-majority = { $learners ->
-    [0] 写入和选举都需要 Region 的多数 voter，而可用的 voter 不够。
-   *[other] 写入和选举都需要 Region 的多数 voter，而可用的 voter 不够。learner 没有投票权。
 }
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
@@ -105,9 +114,6 @@ now-force = 在失去多数派的 Region 中，PD 强制日志最新的幸存副
 now-demote = force leader 取消故障副本的投票权，幸存的副本由此重新构成多数派。
 now-create-empty = 一些 key 范围已没有任何副本。恢复流程为其创建空 Region，原有数据丢失。
 now-exit-force = force leader 退位，各 Region 恢复正常选举。
-now-recovery-failed = unsafe recovery 失败，仍有 Region 没有多数派。
-now-learners-left = 恢复流程销毁了 { $tables } 在 store { $store } 上的 learner，却把它们留在了 Region 的副本列表中。
-now-learners-block = { $tables } 已销毁的 learner 仍登记在 store { $store } 上。该 store 运行正常，PD 便保留它们，不再添加新副本。
 now-learners-removed = 已销毁的 learner 已从副本列表中移除。但 { $table } 要求的 TiFlash 副本数多于现有的 TiFlash store。
 now-tiflash-back = 已销毁的 learner 已从副本列表中移除，PD 因此可以添加新副本。TiFlash 已恢复。
 now-tiflash-coming = { $table } 的每个数据 Region 都需要 TiFlash learner。进度会滞后：要等 leader 上报 PD，再由 TiDB 轮询。
@@ -116,7 +122,7 @@ now-tiflash-held = TiFlash 副本的变更要等 { $table } 通过健康检查�
 now-store-out = store { $store } 未正常服务。每个 Region 仍有多数 voter，写入不受影响。
 now-offline = store { $store } 正在缩容。PD 把其副本全部迁走后，它会变为 Tombstone。
 now-unregistered = store { $store } 在运行，但 PD 没有它的记录，无法提供其地址。重启后它会重新注册。
-now-replacing = 一些 Region 缺少副本或带有失效副本。只要规则允许，PD 会逐个修复。
+now-replacing = 一些 Region 缺少副本或带有残留副本。只要规则允许，PD 会逐个修复。
 now-few-stores = 可以写入，但 TiKV store 不够：同一 Region 的每个副本都需要单独的 store。
 now-cut = 中断的链路无法传递消息。每个 leader 仍能联系到多数派，写入不受影响。
 now-behind = 一些副本落后于 leader，需要通过日志或快照追上。
@@ -135,15 +141,15 @@ choice-restart = 重启 { $stores }
 choice-resume = 恢复运行 { $stores }
 choice-fail-zone = 让 { $zone } 发生故障
 choice-reconnect = 恢复中断的链路
+choice-restore-link = 恢复这条链路
 choice-start-pd = 启动 PD
 choice-stop-pd = 停止 PD
 choice-recover = 执行 unsafe recovery
 choice-tiflash = 将 TiFlash 副本数设为 { $count }
 choice-tiflash-again = 重新设置 TiFlash 副本
-choice-add = 添加 { $count } 个 { $engine } store
+choice-add = 扩容 { $count } 个 { $engine } store
 choice-lose-records = 让 PD 丢失记录
-choice-lose-records-suggested = 重演真实故障：让 PD 丢失记录
-choice-remove-learners = 移除失效的 learner
+choice-remove-learners = 移除残留的 Learner
 choice-write = 写入一行
 choice-isolate = 隔离网络
 choice-lose-disk = 丢失磁盘
@@ -155,7 +161,6 @@ choice-lead = 设为 leader
 bar-fail = 制造故障
 bar-recovery = Unsafe recovery
 bar-tiflash = TiFlash 副本
-bar-scale = 添加 store
 bar-next = 建议的下一步：
 bar-watch = 请观察集群的变化…
 bar-start-over = 重新开始
@@ -164,7 +169,8 @@ bar-nothing = 此处没有可用的操作。
 bar-busy = 上一个操作尚未完成。请让集群再运行片刻。
 bar-commands = 已执行的命令
 guide-more = 更多
-guide-open-region = 查看 Raft 日志
+guide-open-region = 近看这个 Region
+guide-slow-link = 发往这个 store 的消息会迟到或丢失，所以它的副本落后于 Leader。只要其他 Voter 构成多数派，写入就不会等它。
 guide-refused = 已拒绝
 guide-refused-in = 在 { $release } 中被拒绝
 guide-cached = store { $from } 会将 store { $to } 的地址缓存 60 秒。此后如需建立连接，它会重新向 PD 解析。
@@ -188,7 +194,7 @@ pace-undo = 撤销
 ## Goals of exercises
 
 goal-store-up = store { $store } 正常服务（Up）
-goal-store-not-up = store { $store } 已停止服务
+goal-store-not-up = store { $store } 已下线
 goal-store-offline = store { $store } 正在缩容（Offline）
 goal-store-not-offline = store { $store } 不再卡在缩容中（Offline）
 goal-store-removed = store { $store } 已从集群下线（Tombstone）
@@ -197,7 +203,7 @@ goal-store-unknown = 不借助已丢失的 store { $store }
 goal-store-known = PD 有 store { $store } 的记录
 goal-recovery-failed = unsafe recovery 已失败
 goal-blacklisted = store { $by } 不再解析 store { $store } 的地址
-goal-dead-peers = 副本列表中至少有 { $count } 个失效副本
+goal-dead-peers = 副本列表中至少有 { $count } 个残留副本
 goal-lookups = 地址解析至少失败 { $count } 次
 goal-loops = 至少有 { $count } 个多余的地址解析在循环
 goal-leaderless = 有 Region 没有 leader
@@ -228,3 +234,34 @@ did-fill-disk = 已占用 store { $store } 的磁盘
 did-free-disk = 已清理 store { $store } 的磁盘
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘
+
+## The view of a scene
+
+view-distance = 视图范围
+view-one-region = 单个 Region
+view-whole-cluster = 整个集群
+view-layers = 图层
+layer-messages = 消息
+layer-logs = Raft 日志
+layer-raft = 任期与日志索引
+layer-caches = 地址缓存
+layer-disks = 磁盘
+layer-both = 并排显示各版本
+
+## The tour
+
+tour-progress = 第 { $step } 步，共 { $count } 步
+tour-skip = 快进
+tour-return = 回到导览
+tour-to-ending = 问题出在哪里？
+tour-to-causes = 回到三个原因
+tour-ending = 你已经复现了 tikv#18440
+tour-ending-all = tikv#18440 的三个原因你都看过了
+tour-seen = 真实事故有三个原因，你已经看过 { $count } 个。
+tour-seen-all = 每个原因都有现在就能用的解决办法。
+tour-repair = 自己动手修复
+tour-next = 下一个：看它如何发生
+tour-see = 看它如何发生
+tour-again = 再看一遍
+tour-without-link = 去掉慢链路再试一次
+tour-course = 学习课程

@@ -32,10 +32,6 @@ as-system = 跟随系统
 contrast-more = 更高
 motion-less = 减弱
 glossary = 术语表
-cluster-show-one = 合并显示
-cluster-show-both = 分开显示
-cluster-alike = 到目前为止，两个版本看起来相同
-cluster-and = 和
 cluster-with-bug = 存在缺陷
 cluster-fixed = 已修复
 release = 版本
@@ -363,7 +359,6 @@ view-picture = 图示
 view-heat = 热力图
 view-table = 表格
 heat-keys = 按最严重状态着色的 Region。方向键选择，Enter 放大，0 显示全部
-legend-all = 图例
 
 ## Sharing
 

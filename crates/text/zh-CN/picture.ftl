@@ -1,135 +1,191 @@
-## Marks and legend
+### The labels of a scene. A key that ends in -short is used where the longer one does not fit.
 
-legend-store = store
-legend-store-means = 存储节点：TiKV 处理事务，TiFlash 用于分析
-picture-region = Region
-legend-region-means = 表的一段数据，复制到多个 store
-picture-leader = leader
+## Replicas: the role, and the line below it
+
+picture-leader = Leader
 picture-leader-means = 接收写入
-picture-force-leader = force leader
-picture-force-leader-means = 没有多数派，强制担任
-picture-follower = follower
+picture-stranded = 孤立的 Leader
+picture-stranded-short = 孤立
+picture-stranded-means = 联系不到多数派
+picture-force-leader = Force Leader
+picture-force-leader-short = 强制
+picture-force-leader-means = 无需多数派
+picture-voter = Voter
+picture-would-help = 启动它有用
+picture-would-help-short = 启动
+picture-follower = Follower
 picture-follower-means = 复制并投票
-picture-learner = learner
-picture-learner-means = 只复制，不投票
-picture-learner-long = learner：不投票
-picture-joint = joint
-picture-joint-means = 正在获得或失去投票权
-picture-empty = pending
-picture-empty-means = 等待快照
-picture-behind = 落后
-picture-behind-means = 需要追赶日志的 voter
-picture-leaderless = 无 leader
-picture-leaderless-means = 没有 leader 的 voter
-picture-stray = 残留
-picture-stray-means = 已不是成员
-picture-down = down
-picture-down-means = 不响应 leader
+picture-leaderless-means = 没有 Leader
+picture-candidate = Candidate
+picture-candidate-means = 正在请求投票
+picture-learner = Learner
+picture-new-learner = 新 Learner
+picture-learner-means = 不参与投票
+picture-tiflash-means = 用于分析，不投票
+picture-joint = Joint
+picture-joint-means = 正在变更角色
+picture-pending = Pending
+picture-pending-means = 等待快照
+picture-stray = 非成员
+picture-stray-means = 已被移出 Region
+picture-down = Down
+picture-down-means = 没有响应
 picture-stopped = 已停止
-picture-stopped-means = 所在 store 未运行
-picture-dead = 已失效
-picture-dead-means = 已不存在，但仍是成员；红色表示 Region 异常
-legend-leads-some = 部分 leader
-legend-leads-some-means = 该行部分 Region 的 leader
-legend-stale = 与 PD 不一致
-legend-stale-means = PD 记录的成员不同或缺失
-legend-goal = 目标
-legend-goal-means = 需要改变
-picture-message = 消息
+picture-destroyed = 已销毁
+picture-dead = 残留
+picture-dead-means = 但仍是成员
+picture-ahead = 领先，但不能当选
+picture-ahead-short = 日志领先
+picture-behind = 可以当选，但落后
+picture-behind-short = 日志落后
+picture-term = 任期 { $term }
+picture-asleep = { $term }，静默中
 picture-member = { $store } 上：{ $role }
-picture-summary = 集群：{ $stores } 个 store，{ $regions } 个 Region
+picture-summary = { $stores } 个 store，{ $regions } 个 Region
+
+## The application and the Raft logs
+
+picture-app = 你的应用
+picture-block = 每个方块
+picture-block-write = 是一次写入
+picture-block-entry = 是一条日志
+picture-entry = 日志 { $index }
+picture-has = 已有 { $index }
+picture-vote = 投票？
+picture-pre-vote = 预投票？
+picture-granted = 同意
+picture-rejected = 拒绝
+picture-snapshot = 快照
+picture-transfer = 请接任
 
 ## PD
 
-picture-pd-role = 调度器，记录的 store 状态
-picture-pd-role-short = 记录的状态
+picture-pd-is = 调度器
+picture-pd-lists = 记录成员列表
 picture-pd-silent = 无响应
-picture-pd-recovery = Unsafe recovery 第 { $step } 阶段：{ $stage }
-picture-pd-listed = 无法在 { $store } 上添加 learner：失效的 learner 仍在成员列表中
-picture-pd-listed-short = 失效的 learner 占着 store { $store }
-picture-pd-operator = 正在对 Region { $region } 执行 { $name }
-picture-pd-operators = 正在对 Region { $region } 执行 { $name }，另有 { $more } 个
+picture-pd-recovery = 恢复：{ $stage }
 picture-pd-recovery-failed = Unsafe recovery 失败
-picture-pd-no-leader = 无法修复没有 leader 的 Region
-picture-pd-store-up = store 变为 Down 后才替换 down peer
-picture-pd-no-store = 暂时没有 store 可以接收副本
-picture-pd-orphan-kept = 保留不健康 Region 的多余 peer
-picture-pd-idle = 正在监控各 store
+picture-pd-listed = “还在列表里，不再添加”
+picture-pd-listed-short = “还在列表里”
+picture-pd-added = “不在列表里，已补上”
+picture-pd-added-short = “已补上”
+picture-pd-held = 表恢复健康后才执行变更
+picture-pd-held-short = 变更等待中
+picture-pd-adding = 正在添加副本
+picture-pd-removing = 正在移除副本
+picture-pd-moving = 正在迁移副本
+picture-pd-roles = 正在变更副本角色
+picture-pd-leaders = 正在迁移 Leader
+picture-pd-splitting = 正在分裂 Region
+picture-pd-merging = 正在合并 Region
+picture-pd-store-up = 等待 store 变为 Down
+picture-pd-no-store = 没有 store 可以接收副本
+picture-pd-orphan-kept = 保留多余的副本
 picture-stage-collect = 收集各 store 的报告
-picture-stage-tombstone = 销毁日志领先的 learner
-picture-stage-merge = 为合并强制指定 leader
-picture-stage-force = 强制指定 leader
-picture-stage-demote = 降级故障的 voter
+picture-stage-tombstone = 销毁日志领先的 Learner
+picture-stage-merge = 为合并强制指定 Leader
+picture-stage-force = 强制指定 Leader
+picture-stage-demote = 降级故障的 Voter
 picture-stage-create = 创建空 Region
-picture-stage-exit = 退出 force leader 状态
+picture-stage-exit = 退出 Force Leader 状态
 picture-no-record = 无记录
+picture-all-up = 所有 store 均为 Up
+picture-still-up = 仍认为是 Up
+picture-owes-report = 等待它的报告
+picture-owes-report-short = 未报告
 
-## Stores and links
+## Stores, zones and links
 
-picture-stores = Store
 picture-running = 运行中
 picture-in-pd = PD 中为 { $state }
-picture-owes-report = PD 正在等待它的报告
 picture-disk = 磁盘 { $percent }%
+picture-disk-lost = 磁盘丢失
+picture-disk-lost-short = 丢盘
+picture-disk-full = 磁盘已满
+picture-disk-full-short = 已满
+picture-low-space = 空间不足
 picture-zone = 可用区 { $name }
-picture-zone-stopped = 可用区 { $name }，已停止
-picture-link-cut = 网络中断
+picture-zone-off = 停机
+picture-zone-lost = 丢失
+picture-cut-off = 网络隔离
+picture-cut-off-short = 隔离
+picture-no-pd = 与 PD 断开
+picture-no-pd-short = 无 PD
+picture-no-link = 与 { $store } 断开
+picture-no-address = 查不到 { $store }
 picture-link-unreliable = 网络不稳定
-picture-link-slow = 网络延迟 +{ $seconds } 秒
+picture-link-lossy = 丢包
+picture-link-delay = 慢链路 +{ $delay }
+picture-link-slow = 慢链路
+picture-link-slow-short = 慢
 
 ## Tables and Regions
 
-picture-table = 表
 picture-tables = { $count } 张表
 picture-no-table = 其他数据
 picture-writes = 写入
 picture-writes-fail = 写入失败
-picture-some-writes-fail = 部分写入失败
 picture-some-fail = 部分失败
 picture-tiflash-fails = TiFlash 失败
 picture-lost = 丢失 { $count } 次写入
 picture-lost-short = 丢失 { $count }
-picture-index = 索引，Region { $region }
 picture-regions = { $count } 个 Region
-picture-rest = 另有 { $regions } 个 Region
-picture-rest-troubled = 另有 { $regions } 个 Region，{ $troubled } 个不健康
-
-## The opened Region
-
-picture-log = Raft 日志
-picture-log-long = Raft 日志，■ 已提交
-picture-no-log = 无数据
-picture-last-entry = 最新日志
-picture-term = 任期
-picture-candidate = candidate
-picture-asleep = { $role }，静默中
-picture-timer = { $seconds } 秒后选举
-picture-entry = 日志 { $index }
-picture-commit = 提交 { $index }
-picture-has = 已有 { $index }
-picture-vote = 请求投票
-picture-pre-vote = 请求预投票
-picture-granted = 同意
-picture-rejected = 拒绝
-picture-snapshot = 快照
-picture-transfer = 移交 leader
-picture-heartbeat = 心跳
+picture-rest = 另有 { $count } 个 Region
+picture-rest-broken = { $count } 个异常
+picture-rest-at-risk = { $count } 个有风险
+picture-show-all = 显示全部 Region
 
 ## Address caches
 
 picture-cache = 地址缓存
-picture-cache-what = 其他 store 的地址
-picture-cache-what-short = 各 store 一份
-picture-cache-age = 来自 PD，60 秒内有效
-picture-cache-age-short = 60 秒内有效
-picture-cache-sign-retry = ↻ 重新询问
-picture-cache-sign-blacklisted = ✕ 黑名单
-picture-cache-more = 另有 { $count } 个
-picture-cache-of = { $store } 的地址缓存：{ $entries }
+picture-cache-short = 缓存
+picture-cache-of = { $store } 的地址缓存
 picture-cache-retry = { $seconds } 秒后重试
 picture-cache-asking = 询问 PD
-picture-cache-blacklisted = 黑名单
-picture-cache-dialing = { $address }（未连接）
-picture-cache-expired = { $address }（已过期，下次重连时重新解析）
-picture-lookup = { $store } 在哪里？→ { $answer }
-picture-lookup-logged = { $lookup }，{ $lines } 行日志
+picture-cache-blacklisted = 已加入黑名单
+picture-cache-never = 黑名单
+picture-cache-dialing = { $host }，无响应
+picture-where = store { $store } 在哪里？
+picture-not-found = 找不到
+picture-no-answer = 无响应
+picture-answered-times = { $answer }（已 { $count } 次）
+picture-given-up = { $answer }，不再询问
+
+## The large value of a contrast
+
+large-finished = 已完成
+large-failed = 失败
+large-running = 进行中
+large-idle = 未执行
+large-held = 暂缓
+large-accepted = 已接受
+measure-recovery = unsafe recovery
+measure-unavailable = { $count ->
+   *[other] 个 Region 不可用
+}
+measure-change = 副本数变更
+measure-tiflash = TiFlash 副本
+measure-stopped = { $count ->
+   *[other] 个 store 已停止
+}
+measure-dead = { $count ->
+   *[other] 个残留成员
+}
+measure-lost = { $count ->
+   *[other] 次写入丢失
+}
+measure-state = PD 中的 store { $store }
+measure-routes = { $count ->
+   *[other] 个 Region 与 PD 不符
+}
+measure-blacklisted = { $count ->
+   *[other] 个正常 store 被拉黑
+}
+measure-lookups = { $count ->
+   *[other] 次地址查询失败
+}
+measure-log-lines = { $count ->
+   *[other] 行日志
+}
+measure-voters = TiKV 副本
+measure-verdict = 整个集群

@@ -2,10 +2,17 @@
 
 ## 图
 
-figure-both = { $first } 和 { $second }
 figure-before = TiKV { $next } 之前的版本
 figure-master = master 分支
 figure-proposed = 建议的修复
+figure-unreleased = 尚未发布
+figure-said-of = { $release }：{ $sentence }
+figure-your-release = 你的版本 { $asked } 在这里的表现与 { $release } 相同。
+incidents-recovery = unsafe recovery 出错
+incidents-tiflash = TiFlash 副本无法补齐
+incidents-lookups = store 之间互相找不到
+incidents-records = 副本或记录卡住
+incidents-other = 其他故事
 figure-more = 详细说明
 figure-why = 为什么？
 figure-what-happened = 事件顺序：
@@ -15,7 +22,6 @@ figure-step-count = 共 { $count } 步
 figure-live = 动手试试
 figure-live-cluster = 实时集群
 figure-live-loading = 正在启动模拟…
-figure-live-ready = 集群正从这一步继续运行。
 figure-live-return = 返回案例（Esc）
 figure-back = 上一步
 figure-next = 下一步

@@ -77,6 +77,11 @@ impl WhyGraph {
         found.map(|(_, path)| path)
     }
 
+    /// Whether an event is among those that led to it.
+    pub fn contains(&self, event: EventId) -> bool {
+        self.graph.node_weights().any(|cause| *cause == event)
+    }
+
     /// How many events led to it, itself included.
     pub fn len(&self) -> usize {
         self.graph.node_count()

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use figure::drawing::{self, Panel};
+use figure::drawing::{self, Drawing, svg_file};
 use scenario::{Outcome, Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
@@ -12,7 +12,8 @@ use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
 use view::inspect::beliefs;
 use view::inspect::{Focus, Tab, inspect};
-use view::picture::{self, Detail, Size, Traffic, heat};
+use view::picture::{self, Detail, Side, Size, Traffic, heat};
+use view::scene::{Distance, Scene};
 use view::state::replicas::Replicas;
 use view::tools::answer;
 use view::tools::log::FoldedLog;
@@ -122,9 +123,11 @@ impl Session {
         self.log.read(events, &cluster.knobs());
         self.log.newest(events.len(), 20, |_| true);
 
-        view::guide::Verdict::of(&view).finding(lang);
-        view::guide::Sentence::of(&view, events, lang);
-        view::guide::Bar::of(&[&view], view::guide::Allowed::ALL, true, lang);
+        let verdict = &view::guide::Verdict::of(&view);
+        let narrated = view::guide::Narrated { view: &view, verdict, events, release: "it" };
+        view::guide::Narration::of(&[narrated], None, lang);
+        view::guide::Bar::of(&[&view], view::guide::Allowed::ALL);
+        view::guide::Suggestion::of(&[&view], view::guide::Allowed::ALL, true, &[], lang);
         Replicas::of(&view);
         heat::cells(&matrix.rows, &Default::default());
         for row in matrix.rows.iter() {
@@ -146,15 +149,17 @@ impl Session {
             store: view.matrix.lanes.iter().cycle().nth(nth).map(|lane| lane.store),
             table: tables.into_iter().cycle().nth(nth),
         };
-        let open = focus.region.filter(|_| nth.is_multiple_of(2));
-        let shown = picture::Focus { open, ..Default::default() };
-        let size = Size { width: 20 * nth as u32, height: 100 * (nth as u32 % 7) };
-        let picture =
-            picture::compose(&[(view, &Detail::of(cluster, open))], &shown, size).remove(0);
-        Traffic::default().advance(cluster, 16.0, &picture);
-        let panel =
-            Panel { heading: String::new(), picture: picture.into(), sentence: String::new() };
-        drawing::svg_file("session", &[panel], lang);
+        let distance = match focus.region {
+            Some(region) if nth.is_multiple_of(2) => Distance::Region(region),
+            Some(_) | None => Distance::Cluster,
+        };
+        let scene = Scene::following(&[view], distance);
+        let size = Size::new(20 * nth as u32, 100 * (nth as u32 % 7));
+        let detail = &Detail::of(cluster, view, &scene);
+        let side = Side { cluster: 0, view, detail, heading: None };
+        let picture = picture::compose(&[side], &scene, &picture::Focus::default(), size);
+        Traffic::default().advance(cluster, 16.0, &picture.panels[0], scene.layers);
+        svg_file("session", "", &Drawing::of(&picture, lang));
         for entity in [
             None,
             Some(EntityRef::Pd),

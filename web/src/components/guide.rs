@@ -1,52 +1,47 @@
-//! The headline, the sentence under a cluster, and the action bar with the commands that ran.
+//! The narrator, the action bar, and the commands of the last action.
 
 use figure::action_bar::action_bar;
+use figure::terms;
 use yew::{Callback, Html, html};
 
 use super::sends;
 use crate::model::guide::GuideMsg;
-use crate::model::inspect::{Asked, SideMsg};
+use crate::model::inspect::SideMsg;
 use crate::model::{Model, Msg};
 
-/// The page's heading: what RegionScope is, and later the outcome of the last action.
 pub(crate) fn headline(model: &Model) -> Html {
-    html! { <h1 data-testid="headline">{ &model.guide.headline }</h1> }
+    html! { <h1 data-testid="headline">{ terms::with_code(&model.guide.headline) }</h1> }
 }
 
-/// What just happened in a cluster.
-pub(crate) fn sentence(model: &Model, world: usize, send: &Callback<Msg>) -> Html {
-    let (sentence, why) = (&model.guide.sentences[world], model.lang.text("why"));
-    let button = sentence.why.map(|question| {
-        let id = format!("why-sentence-{world}");
-        let ask = Msg::Side(SideMsg::RequestKind(Asked { world, question }, id.clone()));
-        html! {
-            <button type="button" class="screen-link" {id} onclick={sends(send, ask)}
-                aria-label={format!("{why} {}", sentence.text)}>{ why }</button>
-        }
-    });
+pub(crate) fn sentence(model: &Model) -> Html {
+    html! { <p data-testid="sentence">{ terms::with_code(&model.guide.sentence) }</p> }
+}
+
+/// The button that asks for the causes of the state that the narrator speaks of.
+pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
+    let id = "why-sentence";
+    let ask = model.guide.why.map(|it| sends(send, Msg::Side(SideMsg::RequestKind(it, id.into()))));
     html! {
-        <p class="happening" data-testid={format!("sentence-{world}")}>
-            { &sentence.text }{ " " }{ button }
-        </p>
+        <button type="button" class="screen-link" {id} disabled={ask.is_none()} onclick={ask}>
+            { model.lang.text("why") }
+        </button>
     }
 }
 
-/// The action bar, and the commands of the last action.
 pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
+    action_bar(model.suggested().as_ref(), &model.guide.bar.buttons, model.lang, Some(&press))
+}
+
+/// The last command, which opens to all commands of its action.
+pub(crate) fn commands(model: &Model) -> Html {
     let lines = model.last_lines();
     html! {
-        <div class="guide-row">
-            { action_bar(&model.guide.bar, model.lang, Some(&press)) }
-            if let Some(last) = lines.last() {
-                <details class="ran" data-testid="ran">
-                    <summary title={model.lang.text("bar-commands")}>
-                        <code>{ format!("» {last}") }</code>
-                        if 1 < lines.len() { <b>{ format!("+{}", lines.len() - 1) }</b> }
-                    </summary>
-                    <pre tabindex="0">{ lines.join("\n") }</pre>
-                </details>
-            }
-        </div>
+        if let Some(last) = lines.iter().rfind(|line| !line.starts_with("wait")) {
+            <details class="ran" data-testid="ran">
+                <summary title={model.lang.text("bar-commands")}><code>{ last }</code></summary>
+                <pre tabindex="0">{ lines.join("\n") }</pre>
+            </details>
+        }
     }
 }

@@ -3,7 +3,6 @@
 use figure::header::{Section, SiteHeader};
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
-use super::share::share_button;
 use super::{settings, when};
 use crate::effects::screen;
 use crate::model::{Mode, Model, Msg, Preference, ScreenMsg};
@@ -28,7 +27,6 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <SiteHeader {lang} root={model.screen.root.clone().map(AttrValue::from)} {current}
             onlanguage={send.reform(|lang| Msg::Prefer(Preference::Lang(lang)))} {onsection}>
-            if !model.is_in_course() { { share_button(model, send) } }
             if screen::has_full_screen() {
                 <button type="button" class="header-tool full-screen" data-testid="full-screen"
                     title={lang.text("lab-full-screen")} aria-label={lang.text("lab-full-screen")}

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use figure::header::folder;
-use figure::screen::{ClusterPanel, Screen, legend, screen};
+use figure::screen::{Screen, screen};
 use view::guide::Allowed;
 use yew::{Callback, Html, classes, html};
 
@@ -11,30 +10,31 @@ use super::above::above;
 use super::deferred::Deferred;
 use super::header::header;
 use super::instruments::{has_panel, instruments};
-use super::live_picture::DotFeed;
+use super::live_picture::SceneFeed;
 use super::notices::notices;
 use super::settings::settings;
-use super::share::share_dialog;
+use super::share::{share_button, share_dialog};
 use super::steps::next_button;
 use super::term::Glossary;
 use super::time_bar::time_bar;
-use super::world::{has_heading, release_choice, release_name, switch, world};
-use super::{classroom, guide, heat, sends};
-use crate::model::{Mode, Model, Msg, ScreenMsg, ViewForm};
+use super::world::{regions, release_name, releases, view_choices};
+use super::{classroom, guide, sends, tour};
+use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
 /// The page as the model has it.
-pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Html {
+pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let (lang, is_embedded) = (model.lang, model.mode == Mode::Embed);
     let shows_cluster = model.shows_run() && !model.is_concealed();
     let class = classes!(
         "app",
         is_embedded.then_some("embedded"),
         has_panel(model).then_some("with-panel"),
-        model.has_switch().then_some("with-switch"),
+        model.screen.story_frame.as_ref().map(|_| "over-story"),
         model.is_in_course().then_some("in-course"),
         (!shows_cluster).then_some("without-cluster"),
     );
     html! {
+        <>
         <div {class} data-testid="live">
             // A lesson may be in the fragment, which this link would replace.
             if !is_embedded && !model.is_in_course() {
@@ -43,7 +43,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> H
             if !is_embedded { { header(model, send) } }
             { classroom::content(model, send) }
             if model.is_concealed() { { classroom::terminal(model, send) } }
-            { screen(if shows_cluster { rows(model, feed, send) } else { empty_rows() }) }
+            { screen(if shows_cluster { rows(model, feed, send) } else { Screen::default() }) }
             if has_panel(model) { { instruments(model, send) } }
             { above(model, send) }
             if !is_embedded {
@@ -58,12 +58,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> H
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
+        if model.shows_ending() { { tour::ending(model, send) } }
+        </>
     }
-}
-
-/// The screen is hidden, but keeps the picture's box, whose size the app observes from the start.
-fn empty_rows() -> Screen {
-    Screen { clusters: vec![ClusterPanel::default()], ..Screen::default() }
 }
 
 /// Equal runs have equal fingerprints, which tests compare with those of the command line.
@@ -89,56 +86,50 @@ fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn rows(model: &Model, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Screen {
-    let shown = model.shown_worlds();
-    let pictures: Vec<_> = shown.iter().filter_map(|it| Some(&**model.picture(*it)?)).collect();
+fn rows(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Screen {
     Screen {
         headline: if model.is_in_course() { Html::default() } else { guide::headline(model) },
+        sentence: guide::sentence(model),
+        view: view_choices(model, send),
         notices: notices(model, send),
-        switch: switch(model, send),
-        clusters: shown.iter().map(|index| world(model, *index, feed, send)).collect(),
-        legend: match model.view_form() {
-            ViewForm::Picture => legend(&pictures, model.lang),
-            ViewForm::Heat => heat::legend(model.lang),
-            ViewForm::Table => Html::default(),
-        },
+        scene: regions(model, feed, send),
+        tour: tour::progress(model, send),
         actions: actions(model, send),
         links: links(model, send),
         time: time_bar(model, send),
+        releases: releases(model, send),
     }
 }
 
-/// The links to the start, to the story, and into the lab or out of it.
+/// *Why?*, Undo, Share, and the way into the lab, out of it, or back to a story.
 fn links(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, root) = (model.lang, model.screen.root.as_deref());
-    let (key, msg, is_open) = match model.mode {
-        Mode::Playground => ("lab-open", ScreenMsg::ToggleLab, Some("false")),
-        Mode::Lab => ("lab-close", ScreenMsg::ToggleLab, Some("true")),
-        Mode::Course if root.is_some() => ("lab-open", ScreenMsg::OpenInLab, None),
-        Mode::Embed if root.is_some() && model.allowed == Allowed::default() => {
-            ("lab-open", ScreenMsg::OpenInLab, None)
+    let (lang, has_site) = (model.lang, model.screen.root.is_some());
+    let way = match model.mode {
+        _ if model.screen.story_frame.is_some() => {
+            Some(("figure-live-return", ScreenMsg::Leave, None))
         }
-        Mode::Course | Mode::Embed => return Html::default(),
+        Mode::Playground => Some(("header-lab", ScreenMsg::ToggleLab, Some("false"))),
+        Mode::Lab => Some(("lab-close", ScreenMsg::ToggleLab, Some("true"))),
+        Mode::Course if has_site => Some(("header-lab", ScreenMsg::OpenInLab, None)),
+        Mode::Embed if has_site && model.allowed == Allowed::default() => {
+            Some(("header-lab", ScreenMsg::OpenInLab, None))
+        }
+        Mode::Course | Mode::Embed => None,
     };
-    let story =
-        model.screen.story.as_ref().filter(|_| model.mode != Mode::Embed && model.is_playground());
     html! {
         <>
-            if !has_heading(model) { { release_choice(model, model.shown_worlds()[0], send) } }
-            if model.mode == Mode::Lab || model.mode == Mode::Playground && model.can_undo() {
-                <button type="button" class="screen-link" data-testid="restart"
-                    onclick={sends(send, Msg::Restart)}>{ lang.text("start-again") }</button>
-            }
-            if let Some((root, story)) = root.zip(story) {
-                <a class="screen-link" data-testid="open-story"
-                    href={format!("{root}{}incidents/{story}.html", folder(lang))}>
-                    { lang.text("lab-story") }
-                </a>
-            }
-            <button type="button" class="screen-link" data-testid="toggle-lab"
-                aria-expanded={is_open} onclick={sends(send, msg.into())}>
-                { lang.text(key) }
+            { guide::why(model, send) }
+            <button type="button" class="screen-link" data-testid="undo"
+                disabled={!model.can_undo()} onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
+                { lang.text("pace-undo") }
             </button>
+            if matches!(model.mode, Mode::Playground | Mode::Lab) { { share_button(model, send) } }
+            if let Some((key, msg, is_open)) = way {
+                <button type="button" class="screen-link" data-testid="toggle-lab"
+                    aria-expanded={is_open} onclick={sends(send, msg.into())}>
+                    { lang.text(key) }
+                </button>
+            }
         </>
     }
 }
@@ -160,5 +151,10 @@ fn announcement(model: &Model) -> String {
             view::guide::health_text(verdict.health, lang)
         )
     };
-    (0..model.frame.worlds.len()).map(sentence).collect()
+    let verdicts: String = (0..model.frame.worlds.len()).map(sentence).collect();
+    if model.is_on_tour() {
+        format!("{} {} {verdicts}", model.guide.headline, model.guide.sentence)
+    } else {
+        verdicts
+    }
 }

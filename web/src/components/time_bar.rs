@@ -1,28 +1,23 @@
-//! The time bar: play, the clock, the time line, what the clusters wait for, and Undo.
+//! The time bar: play, the clock, the time line, and what the clusters wait for.
 
 use view::words::clock::minutes;
 use yew::{Callback, Html, html};
 
-use super::sends;
 use super::time_line::time_line;
 use super::time_tools::{icon, time_tools};
+use super::{guide, sends};
 use crate::model::guide::GuideMsg;
-use crate::model::{BranchMsg, Mode, Model, Msg, Notice, Seek};
+use crate::model::{Mode, Model, Msg, Notice, Seek};
 
 /// The time bar. In the lab it has a second row.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
     html! {
         <div class="time-bar">
             <div class="transport">
                 { clock(model, send) }
+                <span class="writes-name">{ model.lang.text("picture-writes") }</span>
                 { time_line(model, send) }
                 <div class="pace" data-testid="pace">{ pace(model, send) }</div>
-                <button type="button" class="screen-link" data-testid="undo"
-                    disabled={!model.can_undo()}
-                    onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
-                    { lang.text("pace-undo") }
-                </button>
             </div>
             if model.mode == Mode::Lab { { time_tools(model, send) } }
         </div>
@@ -86,7 +81,7 @@ fn pace(model: &Model, send: &Callback<Msg>) -> Html {
     } else if pace.is_resting {
         (lang.text("pace-resting").into(), None)
     } else {
-        (String::new(), None)
+        return guide::commands(model);
     };
     html! {
         <>

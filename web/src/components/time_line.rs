@@ -1,12 +1,17 @@
-//! The time line: what was recorded, with its marks, bookmarks, waits and branches, to be scrubbed.
+//! The time line, to be scrubbed: the writes that succeeded and failed in each release, and in the
+//! lab also its marks, bookmarks and branches.
+
+use std::fmt::Write as _;
 
 use sim::Millis;
+use sim::ids::SECOND;
 use view::Lang;
+use view::guide::Health;
+use view::state::gauges::Series;
 use view::state::timeline::{Mark, MarkKind, Timeline};
 use view::words::clock::{Elapsed, roughly};
 use yew::{Callback, Html, html};
 
-use super::time_labels::labels;
 use super::when;
 use crate::effects;
 use crate::model::branches::BranchRow;
@@ -15,6 +20,9 @@ use crate::model::{Mode, Model, Msg, Seek};
 
 /// The time line is drawn over so many tenths of a unit, whatever its length.
 const TENTHS: u64 = 10_000;
+
+/// The number of bars across the line.
+const BARS: u64 = 100;
 
 /// The time line.
 pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
@@ -25,13 +33,13 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
     let oninput = when(send, |event: yew::InputEvent| {
         effects::value_of(&event).parse().ok().map(|place| Msg::Seek(Seek::Place(place)))
     });
-    let done = share(place, length);
+    let shown = model.shown_worlds();
+    let strip = |(row, world): (usize, &usize)| writes(timeline, *world, row, shown.len());
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
         <div class="time-line">
             <svg class="track" viewBox="0 0 1000 34" preserveAspectRatio="none" aria-hidden="true">
-                <rect class="rail" x="0" y="15" width="1000" height="4" />
-                <rect class="past" x="0" y="15" width={done} height="4" />
+                { for shown.iter().enumerate().map(strip) }
                 { for timeline.waits().map(|wait| gap(wait.from, wait.to, timeline, lang)) }
                 if model.mode == Mode::Lab {
                     { for model.branch_rows().iter().map(|row| fork(row, timeline)) }
@@ -39,12 +47,57 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
                     { for bookmarks.iter().map(|bookmark| flag(bookmark, timeline)) }
                 }
             </svg>
-            { labels(model) }
             <input type="range" min="0" max={length.max(1).to_string()} step="1"
                 value={place.to_string()} {oninput} data-testid="scrubber"
                 aria-label={lang.text("time-line")}
                 aria-valuetext={Elapsed(model.shown_at()).to_string()} />
         </div>
+    }
+}
+
+/// One cluster's row of bars: green while writes succeeded, red while they failed, and gray while
+/// there were none. A bar with both is half of each.
+fn writes(timeline: &Timeline, world: usize, row: usize, rows: usize) -> Html {
+    let (frames, height) = (timeline.frames(), 36 / rows as u64 - 2);
+    let top = row as u64 * (height + 2);
+    let mut paths = [String::new(), String::new(), String::new()];
+    let mut add = |path: usize, bar: u64, top: u64, height: u64| {
+        let _ = write!(paths[path], "M{} {top}h7v{height}h-7z", 10 * bar + 1);
+    };
+    // The index of the first recorded view at or after the left edge of a bar.
+    let frame_at = |bar: u64| {
+        let moment = timeline.at_place(timeline.length() * bar / BARS).unwrap_or_default();
+        frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
+    };
+    for bar in 0..BARS {
+        let end = frame_at(bar + 1);
+        // A bar covers at least a second, or it could fall between two writes.
+        let before = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
+        let start = frame_at(bar).min(before.saturating_sub(1));
+        let has_grown = |series| {
+            frames[start].worlds[world].gauges.get(series)
+                < frames[end].worlds[world].gauges.get(series)
+        };
+        // A write that waits for a leader has not been counted as refused yet.
+        let is_out = frames[end].worlds[world].findings.health == Health::Unavailable;
+        let has_succeeded = has_grown(Series::Answered);
+        match (has_succeeded, has_grown(Series::Refused) || is_out && !has_succeeded) {
+            (true, true) => {
+                add(1, bar, top, height / 2);
+                add(0, bar, top + height / 2, height - height / 2);
+            }
+            (true, false) => add(0, bar, top + height / 4, height - height / 4),
+            (false, true) => add(1, bar, top, height),
+            (false, false) => add(2, bar, top + height - height / 4, height / 4),
+        }
+    }
+    let [succeeded, failed, none] = paths;
+    html! {
+        <g data-testid={format!("writes-{world}")}>
+            <path class="writes-ok" d={succeeded} />
+            <path class="writes-failed" d={failed} />
+            <path class="writes-none" d={none} />
+        </g>
     }
 }
 
@@ -68,12 +121,12 @@ fn tick(mark: &Mark, timeline: &Timeline) -> Html {
     html! { <line {class} x1={x.clone()} x2={x} y1={top} y2="30" /> }
 }
 
-/// A long wait: the rail is broken there, since it is not drawn to scale.
+/// A long wait is underlined with dots, since it is not drawn to scale.
 fn gap(from: Millis, to: Millis, timeline: &Timeline, lang: Lang) -> Html {
     let (from_x, to_x) = (x(from, timeline), x(to, timeline));
     let title = format!("{} {}", lang.text("quiet-for"), roughly(to.since(from)));
     html! {
-        <line class="wait" x1={from_x} x2={to_x} y1="17.5" y2="17.5"><title>{ title }</title></line>
+        <line class="wait" x1={from_x} x2={to_x} y1="37" y2="37"><title>{ title }</title></line>
     }
 }
 

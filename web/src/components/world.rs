@@ -1,98 +1,129 @@
-//! One cluster on the screen: its release, its verdict, and its picture, table or heatmap.
+//! The clusters on the screen: their scene or their tables, the choice of view, and their releases.
 
 use std::rc::Rc;
 
-use figure::screen::ClusterPanel;
-use figure::verdict::verdict;
+use figure::action_bar::distance_switch;
 use scenario::Target;
 use sim::Release;
 use view::EntityRef;
+use view::scene::Layer;
 use yew::{Callback, Html, html};
 
-use super::heat::Heat;
-use super::live_picture::{DotFeed, LivePicture};
+use super::heat::{self, Heat};
+use super::live_picture::{LivePicture, SceneFeed};
 use super::region_table::RegionTable;
-use super::{guide, sends, when};
+use super::{sends, when};
 use crate::effects;
-use crate::model::{Mode, Model, Msg, ScreenMsg, ViewForm};
+use crate::model::guide::GuideMsg;
+use crate::model::viewing::ViewMsg;
+use crate::model::{Model, Msg, ViewForm};
 
-/// The panel of a cluster, or of two that look alike.
-pub(crate) fn world(
-    model: &Model,
-    index: usize,
-    feed: &Rc<DotFeed>,
-    send: &Callback<Msg>,
-) -> ClusterPanel {
-    ClusterPanel {
-        index,
-        label: format!("{} {}", model.lang.text("cluster"), name(index)),
-        heading: if has_heading(model) { heading(model, index, send) } else { Html::default() },
-        verdict: verdict(model.guide.verdict(index), model.lang),
-        picture: regions(model, index, feed, send).unwrap_or_default(),
-        sentence: guide::sentence(model, index, send),
-    }
-}
+/// The room that the heading and legend of a heatmap take, in pixels.
+const HEAT_MARGIN: f64 = 76.0;
 
 /// The Regions in the chosen form, once their box is measured.
-fn regions(model: &Model, index: usize, feed: &Rc<DotFeed>, send: &Callback<Msg>) -> Option<Html> {
-    let (lang, view, size) = (model.lang, model.world(index), model.screen.room?.picture);
-    let (rows, send) = (model.graph.rows[index].clone(), send.clone());
-    Some(match model.view_form() {
-        ViewForm::Picture => {
-            let picture = model.picture(index)?.clone();
-            html! { <LivePicture world={index} {lang} {picture} feed={feed.clone()} {send} /> }
-        }
-        ViewForm::Heat => html! {
-            <Heat {index} {lang} {rows} stretch={model.graph.stretch} all={model.graph.found.0}
-                differing={model.differing.clone()} selected={model.selected}
-                size={(f64::from(size.width), f64::from(size.height))} {send} />
-        },
-        ViewForm::Table => html! {
-            <div class="twin-box" tabindex="0">
-                <RegionTable {lang} matrix={view.matrix.clone()} {rows}
-                    resolvers={view.resolvers.clone()}
-                    selected={model.selected.and_then(EntityRef::region)} />
-            </div>
-        },
-    })
-}
-
-/// The switch already names the release, so a phone has the choice among its links instead.
-pub(super) fn has_heading(model: &Model) -> bool {
-    !model.has_switch() || model.can_merge() || model.mode != Mode::Playground
-}
-
-fn heading(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
-    let (lang, is_merged) = (model.lang, model.is_merged());
-    if model.is_in_course() {
-        return html! { <h2>{ "TiKV " }{ release_name(model, index) }</h2> };
+pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
+    let Some(room) = model.screen.room else { return Html::default() };
+    if model.view_form() == ViewForm::Picture {
+        return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
     }
+    let (lang, shown) = (model.lang, model.shown_worlds());
+    let width = f64::from(room.width) / shown.len() as f64 - 12.0;
+    let one = |index: usize| {
+        let (view, rows, send) =
+            (model.world(index), model.graph.rows[index].clone(), send.clone());
+        let heading = format!("{} · {}", name(index), release_name(model, index));
+        html! {
+            <section key={index} aria-label={heading.clone()}
+                data-testid={format!("world-{index}")}>
+                <h2>{ heading }</h2>
+                if model.view_form() == ViewForm::Heat {
+                    <Heat {index} {lang} {rows} stretch={model.graph.stretch}
+                        all={model.graph.found.0} differing={model.differing.clone()}
+                        selected={model.selected}
+                        size={(width, f64::from(room.height) - HEAT_MARGIN)} {send} />
+                } else {
+                    <div class="twin-box" tabindex="0">
+                        <RegionTable {lang} matrix={view.matrix.clone()} {rows}
+                            resolvers={view.resolvers.clone()}
+                            selected={model.selected.and_then(EntityRef::region)} />
+                    </div>
+                }
+            </section>
+        }
+    };
+    html! {
+        <div class="twins">
+            <div class="twin-row">{ for shown.iter().copied().map(one) }</div>
+            if model.view_form() == ViewForm::Heat { { heat::legend(lang) } }
+        </div>
+    }
+}
+
+/// The choice of side, layers and distance.
+pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, viewing) = (model.lang, &model.viewing);
+    let checkbox = |id: &'static str, key, is_on: bool, msg: ViewMsg| {
+        html! {
+            <label>
+                <input type="checkbox" checked={is_on} data-testid={id}
+                    onchange={send.reform(move |_| msg.clone().into())} />
+                { lang.text(key) }
+            </label>
+        }
+    };
+    let layer = |layer: Layer| {
+        let key = match layer {
+            Layer::Messages => "layer-messages",
+            Layer::Logs => "layer-logs",
+            Layer::Raft => "layer-raft",
+            Layer::Caches => "layer-caches",
+            Layer::Disks => "layer-disks",
+        };
+        checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
+    };
+    let side = |index: usize| {
+        html! {
+            <button type="button" aria-pressed={model.shown_worlds().contains(&index).to_string()}
+                data-testid={format!("side-{index}")}
+                onclick={sends(send, ViewMsg::Side(index).into())}>
+                { release_name(model, index) }
+            </button>
+        }
+    };
+    let both = checkbox("show-both", "layer-both", viewing.wants_both, ViewMsg::ToggleBoth);
+    let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
     html! {
         <>
-            <h2>
-                if model.mode == Mode::Lab && 1 < model.frame.worlds.len() && !is_merged {
-                    <span class="letter">{ name(index) }</span>
-                }
-                if is_merged || model.frame.worlds.len() == 1 { { "TiKV " } }
-                { release_choice(model, index, send) }
-                if is_merged {
-                    <span>{ lang.text("cluster-and") }</span>{ release_choice(model, 1, send) }
-                }
-                if let Some(role) = model.release_role(index) { <span>{ lang.text(role) }</span> }
-            </h2>
-            if model.can_merge() && index == model.shown_worlds()[0] {
-                <button type="button" class="screen-link" data-testid="show-both"
-                    title={lang.text("cluster-alike")}
-                    onclick={sends(send, ScreenMsg::ToggleBoth.into())}>
-                    { lang.text(if is_merged { "cluster-show-both" } else { "cluster-show-one" }) }
-                </button>
+            if model.has_switch() {
+                <div class="view-switch" role="group" aria-label={lang.text("cluster")}>
+                    { for (0..model.frame.worlds.len()).map(side) }
+                </div>
             }
+            <details class="layers">
+                <summary data-testid="layers">{ lang.text("view-layers") }</summary>
+                <div>
+                    { for Layer::ALL.map(layer) }
+                    if model.frame.worlds.len() == 2 {
+                        { both }
+                    }
+                </div>
+            </details>
+            { distance_switch(viewing.scene.distance, lang, Some(&press)) }
         </>
     }
 }
 
+/// The release of each cluster. A lesson has its own.
+pub(crate) fn releases(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.is_in_course() {
+        return html! { <span>{ "TiKV " }{ release_name(model, 0) }</span> };
+    }
+    (0..model.frame.worlds.len()).map(|index| release_choice(model, index, send)).collect()
+}
+
 /// The release's short name under a transparent list, whose options name whole ranges.
-pub(super) fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
+fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
     let (lang, chosen) = (model.lang, model.runs.on_screen().knobs()[index].0);
     let onchange = when(send, move |event: yew::Event| {
         Release::from_name(&effects::value_of(&event)).map(|it| Msg::SetRelease(index, it))
@@ -114,29 +145,6 @@ pub(super) fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) 
                 }
             </select>
         </span>
-    }
-}
-
-/// The verdicts as the switch between clusters that do not fit side by side.
-pub(crate) fn switch(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, shown) = (model.lang, model.shown_worlds());
-    let side = |index: usize| {
-        let role = model.release_role(index).map_or("", |key| lang.text(key));
-        html! {
-            <button type="button" aria-pressed={shown.contains(&index).to_string()}
-                data-testid={format!("side-{index}")}
-                onclick={sends(send, ScreenMsg::Side(index).into())}>
-                <b>{ release_name(model, index) }{ " " }{ role }</b>
-                { verdict(model.guide.verdict(index), lang) }
-            </button>
-        }
-    };
-    html! {
-        if model.has_switch() {
-            <div class="sides" role="group" aria-label={lang.text("cluster")}>
-                { for (0..model.frame.worlds.len()).map(side) }
-            </div>
-        }
     }
 }
 

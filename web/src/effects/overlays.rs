@@ -152,8 +152,9 @@ fn thing_at((x, y): (i32, i32)) -> Option<EntityRef> {
     let element = gloo_document()?.element_from_point(x as f32, y as f32)?;
     match part_around(&element)?.0 {
         Target::Entity(entity) => Some(entity),
-        Target::Switch(store) | Target::Cache(store, _) => Some(EntityRef::Store(store)),
-        Target::Stores(_) => None,
+        Target::Switch(stores) if stores.len() == 1 => Some(EntityRef::Store(stores[0])),
+        Target::Cache(store, _) | Target::Link(store) => Some(EntityRef::Store(store)),
+        Target::Switch(_) | Target::Stores(_) | Target::MoreRegions => None,
     }
 }
 
@@ -212,8 +213,9 @@ impl Focus {
         let element = gloo_document().and_then(|document| document.active_element());
         let part = element.as_ref().and_then(|element| {
             let target = element.get_attribute("data-target")?;
-            let world = element.closest(".world").ok()??.id();
-            Some([format!("#{world} [data-target='{target}']"), format!("#{world} [data-target]")])
+            let world = element.closest("[data-world]").ok()??.get_attribute("data-world")?;
+            let same = format!("[data-world='{world}'] [data-target='{target}']");
+            Some([same, ".picture-box [data-target]".to_owned()])
         });
         Focus { element, part }
     }

@@ -8,10 +8,6 @@ use web_sys::{Element, Event, HtmlElement, ResizeObserver};
 
 use super::{element, gloo_document};
 use crate::model::keys::{Point, next_point};
-use crate::model::screen::Room;
-
-/// The font size of a picture's box at which the picture is not magnified.
-const NORMAL_FONT_PX: f64 = 16.0;
 
 #[wasm_bindgen]
 extern "C" {
@@ -33,20 +29,17 @@ pub(super) fn find(selector: &str) -> Option<Element> {
     gloo_document()?.query_selector(selector).ok()?
 }
 
-/// The room for the clusters, or `None` while they are not displayed.
-fn room() -> Option<Room> {
-    let area = find(".picture-box").filter(|area| 0 < area.client_width())?;
+/// The size of the scene's box, or `None` while it is not displayed.
+fn room() -> Option<Size> {
+    let area = find(".picture-box").filter(|area| area.client_width() > 0)?;
     let style = web_sys::window()?.get_computed_style(&area).ok()??;
-    let zoom = js_sys::parse_float(&style.get_property_value("font-size").ok()?) / NORMAL_FONT_PX;
-    let scaled = |length: i32| (f64::from(length) / zoom) as u32;
-    Some(Room {
-        picture: Size { width: scaled(area.client_width()), height: scaled(area.client_height()) },
-        width: element("worlds")?.client_width().unsigned_abs(),
-    })
+    let font = js_sys::parse_float(&style.get_property_value("font-size").ok()?).ceil() as u32;
+    let [width, height] = [area.client_width(), area.client_height()].map(i32::unsigned_abs);
+    Some(Size { width, height, font })
 }
 
 /// Reports the room for the clusters now and after each change, for the life of the page.
-pub(crate) fn watch_room(callback: impl Fn(Room) + 'static) {
+pub(crate) fn watch_room(callback: impl Fn(Size) + 'static) {
     let report = move || room().into_iter().for_each(&callback);
     report();
     let report = Closure::<dyn Fn()>::new(report).into_js_value();
@@ -72,10 +65,38 @@ pub(crate) fn on_return(callback: impl Fn() + 'static) -> Option<EventListener> 
     Some(EventListener::new(&window, "pageshow", move |_| callback()))
 }
 
-/// Posts a fixed word to the embedding page. It holds no data, so any origin may read it.
-pub(crate) fn tell_parent(word: &'static str) {
+/// Posts a line to the embedding page. It holds only what the frame shows, so anyone may read it.
+pub(crate) fn tell_parent(line: &str) {
     if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
-        let _ = parent.post_message(&word.into(), "*");
+        let _ = parent.post_message(&line.into(), "*");
+    }
+}
+
+/// Reports each line that the embedding page posts.
+pub(crate) fn on_parent_line(callback: yew::Callback<String>) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let parent = JsValue::from(window.parent().ok()??);
+    Some(EventListener::new(&window, "message", move |event| {
+        let field = |name: &str| js_sys::Reflect::get(event, &name.into()).unwrap_or_default();
+        if let Some(line) = field("data").as_string().filter(|_| field("source") == parent) {
+            callback.emit(line);
+        }
+    }))
+}
+
+/// Sets the room for the controls of a frame over a story.
+pub(crate) fn set_bar_height(height: u32) {
+    if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
+        let style = root.unchecked_ref::<HtmlElement>().style();
+        let _ = style.set_property("--bar", &format!("{height}px"));
+    }
+}
+
+/// Scrolls an element into view, and gives it the focus.
+pub(crate) fn scroll_to(id: &str) {
+    if let Some(target) = element(id) {
+        let _ = target.unchecked_ref::<HtmlElement>().focus();
+        target.scroll_into_view();
     }
 }
 
@@ -114,10 +135,16 @@ pub(crate) fn part_of(event: &Event) -> Option<(Target, Point)> {
     Some((target, anchor(&part)))
 }
 
+/// The cluster of the part at which an event happened.
+pub(crate) fn cluster_of(event: &Event) -> Option<usize> {
+    let panel = event.target()?.dyn_ref::<Element>()?.closest("[data-world]").ok()??;
+    panel.get_attribute("data-world")?.parse().ok()
+}
+
 /// Where a part is shown: in the cluster that has the focus, or else in the first one.
 pub(super) fn point_of(target: &Target) -> Option<Point> {
     let selector = format!("[data-target='{target}']");
-    let focused = find(&format!(".world:focus-within {selector}"));
+    let focused = find(&format!("[data-world]:focus-within {selector}"));
     focused.or_else(|| find(&selector)).as_ref().map(anchor)
 }
 
@@ -160,11 +187,13 @@ pub(crate) fn scroll_to_top() {
     if let Some(root) = gloo_document().and_then(|document| document.document_element()) {
         root.set_scroll_top(0);
     }
+    // In full screen, the app scrolls instead of the document.
+    element("app").inspect(|app| app.set_scroll_top(0));
 }
 
 /// Moves the focus to a part of a cluster's picture, and returns its point.
 pub(crate) fn focus_part(target: &Target, world: usize) -> Option<Point> {
-    let part = find(&format!("#world-{world} [data-target='{target}']"))?;
+    let part = find(&format!("[data-world='{world}'] [data-target='{target}']"))?;
     let _ = part.unchecked_ref::<HtmlElement>().focus();
     Some(anchor(&part))
 }

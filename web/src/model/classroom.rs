@@ -226,7 +226,8 @@ impl Model {
     fn begin_with(&mut self, Saved { scenario, record, .. }: Saved) {
         let scenario = self.runs.shared(Rc::new(scenario));
         self.change_run(|runs| runs.show(Session::open(scenario, record, OnReady::default())));
-        (self.notice, self.selected, self.screen.open) = (None, None, None);
+        (self.notice, self.selected) = (None, None);
+        self.viewing.release_distance();
     }
 
     /// Whether the page belongs to the course.

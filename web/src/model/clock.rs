@@ -27,7 +27,7 @@ const STEP_SPEED: f64 = 8.0;
 
 /// The longest the watcher's time may jump in one frame, in milliseconds: a page that was hidden
 /// goes on where it was.
-pub(super) const LONGEST_FRAME_MS: f64 = 100.0;
+pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 /// How long nothing must happen before time is sped up, in the watcher's milliseconds.
 const PATIENCE_MS: f64 = 600.0;
 /// How often skipping doubles the speed at most.

@@ -1,5 +1,5 @@
-//! What the screen says about the moment that is shown: the headline, each cluster's verdict and
-//! sentence, and the action bar.
+//! The words on the moment that is shown: the narrator's headline and sentence, each cluster's
+//! verdict, and the action bar.
 
 mod acting;
 pub(crate) mod history;
@@ -7,8 +7,13 @@ mod pace;
 
 use std::rc::Rc;
 
-use view::guide::{Awaited, Bar, Judged, Sentence, Suggestion, Verdict, headline};
+use figure::action_bar::Suggested;
+use figure::staging;
+use scenario::{Outcome, Request};
+use view::guide::{Action, Awaited, Bar, Narrated, Narration, Suggestion, Verdict};
 
+use super::inspect::Asked;
+use super::tour::Next;
 use super::{Mode, Model, Update};
 use acting::Acting;
 use history::{History, Taken};
@@ -31,7 +36,9 @@ pub(crate) enum GuideMsg {
 #[derive(Default)]
 pub(crate) struct Guide {
     pub(crate) headline: String,
-    pub(crate) sentences: Vec<Sentence>,
+    pub(crate) sentence: String,
+    /// The question that *Why?* asks.
+    pub(crate) why: Option<Asked>,
     pub(crate) bar: Bar,
     pub(crate) history: History,
     /// The last action before the moment that is shown.
@@ -68,21 +75,26 @@ impl Model {
     pub(super) fn refresh_guide(&mut self) {
         let verdicts: Vec<Verdict> = self.frame.worlds.iter().map(Verdict::of).collect();
         let before = &self.guide.verdicts;
-        let is_alike = verdicts.len() == before.len()
-            && verdicts.iter().zip(before).all(|(now, before)| now.is_like(before));
+        let has_same_health = verdicts.len() == before.len()
+            && verdicts.iter().zip(before).all(|(now, before)| now.health == before.health);
         self.guide.verdicts = verdicts;
         let has_news = self.guide.history.update(self.runs.on_screen(), self.lang);
         self.guide.last = self.guide.history.last_at(self.shown_at());
+        let sides = self.viewing.sides;
+        self.direct();
+        self.follow_tour();
+
+        // Words stay until they can have been read, unless they would be wrong about the verdict.
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_read();
-        if is_read || has_news || !is_alike {
-            let sentences = (0..self.frame.worlds.len()).map(|at| self.sentence(at)).collect();
-            if self.guide.sentences != sentences {
-                self.guide.sentences = sentences;
+        let is_new_scene = sides != self.viewing.sides || self.staged().is_some();
+        if is_read || has_news || !has_same_health || is_new_scene {
+            let (headline, sentence, why) = self.narrate();
+            if (&headline, &sentence) != (&self.guide.headline, &self.guide.sentence) {
                 self.guide.pace.begin_reading();
             }
+            (self.guide.headline, self.guide.sentence, self.guide.why) = (headline, sentence, why);
         }
         self.guide.pace.await_first(self.awaited(), self.frame.at);
-        self.guide.headline = self.headline();
         self.guide.bar = self.bar();
     }
 
@@ -106,32 +118,106 @@ impl Model {
     }
 
     fn awaited(&self) -> Vec<Awaited> {
-        let worlds = self.run().worlds().iter().filter(|_| self.is_live() && !self.is_concealed());
-        let judged = worlds.zip(&self.frame.worlds).zip(&self.guide.verdicts);
+        // The tour decides by itself what is worth waiting for.
+        if !self.is_live() || self.is_concealed() || self.is_on_tour() {
+            return Vec::new();
+        }
+        let judged = self.run().worlds().iter().zip(&self.frame.worlds).zip(&self.guide.verdicts);
         judged.flat_map(|((it, view), verdict)| Awaited::all(&it.cluster, view, verdict)).collect()
     }
 
-    fn sentence(&self, world: usize) -> Sentence {
-        let cluster = &self.runs.on_screen().run().worlds()[world].cluster;
+    /// The headline, the sentence, and the question behind them. A step has words of its own.
+    fn narrate(&self) -> (String, String, Option<Asked>) {
+        let (lang, scenario) = (self.lang, self.runs.on_screen().run().scenario());
+        let (world, Narration { mut headline, sentence, .. }) = self.narration();
+        let why = sentence.why.map(|question| Asked { world, question });
+        let mut sentence = sentence.text;
         let write = self.guide.pace.write(world, self.frame.at).filter(|_| self.is_live());
-        write.and_then(|write| write.sentence(cluster, self.lang)).unwrap_or_else(|| {
-            let (view, verdict) = (self.world(world), self.guide.verdict(world));
-            Sentence::with(view, verdict, cluster.events(), self.lang)
-        })
+        if let Some(told) =
+            write.and_then(|it| it.sentence(&self.run().worlds()[world].cluster, lang))
+        {
+            sentence = told.text;
+        }
+        let Some(staged) = self.staged() else {
+            if self.guide.last.is_none() && !self.is_tour() {
+                let is_playground = scenario.warm_up().is_some();
+                headline =
+                    if is_playground { lang.text("guide-intro") } else { scenario.title.get(lang) }
+                        .into();
+            }
+            return (headline, sentence, why);
+        };
+        let step = self.step_of(staged);
+        if step.has_title() {
+            headline = step.title.get(lang).to_owned();
+        }
+        if self.is_in_course() {
+            // The lesson's panel is the narrator, except while something happens.
+            if !self.is_in_step() {
+                sentence.clear();
+            }
+        } else if staged.is_done {
+            let releases = self.releases();
+            let all =
+                if self.has_switch() { (0..releases.len()).collect() } else { self.shown_worlds() };
+            let looks = all.into_iter().filter_map(|at| staging::look_for(step, releases[at]));
+            let said = staging::sentence(looks, lang);
+            if !said.is_empty() {
+                sentence = said;
+            }
+        } else if let Some(act) = step.act.as_ref().filter(|_| self.is_tour()) {
+            // The step's title would tell its result before it can be seen.
+            (headline, sentence) = (format!("{}…", act.get(lang)), step.text.get(lang).to_owned());
+        }
+        (headline, sentence, why)
     }
 
-    fn headline(&self) -> String {
-        let scenario = self.run().scenario();
-        match &self.guide.last {
-            None if scenario.warm_up().is_some() => self.lang.text("guide-intro").to_owned(),
-            None => scenario.title.get(self.lang).to_owned(),
-            Some(taken) if taken.step.is_some() => taken.label.clone(),
-            Some(taken) => {
-                let judged = |at| (self.world(at), self.guide.verdict(at), self.cluster_name(at));
-                let clusters: Vec<Judged<'_>> = (0..self.frame.worlds.len()).map(judged).collect();
-                headline(&taken.label, &clusters, self.lang)
+    /// The narrator of free play on the clusters that are shown, and the one that it speaks of.
+    fn narration(&self) -> (usize, Narration) {
+        let (session, shown) = (self.runs.on_screen(), self.shown_worlds());
+        let named: Vec<(usize, String)> =
+            shown.iter().map(|at| (*at, self.cluster_name(*at))).collect();
+        let clusters: Vec<Narrated<'_>> = named
+            .iter()
+            .map(|(at, release)| Narrated {
+                view: self.world(*at),
+                verdict: self.guide.verdict(*at),
+                events: session.events(*at),
+                release,
+            })
+            .collect();
+        let last = self.guide.last.as_ref().filter(|taken| taken.step.is_none());
+        let before = |at: &usize| last.map_or(0, |taken| taken.commands_before[*at]);
+        let commands_before: Vec<usize> = shown.iter().map(before).collect();
+        let action = last.map(|it| Action {
+            label: &it.label,
+            at: it.at,
+            commands_before: &commands_before,
+        });
+        let narration = Narration::of(&clusters, action, self.lang);
+        (shown[narration.cluster], narration)
+    }
+
+    /// The filled button.
+    pub(crate) fn suggested(&self) -> Option<Suggested> {
+        let (lang, steps) = (self.lang, &self.runs.on_screen().run().scenario().steps);
+        let act =
+            |step: &scenario::Step| step.act.as_ref().unwrap_or(&step.title).get(lang).to_owned();
+        let label = match (self.next_on_tour(), &self.guide.bar.suggestion) {
+            (Some(Next::Step(step)), _) => act(&steps[step]),
+            (Some(Next::Part(part)), _) => act(self.tour.parts()[part].steps.first()?),
+            (Some(Next::Skip), _) => lang.text("tour-skip").to_owned(),
+            (Some(Next::Ending), _) if self.mode != Mode::Playground => return None,
+            (Some(Next::Ending), _) if self.tour_part() == Some(0) => {
+                lang.text("tour-to-ending").to_owned()
             }
-        }
+            (Some(Next::Ending), _) => lang.text("tour-to-causes").to_owned(),
+            (None, Some(Suggestion::Do(choice))) => choice.label.clone(),
+            (None, Some(Suggestion::Watch)) => lang.text("bar-watch").to_owned(),
+            (None, Some(Suggestion::StartOver)) => lang.text("bar-start-over").to_owned(),
+            (None, None) => return None,
+        };
+        Some(Suggested { label, is_waiting: self.guide.bar.suggestion == Some(Suggestion::Watch) })
     }
 
     /// A cluster's release, or its letter if it has a mixture of behaviors.
@@ -142,19 +228,31 @@ impl Model {
 
     fn bar(&self) -> Bar {
         let views = Vec::from_iter(&self.frame.worlds);
-        let mut bar = Bar::of(&views, self.allowed, false, self.lang);
+        let mut bar = Bar::of(&views, self.allowed);
         // A story has its own next step, and a suggestion would give away an exercise.
-        if self.has_course() || self.run().scenario().exercise.is_some() || self.is_in_course() {
+        let has_steps = self.has_course() || self.is_on_tour();
+        if has_steps || self.run().scenario().exercise.is_some() || self.is_in_course() {
             return bar;
         }
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
-        let suggestion = match self.guide.acting.is_pending() {
-            true => Suggestion::Watch,
-            false => Suggestion::of(&views, self.allowed, is_busy, self.lang),
+        let suggestion = if self.guide.acting.is_pending() {
+            Suggestion::Watch
+        } else {
+            Suggestion::of(&views, self.allowed, is_busy, &self.refused_requests(), self.lang)
         };
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);
         bar
+    }
+
+    /// The commands that the clusters have refused since the last one that was carried out.
+    fn refused_requests(&self) -> Vec<&Request> {
+        let issued = self.runs.on_screen().run().issued().iter().rev();
+        let commands = issued
+            .filter(|it| it.at <= self.shown_at() && matches!(it.request, Request::Command(_)));
+        let is_refusal = |outcome: &Outcome| matches!(outcome, Outcome::Refused(_));
+        let refused = commands.take_while(|it| it.outcomes.iter().flatten().all(is_refusal));
+        refused.map(|issued| &issued.request).collect()
     }
 
     /// Whether time passes without being asked to. In the lab, the user decides.

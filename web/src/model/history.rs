@@ -5,6 +5,7 @@
 use scenario::{Replay, Run, RunInput};
 use sim::Millis;
 use view::inspect::Tab;
+use view::scene::Layer;
 use view::words::clock::Elapsed;
 
 use super::advice::Search;
@@ -64,7 +65,7 @@ impl Model {
             | Tab::Metrics
             | Tab::Invariants => true,
         };
-        let needs = needs && self.mode == Mode::Lab || self.screen.open.is_some();
+        let needs = needs && self.mode == Mode::Lab || self.viewing.scene.layers.has(Layer::Logs);
         if self.has_questions() {
             return;
         }
@@ -93,9 +94,9 @@ impl Model {
         }
     }
 
-    /// While time passes, only an open Region keeps the replay going: its logs are not recorded.
+    /// While time passes, only Raft logs keep the replay going: they are not recorded.
     fn may_replay_history(&self) -> bool {
-        (!self.playback.clock.is_playing() || self.screen.open.is_some())
+        (!self.playback.clock.is_playing() || self.viewing.scene.layers.has(Layer::Logs))
             && !self.runs.shown.is_replaying()
     }
 

@@ -159,7 +159,7 @@ impl Model {
             MenuMsg::OpenHeld => self.open_menu(self.selected, place(None)),
             MenuMsg::Explain(asked) => {
                 self.close_menu();
-                return self.use_side(SideMsg::RequestKind(asked, format!("world-{world}")));
+                return self.use_side(SideMsg::RequestKind(asked, "worlds".into()));
             }
             MenuMsg::Close => self.close_menu(),
             MenuMsg::Choose(item) => return self.choose_item(item),

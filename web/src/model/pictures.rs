@@ -1,85 +1,270 @@
-//! The composed pictures and their moving messages. Most frames only move the messages.
+//! The scene as it moves: the drawing that it is on its way to, and the messages that fly over it.
 
 use std::rc::Rc;
 
-use figure::story::focus_of;
+use figure::drawing::{Drawing, Item, MOVEMENT_MS};
+use figure::staging::{self, Sides};
 use scenario::Run;
-use sim::Millis;
-use view::picture::{Detail, Dot, Focus, Picture, Size, Traffic, compose};
+use sim::{Millis, StoreId};
+use view::Lang;
+use view::picture::{Detail, Dot, Focus, Picture, Side, Size, Traffic, compose};
+use view::scene::Scene;
 use view::state::timeline::Frame;
 
 use super::{Mode, Model, ViewForm};
 
-/// The messages in flight in one picture. `None` draws arrows instead.
-pub(crate) type Dots = Option<Rc<[Dot]>>;
-
-/// The pictures on the screen, by cluster.
-#[derive(Default)]
-pub(crate) struct Pictures {
-    composed: Vec<Rc<Picture>>,
-    traffic: Vec<Traffic>,
-    source: Option<(Rc<Frame>, Inputs)>,
+/// One frame of the scene.
+#[derive(Clone, Default)]
+pub(crate) struct Shown {
+    pub(crate) drawing: Rc<Drawing>,
+    pub(crate) messages: Rc<[Item]>,
 }
 
-/// What the pictures depend on besides the recorded views.
+impl PartialEq for Shown {
+    fn eq(&self, other: &Shown) -> bool {
+        Rc::ptr_eq(&self.drawing, &other.drawing) && self.messages == other.messages
+    }
+}
+
+/// The picture on the screen, and its movement.
+#[derive(Default)]
+pub(crate) struct Pictures {
+    picture: Option<Picture>,
+    /// The drawing of `picture`.
+    target: Rc<Drawing>,
+    /// The frame that is on the screen.
+    shown: Rc<Drawing>,
+    movement: Option<Movement>,
+    traffic: Vec<Traffic>,
+    source: Option<Source>,
+}
+
+struct Movement {
+    from: Rc<Drawing>,
+    age_ms: f64,
+    /// Whether events caused it. It then ends before the next begins, so that it can be followed.
+    is_eventful: bool,
+}
+
+/// Everything that the picture was made from.
+struct Source {
+    frame: Rc<Frame>,
+    wishes: Wishes,
+    has_detail: bool,
+    in_flight: Vec<Vec<(StoreId, u64)>>,
+}
+
+/// The inputs that only the visitor changes. They take effect at once.
 #[derive(PartialEq)]
-struct Inputs {
+struct Wishes {
+    scene: Scene,
+    sides: Sides,
+    clusters: Vec<usize>,
     focus: Focus,
     size: Size,
-    count: usize,
-    has_detail: bool,
+    lang: Lang,
+    requests: usize,
+}
+
+impl Pictures {
+    /// The picture that the screen shows or is moving to.
+    pub(crate) fn picture(&self) -> Option<&Picture> {
+        self.picture.as_ref()
+    }
+
+    pub(crate) fn is_moving(&self) -> bool {
+        self.movement.is_some()
+    }
+
+    /// The stores that have a card of their own.
+    pub(super) fn single_stores(&self) -> Vec<StoreId> {
+        let columns = self.picture.iter().flat_map(|it| &it.panels).flat_map(|it| &it.columns);
+        columns.filter(|column| column.stores.len() == 1).map(|column| column.stores[0]).collect()
+    }
+
+    /// Moves on to a new picture, or jumps there.
+    fn show(&mut self, picture: Picture, lang: Lang, may_move: bool, is_eventful: bool) {
+        let drawing = Rc::new(Drawing::of(&picture, lang));
+        if !may_move {
+            self.movement = None;
+        } else if self.target.moves_to(&drawing) {
+            self.movement = Some(Movement { from: self.shown.clone(), age_ms: 0.0, is_eventful });
+        }
+        (self.picture, self.target) = (Some(picture), drawing);
+    }
+
+    /// The frame after `wall_ms` more of the viewer's time.
+    fn advance(&mut self, wall_ms: f64) -> Rc<Drawing> {
+        if let Some(movement) = &mut self.movement {
+            movement.age_ms += wall_ms;
+        }
+        self.movement.take_if(|movement| movement.age_ms >= MOVEMENT_MS);
+        self.shown = match &self.movement {
+            Some(it) => Rc::new(Drawing::between(&it.from, &self.target, it.age_ms / MOVEMENT_MS)),
+            None => self.target.clone(),
+        };
+        self.shown.clone()
+    }
 }
 
 impl Model {
-    /// The picture of a cluster, as of the last [`Model::compose_pictures`].
-    pub(crate) fn picture(&self, world: usize) -> Option<&Rc<Picture>> {
-        self.pictures.composed.get(world)
+    /// The frame of the scene, `wall_ms` after the last one. Without `has_motion`, states simply
+    /// follow each other.
+    pub(crate) fn draw_scene(&mut self, wall_ms: f64, has_motion: bool) -> Shown {
+        let Some(size) = self.screen.scene_size().filter(|_| self.shows_scene()) else {
+            self.pictures = Pictures::default();
+            return Shown::default();
+        };
+        let is_flying = has_motion && self.fly_messages(wall_ms);
+        if !is_flying {
+            self.pictures.traffic.clear();
+        }
+        // The time of this frame belongs to the movement that was under way, not to a new one.
+        let was_moving = self.pictures.is_moving();
+        self.compose_picture(size, has_motion && !self.playback.is_scrubbed);
+        let drawing = self.pictures.advance(if was_moving { wall_ms } else { 0.0 });
+
+        let Some(picture) = self.pictures.picture() else { return Shown::default() };
+        let dots_of = |(at, panel)| match self.pictures.traffic.get(at) {
+            Some(traffic) => Traffic::dots(traffic, panel, picture.scene.layers),
+            None => panel.messages.clone(),
+        };
+        let dots: Vec<Vec<Dot>> = picture.panels.iter().enumerate().map(dots_of).collect();
+        let dots: Vec<&[Dot]> = dots.iter().map(Vec::as_slice).collect();
+        Shown { messages: drawing.messages(&dots, self.lang).into(), drawing }
     }
 
-    /// Composes the pictures again if anything that they show has changed.
-    pub(crate) fn compose_pictures(&mut self) {
-        let Some(room) = self.screen.room.filter(|_| self.view_form() == ViewForm::Picture) else {
-            self.pictures = Pictures::default();
-            return;
+    fn shows_scene(&self) -> bool {
+        self.view_form() == ViewForm::Picture && self.shows_run() && !self.is_concealed()
+    }
+
+    /// Moves the messages on. Returns whether they fly, which they do while time passes.
+    fn fly_messages(&mut self, wall_ms: f64) -> bool {
+        let mut traffic = std::mem::take(&mut self.pictures.traffic);
+        let is_playing = self.playback.clock.is_playing() && !self.runs.shown.is_replaying();
+        let (true, Some(run), Some(picture)) =
+            (is_playing, self.run_at(self.frame.at), self.pictures.picture())
+        else {
+            return false;
         };
-        // A cluster behind the switch is composed too, so that switching keeps the rows in place.
-        let count = if self.is_merged() { 1 } else { self.frame.worlds.len() };
+        traffic.resize_with(picture.panels.len(), Traffic::default);
+        for (traffic, panel) in traffic.iter_mut().zip(&picture.panels) {
+            if let Some(world) = run.worlds().get(panel.cluster) {
+                traffic.advance(&world.cluster, wall_ms, panel, picture.scene.layers);
+            }
+        }
+        self.pictures.traffic = traffic;
+        true
+    }
+
+    /// Composes the picture again if anything that it shows has changed.
+    fn compose_picture(&mut self, size: Size, may_move: bool) {
+        let (scene, old) = (&self.viewing.scene, self.pictures.source.as_ref());
         let run = self.run_at(self.frame.at);
-        let (focus, size) = (self.picture_focus(), room.picture);
-        let inputs = Inputs { focus, size, count, has_detail: run.is_some() };
-        let source = self.pictures.source.as_ref();
-        if source.is_some_and(|(frame, old)| Rc::ptr_eq(frame, &self.frame) && *old == inputs) {
-            return;
+        let mut in_flight = Vec::new();
+        if scene.region().is_some() {
+            in_flight.extend(self.pictures.traffic.iter().map(Traffic::entries_in_flight));
         }
-        let detail = |world: usize| {
-            run.map(|run| Detail::of(&run.worlds()[world].cluster, inputs.focus.open))
+        let is_same_state = old.is_some_and(|old| Rc::ptr_eq(&old.frame, &self.frame));
+        // The goals of an exercise take long to find, and depend on the state alone.
+        let wanted = match old {
+            Some(old)
+                if is_same_state
+                    && self.shows_exercise()
+                    && !old.wishes.focus.wanted.is_empty() =>
+            {
+                old.wishes.focus.wanted.clone()
+            }
+            Some(_) | None => self.wanted(0),
         };
-        let details: Vec<Detail> = (0..count).map(|it| detail(it).unwrap_or_default()).collect();
-        let clusters: Vec<_> = self.frame.worlds.iter().zip(&details).collect();
-        let mut composed = compose(&clusters, &inputs.focus, size);
-        if self.hides_caches() {
-            composed.iter_mut().for_each(|picture| picture.layout.cache_lines = 0);
+        let wishes = Wishes {
+            scene: scene.clone(),
+            sides: self.viewing.sides,
+            clusters: self.shown_worlds(),
+            focus: Focus { wanted, ..self.picture_focus() },
+            size,
+            lang: self.lang,
+            requests: self.runs.on_screen().run().issued().len(),
+        };
+        if let Some(old) = old.filter(|old| old.wishes == wishes) {
+            let is_same =
+                is_same_state && old.has_detail == run.is_some() && old.in_flight == in_flight;
+            let must_wait =
+                may_move && self.pictures.movement.as_ref().is_some_and(|it| it.is_eventful);
+            if is_same || must_wait {
+                return;
+            }
         }
-        // An unchanged picture keeps its pointer, by which the drawing skips it.
-        let mut old = std::mem::take(&mut self.pictures.composed).into_iter();
-        let share = |new| old.next().filter(|old| **old == new).unwrap_or_else(|| Rc::new(new));
-        self.pictures.composed = composed.into_iter().map(share).collect();
-        self.pictures.source = Some((self.frame.clone(), inputs));
+
+        let picture = self.compose(&wishes.clusters, &wishes.focus, size, run, &in_flight);
+        let events = |frame: &Frame| frame.worlds.iter().map(|view| view.events).sum::<usize>();
+        let is_eventful = old.is_some_and(|old| events(&old.frame) != events(&self.frame));
+        let may_move = may_move
+            && old.is_some_and(|old| (old.wishes.size, old.wishes.lang) == (size, self.lang));
+        let source =
+            Source { frame: self.frame.clone(), wishes, has_detail: run.is_some(), in_flight };
+        self.pictures.show(picture, self.lang, may_move, is_eventful);
+        self.pictures.source = Some(source);
+    }
+
+    /// The scene of some clusters. `run` is the simulation at the shown moment, if there is one.
+    fn compose(
+        &self,
+        clusters: &[usize],
+        focus: &Focus,
+        size: Size,
+        run: Option<&Run>,
+        in_flight: &[Vec<(StoreId, u64)>],
+    ) -> Picture {
+        let scene = &self.viewing.scene;
+        let mut details = vec![Detail::default(); clusters.len()];
+        for (at, (detail, cluster)) in details.iter_mut().zip(clusters).enumerate() {
+            if let Some(run) = run {
+                *detail = Detail::of(&run.worlds()[*cluster].cluster, self.world(*cluster), scene);
+            }
+            if let Some((region, in_flight)) = scene.region().zip(in_flight.get(at)) {
+                detail.hold_back(region, in_flight);
+            }
+        }
+        let (scenario, releases) = (self.runs.on_screen().run().scenario(), self.releases());
+        let step = self.staged().filter(|staged| staged.is_done).map(|staged| self.step_of(staged));
+        let side = |(&cluster, detail)| {
+            let look = step.and_then(|step| staging::look_for(step, releases[cluster]));
+            let mut heading = staging::heading(scenario, look, releases[cluster], self.lang);
+            // The console tells the clusters apart by letters.
+            if self.mode == Mode::Lab && clusters.len() > 1 {
+                heading.release =
+                    format!("{} · {}", char::from(b'A' + cluster as u8), heading.release);
+            }
+            let heading = (self.viewing.sides != Sides::Shared).then_some(heading);
+            Side { cluster, view: self.world(cluster), detail, heading }
+        };
+        compose(&clusters.iter().zip(&details).map(side).collect::<Vec<_>>(), scene, focus, size)
+    }
+
+    /// The scene on the screen in another size, for a file.
+    pub(super) fn still_drawing(&self, size: Size) -> Drawing {
+        let count = self.frame.worlds.len();
+        let fits_all = self.viewing.sides == Sides::All && size.holds(count);
+        let clusters =
+            if fits_all { (0..count).collect() } else { self.shown_worlds()[..1].to_vec() };
+        let picture =
+            self.compose(&clusters, &Focus::default(), size, self.run_at(self.frame.at), &[]);
+        Drawing::still(&picture, self.lang)
     }
 
     fn picture_focus(&self) -> Focus {
-        let has_selection = self.mode == Mode::Lab || self.overlays.menu.is_some();
-        let stores = self.world(0).matrix.lanes.iter().map(|lane| lane.store);
-        let look = self.lesson_look();
-        let meant = look.map(|look| focus_of(&look.subject, look.stores.clone(), stores));
-        let meant = meant.unwrap_or_default();
-        Focus {
-            open: self.screen.open,
-            selected: self.hovered.or(self.selected).filter(|_| has_selection).or(meant.selected),
-            only: self.graph.only.clone().filter(|_| self.mode == Mode::Lab),
-            wanted: self.wanted(0),
-            ..meant
+        let (is_lab, mut focus) = (self.mode == Mode::Lab, Focus::default());
+        if is_lab || self.overlays.menu.is_some() {
+            focus.selected = self.hovered.or(self.selected);
         }
+        if is_lab {
+            focus.only = self.graph.only.clone();
+        }
+        if self.staged().is_none() {
+            focus.unfolded = self.viewing.pointed.clone().unwrap_or_default();
+        }
+        Focus { shows_all_regions: self.viewing.shows_all_regions, ..focus }
     }
 
     /// The simulation at the shown moment. An earlier moment has one only after a replay.
@@ -88,20 +273,5 @@ impl Model {
             None => Some(self.runs.on_screen().run()),
             Some(_) => self.side.history.as_ref()?.ready().filter(|run| run.now() == moment),
         }
-    }
-
-    /// Moves the messages on by `wall_ms`, and returns those of each picture. There are none while
-    /// time stands still.
-    pub(crate) fn move_dots(&mut self, wall_ms: f64) -> Vec<Dots> {
-        let mut traffic = std::mem::take(&mut self.pictures.traffic);
-        let is_moving = self.playback.clock.is_playing() && !self.runs.shown.is_replaying();
-        let Some(run) = self.run_at(self.frame.at).filter(|_| is_moving) else { return Vec::new() };
-        traffic.resize_with(self.pictures.composed.len(), Traffic::default);
-        let clusters = run.worlds().iter().zip(&self.pictures.composed);
-        for (traffic, (world, picture)) in traffic.iter_mut().zip(clusters) {
-            traffic.advance(&world.cluster, wall_ms, picture);
-        }
-        self.pictures.traffic = traffic;
-        self.pictures.traffic.iter().map(|traffic| Some(traffic.dots())).collect()
     }
 }

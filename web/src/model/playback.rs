@@ -63,6 +63,11 @@ impl Model {
 
     /// Whether frames are wanted.
     pub(crate) fn wants_frames(&self) -> bool {
+        self.has_work() || self.pictures.is_moving()
+    }
+
+    /// Whether a frame has anything to simulate.
+    pub(crate) fn has_work(&self) -> bool {
         self.playback.clock.is_playing() || self.is_replaying() || !self.searches.is_empty()
     }
 
@@ -75,7 +80,8 @@ impl Model {
             self.playback.goal = self.run().now();
             return Update::nothing();
         }
-        if self.playback.cursor.is_none() && self.is_between_steps() {
+        let has_played_step = self.is_story_player() && self.run().is_idle();
+        if self.playback.cursor.is_none() && (self.is_between_steps() || has_played_step) {
             return self.pause();
         }
         self.guide.pace.pass(ms.min(LONGEST_FRAME_MS), self.run().now());
@@ -193,13 +199,18 @@ impl Model {
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.
         // A lesson's step ends at such a moment, too.
-        let is_pending = self.guide.acting.is_pending() || self.is_in_step();
+        let is_pending = self.guide.acting.is_pending() || self.is_in_step() || self.is_in_beat();
+        let was_in_beat = self.is_in_beat();
         let playing = if is_pending { Playing::Step } else { self.playback.clock.playing };
         let more = match self.follows_events() && !self.is_large() {
             true => self.work_to_highlight(playing),
             false => self.runs.shown.work(self.playback.goal, playing),
         };
-        if self.echo_steps() || self.is_between_steps() {
+        if was_in_beat && self.run().is_idle() {
+            // The view of this very moment decides the step's sides.
+            self.runs.shown.capture();
+        }
+        if self.echo_steps() || self.is_between_steps() || was_in_beat && self.run().is_idle() {
             self.playback.goal = self.run().now();
             return self.work_on_advice();
         }

@@ -11,9 +11,9 @@ use view::state::timeline::Frame;
 use super::clock::Playing;
 use super::exercise::Exercise;
 use super::journal::Section;
-use super::screen::Split;
 use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
 use super::story::Story;
+use super::viewing::Split;
 use super::{Effect, Graph, Model, Notice, Update, journal};
 
 /// So many runs that were only viewed are kept; the oldest goes first. The user's own all stay.
@@ -343,6 +343,7 @@ impl Model {
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
         self.guide.forget_run();
+        self.tour.is_left = false;
         self.exercise.answer = None;
         self.playback.cursor = None;
         self.playback.goal = self.run().now();
@@ -352,12 +353,12 @@ impl Model {
             (self.selected, self.hovered) = (None, None);
             self.console.answered_from = None;
             self.graph = Graph::default();
-            (self.screen.open, self.screen.side, self.screen.wants_both) = (None, 0, false);
+            self.viewing.forget_cluster();
             self.exercise = Exercise::default();
         }
         if self.runs.before.is_none() {
             self.story = Story::default();
-            self.screen.split = Split::default();
+            self.viewing.split = Split::default();
         }
         self.look();
     }
@@ -366,7 +367,7 @@ impl Model {
     pub(super) fn leave_screen(&mut self) {
         if self.runs.before.take().is_some() {
             self.story = Story::default();
-            self.screen.split = Split::default();
+            self.viewing.split = Split::default();
             self.side.renew();
         }
     }
@@ -391,7 +392,7 @@ impl Model {
     /// Begins the same scenario anew in the same worlds.
     pub(super) fn restart(&mut self) -> Update {
         let worlds = self.runs.shown.record().worlds.clone();
-        (self.selected, self.screen.open) = (None, None);
+        self.selected = None;
         let update = self.begin(self.runs.shown.scenario.clone(), worlds);
         if self.runs_by_itself() {
             self.play_freely();

@@ -1,20 +1,18 @@
-//! What the screen shows: its mode, which clusters, and the open Region.
+//! The screen around the scene: its mode, its room, and the clicks that arrive before the app.
 
 use figure::header::Section;
 use scenario::library::PLAYGROUND;
 use scenario::story::InputMode;
-use sim::{Millis, RegionId};
+use sim::RegionId;
 use view::EntityRef;
-use view::guide::{Kind, Verdict};
-use view::picture::{Size, Target, look_alike};
-use view::state::timeline::Frame;
+use view::picture::{Size, Target};
+use view::scene::Distance;
 
 use super::guide::GuideMsg;
 use super::session::is_begun;
+use super::stage::StoryFrame;
+use super::viewing::ViewMsg;
 use super::{Effect, Model, Msg, Update, ViewForm};
-
-/// The width in CSS pixels that two pictures need side by side.
-const TWO_PICTURES_WIDTH: u32 = 616;
 
 /// What surrounds the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -42,15 +40,6 @@ impl Mode {
     }
 }
 
-/// The measured room for the clusters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Room {
-    /// The size of one picture before it is magnified for a large screen.
-    pub(crate) picture: Size,
-    /// The width of all clusters together, in CSS pixels.
-    pub(crate) width: u32,
-}
-
 /// A message about the screen.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ScreenMsg {
@@ -60,14 +49,13 @@ pub(crate) enum ScreenMsg {
     Ready(String),
     /// One of those clicks.
     EarlyClick(String),
-    Resized(Room),
+    /// The box of the scene has this size now.
+    Resized(Size),
+    /// A line from the story around this frame.
+    FromStory(String),
     /// Whether any of the screen is within the window.
     InSight(bool),
     ToggleLab,
-    /// Show all clusters even while they look alike, or stop doing so.
-    ToggleBoth,
-    /// Show this cluster where only one fits.
-    Side(usize),
     /// Close what is open, or else leave an embedded cluster.
     Escape,
     /// Leave an embedded cluster.
@@ -81,36 +69,25 @@ pub(crate) enum ScreenMsg {
 /// The state of the screen.
 #[derive(Debug, Default)]
 pub(crate) struct Screen {
-    /// The Region whose Raft logs are shown.
-    pub(crate) open: Option<RegionId>,
     /// The Region that the embedding page had open. Escape returns there without closing it first.
     pub(crate) open_in_host: Option<RegionId>,
-    /// The cluster that is shown where only one fits.
-    pub(crate) side: usize,
     /// The path to the root of the site. A single file has none.
     pub(crate) root: Option<String>,
     /// The incident that the playground reproduces, if the site has its story.
     pub(crate) story: Option<String>,
-    /// `None` until the page is laid out.
-    pub(crate) room: Option<Room>,
-    pub(crate) wants_both: bool,
+    /// The size of the scene's box; `None` until the page is laid out.
+    pub(crate) room: Option<Size>,
+    /// The state of a frame that lies over a story's scene.
+    pub(crate) story_frame: Option<StoryFrame>,
     is_out_of_sight: bool,
-    pub(super) split: Split,
 }
 
-/// The search for the first moment at which the clusters look different. They stay apart from then
-/// on, so that a difference that comes and goes does not make the layout flicker.
-#[derive(Debug, Default)]
-pub(super) struct Split {
-    searched_to: Millis,
-    at: Option<Millis>,
-}
-
-fn has_difference(frame: &Frame) -> bool {
-    frame.worlds.windows(2).any(|pair| {
-        !look_alike(&pair[0], &pair[1])
-            || Verdict::of(&pair[0]).health != Verdict::of(&pair[1]).health
-    })
+impl Screen {
+    /// The size for which the scene is laid out. Over a story it is that of the static scene, so
+    /// that nothing moves when one takes the other's place.
+    pub(crate) fn scene_size(&self) -> Option<Size> {
+        self.story_frame.as_ref().map_or(self.room, |frame| frame.size)
+    }
 }
 
 impl Model {
@@ -118,24 +95,19 @@ impl Model {
         let mut effects = Vec::new();
         match msg {
             ScreenMsg::Touch(Target::Entity(EntityRef::Region(region)), ..) => {
-                if self.screen.open == Some(region) {
-                    self.close_region();
-                } else if self.allowed.has(Kind::Region) {
-                    self.open_region(region);
-                    self.wake();
-                }
+                self.open_region(region);
+                self.wake();
+                effects.push(Effect::FocusPicture);
             }
             ScreenMsg::Touch(target, world, at) => return self.touch(target, world, at),
             ScreenMsg::Ready(clicks) => effects = self.go_live(&clicks),
             ScreenMsg::EarlyClick(name) => {
-                let world = if self.is_merged() {
-                    0
-                } else {
-                    self.screen.side.min(self.frame.worlds.len() - 1)
-                };
-                effects.push(Effect::Then(match Target::parse(&name) {
+                let (name, world) = name.split_once('@').unwrap_or((&name, ""));
+                let world = world.parse().ok().filter(|world| *world < self.frame.worlds.len());
+                let world = world.unwrap_or(self.shown_worlds()[0]);
+                effects.push(Effect::Then(match Target::parse(name) {
                     Some(target) => ScreenMsg::Touch(target, world, None).into(),
-                    None => Msg::Guide(GuideMsg::Press(name, None)),
+                    None => Msg::Guide(GuideMsg::Press(name.to_owned(), None)),
                 }));
             }
             ScreenMsg::Resized(room) if self.screen.room == Some(room) => return Update::nothing(),
@@ -143,10 +115,9 @@ impl Model {
             ScreenMsg::InSight(is_in_sight) => self.screen.is_out_of_sight = !is_in_sight,
             ScreenMsg::ToggleLab if self.mode == Mode::Lab => self.mode = Mode::Playground,
             ScreenMsg::ToggleLab => self.open_lab(),
-            ScreenMsg::ToggleBoth => self.screen.wants_both = !self.screen.wants_both,
-            ScreenMsg::Side(side) => self.screen.side = side,
+            ScreenMsg::FromStory(line) => return self.use_story_line(&line),
             ScreenMsg::Escape => effects.extend(self.escape()),
-            ScreenMsg::Leave => effects.push(Effect::TellParent("back")),
+            ScreenMsg::Leave => effects.push(Effect::TellParent("back".into())),
             ScreenMsg::OpenInLab => effects.extend(self.link_to("lab/").map(Effect::OpenTab)),
             ScreenMsg::MakeLesson => {
                 let editor = format!("{}?page=write", Section::Course.path(self.lang));
@@ -158,13 +129,16 @@ impl Model {
 
     /// Starts the clock, unless the visitor came for a particular moment, and queues early clicks.
     fn go_live(&mut self, clicks: &str) -> Vec<Effect> {
+        if self.screen.story_frame.is_some() {
+            return vec![Effect::TellParent("loaded".into())];
+        }
         let shown = &self.runs.shown;
         let is_fresh = self.is_playground() && !is_begun(&shown.scenario, &shown.record());
         let is_waiting = self.playback.cursor.is_none() && !self.playback.clock.is_playing();
         let starts = is_waiting && (is_fresh || self.mode == Mode::Embed) && !self.is_in_course();
         let start = starts.then_some(Effect::Then(Msg::Guide(GuideMsg::Start)));
         let click = |name: &str| Effect::Later(ScreenMsg::EarlyClick(name.to_owned()).into());
-        let ready = (self.mode == Mode::Embed).then_some(Effect::TellParent("ready"));
+        let ready = (self.mode == Mode::Embed).then_some(Effect::TellParent("ready".into()));
         ready.into_iter().chain(start).chain(clicks.split_whitespace().map(click)).collect()
     }
 
@@ -172,12 +146,17 @@ impl Model {
         if self.side.answer.is_some() {
             return self.side.close_answer();
         }
-        if self.mode == Mode::Embed && [None, self.screen.open_in_host].contains(&self.screen.open)
-        {
-            return Some(Effect::TellParent("back"));
+        let chosen = self.viewing.choice.distance;
+        let is_close =
+            matches!(chosen, Some(Distance::Region(it)) if Some(it) != self.screen.open_in_host);
+        if self.mode == Mode::Embed && !is_close {
+            return Some(Effect::TellParent("back".into()));
         }
-        self.console.answered_from = None;
-        self.close_region();
+        (self.console.answered_from, self.selected) = (None, None);
+        if is_close {
+            self.use_view(ViewMsg::WholeCluster);
+        }
+        self.follow();
         None
     }
 
@@ -203,25 +182,9 @@ impl Model {
         self.mode == Mode::Lab || self.on_call().is_some() || self.sitting().is_some() && is_typed()
     }
 
-    /// The Region whose Raft logs are shown.
-    pub(crate) fn opened_region(&self) -> Option<RegionId> {
-        self.screen.open
-    }
-
-    /// Opens and selects a Region.
-    pub(crate) fn open_region(&mut self, region: RegionId) {
-        (self.screen.open, self.selected) = (Some(region), Some(EntityRef::Region(region)));
-        self.follow();
-    }
-
-    fn close_region(&mut self) {
-        (self.screen.open, self.selected) = (None, None);
-        self.follow();
-    }
-
-    /// Whether the run is one of the first cluster.
+    /// Whether the run is one of the playground's cluster, or of the tour.
     pub(crate) fn is_playground(&self) -> bool {
-        self.runs.shown.scenario.id == PLAYGROUND && self.own_title().is_none()
+        self.runs.shown.scenario.id == PLAYGROUND && self.own_title().is_none() || self.is_tour()
     }
 
     /// Whether time stands still because nobody can see the cluster. On a phone, the instruments
@@ -233,50 +196,6 @@ impl Model {
     /// How the Regions are shown. The table and the heatmap are instruments.
     pub(crate) fn view_form(&self) -> ViewForm {
         if self.mode == Mode::Lab { self.settings.view_form } else { ViewForm::Picture }
-    }
-
-    /// Searches the views that were recorded since the last call for a difference.
-    pub(super) fn find_split(&mut self) {
-        let (split, frames) = (&mut self.screen.split, self.runs.on_screen().timeline().frames());
-        if split.at.is_none() {
-            // A command can replace the view of the moment that was searched last.
-            let known = frames.partition_point(|frame| frame.at < split.searched_to);
-            split.at = frames.iter().skip(known).find(|it| has_difference(it)).map(|it| it.at);
-            split.searched_to = frames.iter().next_back().map_or(Millis::ZERO, |frame| frame.at);
-        }
-    }
-
-    /// Whether there are two clusters, and they have looked alike up to the shown moment.
-    pub(crate) fn can_merge(&self) -> bool {
-        self.frame.worlds.len() == 2 && self.screen.split.at.is_none_or(|at| self.frame.at < at)
-    }
-
-    /// Whether one picture stands for two clusters.
-    pub(crate) fn is_merged(&self) -> bool {
-        self.can_merge() && !self.screen.wants_both
-    }
-
-    /// Whether the clusters take turns because they do not fit side by side.
-    pub(crate) fn has_switch(&self) -> bool {
-        let is_narrow = self.screen.room.is_some_and(|room| room.width < TWO_PICTURES_WIDTH);
-        is_narrow && 1 < self.frame.worlds.len() && !self.is_merged()
-    }
-
-    /// The clusters that have a picture on the screen.
-    pub(crate) fn shown_worlds(&self) -> Vec<usize> {
-        let count = if self.is_merged() { 1 } else { self.frame.worlds.len() };
-        if self.has_switch() { vec![self.screen.side.min(count - 1)] } else { (0..count).collect() }
-    }
-
-    /// The text key of "with the bug" or "with the fix". Other releases than the scenario's own
-    /// have neither, and nor do those of a scenario that expects nothing of them.
-    pub(crate) fn release_role(&self, world: usize) -> Option<&'static str> {
-        let session = self.runs.on_screen();
-        let [faulty, fixed] = session.scenario.releases.pair()?;
-        let has_bug = !session.scenario.expectations.is_empty() || self.is_playground();
-        let release = session.knobs()[world].0.filter(|_| has_bug && !self.can_merge())?;
-        let roles = [(faulty, "cluster-with-bug"), (fixed, "cluster-fixed")];
-        roles.into_iter().find(|(other, _)| *other == release).map(|(_, key)| key)
     }
 }
 

@@ -2,15 +2,14 @@
 
 use std::rc::Rc;
 
-use figure::drawing::{self, Panel};
+use figure::drawing;
 use scenario::{MAX_FILE_BYTES, Opened, Saved, Text};
 use sim::Millis;
 use text::text;
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn, mermaid};
 use view::export::shiviz::shiviz;
-use view::guide::Verdict;
-use view::picture::{Detail, Focus, Size, compose, look_alike};
+use view::picture::Size;
 use view::state::timeline::Frame;
 use view::words::narration::Names;
 
@@ -158,7 +157,7 @@ impl Model {
                 let page = self.lab_address();
                 self.share.address = saved.query().map(|query| format!("{page}{query}"));
                 (self.share.copied, self.share.refused) = (None, None);
-                self.share.posters = [self.poster(640, 280), self.poster(300, 560)];
+                self.share.posters = [self.poster(616, 330), self.poster(296, 560)];
                 self.share.is_open = true;
                 effects.push(Effect::ShowDialog(SHARE));
             }
@@ -251,22 +250,9 @@ impl Model {
         Saved { scenario, record, looked_at }
     }
 
-    /// The moment that is shown, as an SVG file. It has two clusters if they differ and fit.
+    /// The scene on the screen, as an SVG file.
     fn poster(&self, width: u32, height: u32) -> String {
-        let (lang, detail) = (self.lang, Detail::default());
-        let differ = 1 < self.frame.worlds.len() && !look_alike(self.world(0), self.world(1));
-        let (count, width) = if differ && height < width { (2, width / 2) } else { (1, width) };
-        let views: Vec<_> = (0..count).map(|world| (self.world(world), &detail)).collect();
-        let pictures = compose(&views, &Focus::default(), Size { width, height });
-        let panel = |(world, picture): (usize, _)| {
-            let release = self.runs.shown.knobs()[world].0;
-            let release = release.map_or(lang.text("release-custom"), sim::Release::name);
-            let health = view::guide::health_text(Verdict::of(self.world(world)).health, lang);
-            let heading = format!("TiKV {release} · {health}");
-            Panel { heading, picture: Rc::new(picture), sentence: String::new() }
-        };
-        let panels: Vec<_> = pictures.into_iter().enumerate().map(panel).collect();
-        drawing::svg_file("", &panels, lang)
+        drawing::svg_file("", "", &self.still_drawing(Size::new(width, height)))
     }
 
     /// The chosen world at the moment that is shown, as a file for others.

@@ -360,4 +360,5 @@ mod stored;
 mod suspended;
 mod tab;
 mod time;
+mod tour;
 mod zones;

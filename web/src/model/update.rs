@@ -1,6 +1,7 @@
 //! What each message changes.
 
 use super::clock::{SPEEDS, Skip};
+use super::viewing::ViewMsg;
 use super::{Effect, LogFilter, Model, Msg, Preference, Seek, Theme, Update, ViewForm};
 
 /// What people have chosen for the page, beside its language.
@@ -30,7 +31,7 @@ impl Default for Settings {
 impl Model {
     /// Takes in a message. Frames do their work in [`Model::work`], slice by slice.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
-        if !matches!(msg, Msg::Frame(_)) {
+        if !matches!(msg, Msg::Frame(_) | Msg::View(ViewMsg::Pointing(_))) {
             self.playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
         }
         if let Some(update) = self.redirect(&msg) {
@@ -86,6 +87,8 @@ impl Model {
             Msg::Side(msg) => self.use_side(msg),
             Msg::Prefer(preference) => self.prefer(preference),
             Msg::Screen(msg) => self.use_screen(msg),
+            Msg::View(msg) => self.use_view(msg),
+            Msg::Tour(msg) => self.use_tour(msg),
             Msg::Guide(msg) => self.use_guide(msg),
             Msg::Address(msg) => self.use_address(msg),
             Msg::Share(msg) => self.use_share(msg),

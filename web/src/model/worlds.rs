@@ -28,7 +28,7 @@ impl Model {
             WorldMsg::Copy(world) if world < worlds && worlds < MOST_WORLDS => {
                 record.worlds.push(record.worlds[world]);
                 copy_actions(&mut record, world, worlds);
-                self.screen.wants_both = true;
+                self.viewing.wants_both = true;
             }
             WorldMsg::Remove(world) if world < worlds && 1 < worlds => {
                 record.worlds.remove(world);

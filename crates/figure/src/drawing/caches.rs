@@ -1,116 +1,132 @@
-//! The address cache at the foot of each card.
+//! Address caches as small lists in the stores' cards, and one lookup between a store and PD.
 
-use text::text;
-use view::picture::{Band, CacheEntry, CacheState, Column, Layout, Part, Target};
-use yew::{Html, classes};
+use view::picture::{CacheState, Layout, Lookup, Span, Target};
+use view::scene::Subject;
 
-use super::pen::{Area, Control, Pen, SMALL, group, horizontal, rect, width_in_ems};
-use super::{rows, words};
+use super::item::{Area, Color, Depth, Paint, Point, Role, Shape, Stroke};
+use super::pen::{Font, Pen};
+use super::words;
 
-pub(super) fn draw(pen: &Pen<'_>) -> Html {
-    let (layout, lang) = (pen.layout, pen.lang);
-    if layout.cache_lines == 0 {
-        return group("", []);
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    if pen.layout.caches.height == 0.0 {
+        return;
     }
-    let is_emphasized = pen.picture.emphasized == Some(Part::Caches);
-    let band = Band { top: layout.caches.top + 2.0, height: layout.caches.height - 4.0 };
-    let size = (layout.gutter < 9.0 * pen.em).then_some("p-small");
-    let mut parts = vec![
-        if is_emphasized { rows::emphasized_columns(pen, band) } else { Html::default() },
-        pen.text(classes!("p-strong", size), 1.0, line_y(pen, 0), lang.text("picture-cache")),
-    ];
-    // Narrow cards have only a sign for these states, so the notes explain it.
-    let entries = || pen.picture.columns.iter().flat_map(|column| &column.cache);
-    let mut notes = Vec::new();
-    if layout.card() < 7.0 * pen.em
-        && entries().any(|one| matches!(one.state, CacheState::Retrying(_)))
-    {
-        notes.push(["picture-cache-sign-retry"; 2]);
+    let (em, layout) = (pen.em, pen.layout);
+    if layout.gutter.width > 0.0 {
+        let (font, room) = (Font::small(Color::Soft).at_start(), layout.gutter.width - 0.3 * em);
+        let wordings = ["picture-cache", "picture-cache-short"].map(|key| pen.lang.text(key));
+        let at = (layout.gutter.left, layout.caches.top + 0.9 * em);
+        pen.write_fitting(("caches", 0, 0), &wordings, at, font, room);
     }
-    if layout.card() < 7.0 * pen.em && entries().any(|one| one.state == CacheState::Blacklisted) {
-        notes.push(["picture-cache-sign-blacklisted"; 2]);
-    }
-    let general = [
-        ["picture-cache-what", "picture-cache-what-short"],
-        ["picture-cache-age", "picture-cache-age-short"],
-    ];
-    let room = (layout.cache_lines - 1).saturating_sub(notes.len());
-    let notes = general.into_iter().take(room).chain(notes);
-    for (line, keys) in (1..layout.cache_lines).zip(notes) {
-        let note = pen.fit(&keys.map(|key| lang.text(key)), layout.gutter);
-        parts.push(pen.text("p-small p-soft", 1.0, line_y(pen, line) + 1.0, &note));
-    }
-    let columns = pen.picture.columns.iter().enumerate();
-    parts.extend(columns.map(|(at, column)| cache(pen, at, column)));
-    group("", parts)
-}
-
-fn line_y(pen: &Pen<'_>, line: usize) -> f64 {
-    pen.layout.caches.top + (0.3 + (line as f64 + 0.5) * Layout::LINE) * pen.em
-}
-
-fn cache(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
-    let (area, lines) = (pen.cards(at, at, pen.layout.caches), pen.layout.cache_lines);
-    let rule = horizontal("p-rule", area.left + 1.0, area.right() - 1.0, area.band.top);
-    if column.cache.is_empty() {
-        return rule;
-    }
-    let margin = (0.07 * area.width).min(0.7 * pen.em);
-    let inner = Area { left: area.left + margin, width: area.width - 2.0 * margin, ..area };
-    let shown = if column.cache.len() <= lines { lines } else { lines - 1 };
-    let mut entries: Vec<&CacheEntry> = column.cache.iter().collect();
-    // The entry whose lookup is spelled out above must not be among those left out.
-    let asked = pen.picture.lookup.as_ref().map(|lookup| lookup.target);
-    if let Some(at) = entries.iter().skip(shown).position(|entry| Some(entry.target) == asked) {
-        entries.swap(shown - 1, shown + at);
-    }
-    let first = *entries.iter().find(|entry| Some(entry.target) == asked).unwrap_or(&entries[0]);
-    let entries = entries.into_iter().take(shown).enumerate();
-    let mut parts = vec![rule];
-    parts.extend(entries.map(|(line, one)| entry(pen, one, inner, line_y(pen, line))));
-    if shown < column.cache.len() {
-        let count = column.cache.len() - shown;
-        let more = [&text!(pen.lang, "picture-cache-more", count), &format!("+{count}")];
-        let more = pen.fit(&more.map(String::as_str), inner.width);
-        parts.push(pen.text("p-tiny p-soft", inner.left, line_y(pen, shown), &more));
-    }
-    let (target, label) =
-        (Target::Cache(first.owner, first.target), words::cache(column, pen.lang));
-    pen.control(Control::Button, &target, &label, area, group("", parts))
-}
-
-/// The other store's ID, then the time left of its address, or what is done without one.
-fn entry(pen: &Pen<'_>, entry: &CacheEntry, area: Area, y: f64) -> Html {
-    let (em, id) = (pen.em, entry.target.to_string());
-    let mut running = pen.picture.columns.iter().filter(|column| column.is_running);
-    let (tone, sign) = match entry.state {
-        CacheState::Retrying(_) => ("p-broken", Some("↻")),
-        CacheState::Asking => ("p-message", Some("?")),
-        CacheState::Blacklisted if running.any(|one| one.stores.contains(&entry.target)) => {
-            ("p-broken", Some("✕"))
+    for (at, column, card) in pen.cards() {
+        if column.is_running {
+            list(pen, at, card);
         }
-        CacheState::Blacklisted => ("p-soft", Some("✕")),
-        CacheState::Dialing => ("p-warn", None),
-        CacheState::Settled => ("p-soft", None),
-    };
-    let (size, scale) = if area.width < 3.2 * em { ("p-tiny", 0.72) } else { ("p-small", SMALL) };
-    let used = |text: &str| (width_in_ems(text) * scale + 0.2) * em;
-    let name = |text: &str| pen.text(classes!(size, tone), area.left, y, text);
-    if let Some(sign) = sign {
-        let state = words::cache_state(entry, pen.lang);
-        let state = pen.fit(&[&state, sign, ""], 1.28 * (area.width - used(&id).max(used("000"))));
-        let state = pen.text(classes!("p-tiny", "p-end", tone), area.right(), y, &state);
-        return group("", [name(&id), state]);
     }
-    let host = entry.address.rsplit_once(':').map_or(&*entry.address, |(host, _)| host);
-    let label = match 8.4 * em < area.width {
-        true => pen.fit(&[&format!("{id} → {host}")], area.width - 2.2 * em),
-        false => id,
+    if let Some(lookup) = &pen.panel.lookup {
+        exchange(pen, lookup);
+    }
+}
+
+/// The entries of one cache, those that fail first.
+fn list(pen: &mut Pen<'_>, at: usize, card: Span) {
+    let (em, band, column) = (pen.em, pen.layout.caches, &pen.panel.columns[at]);
+    let is_subject = pen.picture.scene.subject == Subject::Lookups;
+    let (key, room) = (column.stores[0].0, card.width - 0.5 * em);
+    let mut top = band.top + 0.25 * em;
+    if !is_subject {
+        let paint = Paint::line(Color::Line, Stroke::Thin);
+        pen.line(("cache-rule", key, 0), (card.left, band.top), (card.right(), band.top), paint);
+    } else if pen.layout.gutter.width == 0.0 && band.height > 5.0 * em && !column.is_dimmed {
+        let wordings = ["picture-cache", "picture-cache-short"].map(|key| pen.lang.text(key));
+        let at = (card.middle(), top + 0.65 * em);
+        pen.write_fitting(("cache-name", key, 0), &wordings, at, Font::small(Color::Soft), room);
+        top += 1.35 * em;
+    }
+    let is_roomy = is_subject && band.bottom() - top > 6.0 * em;
+    // The cache that the scene is about has larger text, where that fits.
+    let is_large = is_roomy && !column.is_dimmed && card.width > 13.0 * em;
+    let pitch = match (is_large, is_roomy) {
+        (true, _) => 2.5 * em,
+        (false, true) => 1.7 * em,
+        (false, false) => Layout::LINE * em,
     };
-    let width = (area.width - used(&label)).min(0.5 * area.width).min(3.0 * em);
-    let bar = Area::around(area.right() - width / 2.0, y, width, 0.42 * em);
-    let left =
-        Area { width: width * entry.seconds_left as f64 / CacheEntry::LIFETIME as f64, ..bar };
-    let filled = rect(classes!("p-mark", tone), left, 0.21 * em);
-    group("", [name(&label), rect("p-mark p-faint", bar, 0.21 * em), filled])
+    let most = (((band.bottom() - top) / pitch + 0.05) as usize).max(1);
+    for (line, entry) in column.cache.iter().take(most).enumerate() {
+        let center = (card.middle(), top + (line as f64 + 0.5) * pitch);
+        let is_about = pen.panel.lookup.as_ref().is_some_and(|it| it.target == entry.target);
+        let color = match entry.state {
+            CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
+            CacheState::Blacklisted if entry.is_target_running => Color::Broken,
+            CacheState::Dialing => Color::Warn,
+            CacheState::Settled | CacheState::Blacklisted if is_about => Color::Ink,
+            CacheState::Settled | CacheState::Blacklisted => Color::Soft,
+        };
+        let font =
+            if color == Color::Soft { Font::small(color) } else { Font::small(color).bold() };
+        let font = if is_large { font.sized(1.25) } else { font };
+        let area = Area::around(center, room + 0.2 * em, 0.9 * pitch);
+        if matches!(color, Color::Broken | Color::Warn) {
+            pen.rect(
+                ("entry-ground", key, entry.target.0),
+                Depth::Mark,
+                area,
+                0.3,
+                Paint::fill(color.tint()),
+            );
+        }
+        let wordings = words::cache_entry(entry, pen.lang);
+        let shortest = pen.clipped(&entry.target.to_string(), font, card.width);
+        let words = pen.fitting(&wordings, font, room).unwrap_or(&shortest);
+        pen.write(("entry", key, entry.target.0), words, center, font);
+        if line == 0 || color != Color::Soft {
+            let label = format!("{}: {}", words::cache_name(column, pen.lang), wordings[0]);
+            pen.control(Role::Button, Target::Cache(entry.owner, entry.target), label, area);
+        }
+    }
+}
+
+/// The ways of a question from a column up to PD, and of the answer down again.
+pub(super) fn ways(layout: &Layout, em: f64, column: usize) -> [[Point; 3]; 2] {
+    let (x, lane) = (layout.cards[column].middle(), layout.lane);
+    let bulge = |side: f64| (x + side * 1.3 * em, lane.middle());
+    let (low, high) = (lane.bottom(), lane.top);
+    [
+        [(x - 0.25 * em, low), bulge(-1.0), (x - 0.25 * em, high)],
+        [(x + 0.25 * em, high), bulge(1.0), (x + 0.25 * em, low)],
+    ]
+}
+
+/// The question and the answer of a lookup, beside their two arrows.
+fn exchange(pen: &mut Pen<'_>, lookup: &Lookup) {
+    let (em, layout) = (pen.em, pen.layout);
+    let answer_color = if lookup.answer.is_ok() { Color::Whole } else { Color::Broken };
+    let colors = [Color::Kv, answer_color];
+    for (at, way) in ways(layout, em, lookup.column).into_iter().enumerate() {
+        let paint = Paint::line(colors[at], Stroke::Thick);
+        pen.add(("lookup", at as u64, 0), Depth::Line, Shape::Curve(way), paint);
+        // The arrow's head.
+        let ((x, y), back) = (way[2], if at == 0 { 0.5 * em } else { -0.5 * em });
+        pen.line(("lookup", at as u64, 1), (x, y), (x + 0.1 * back, y + back), paint);
+        pen.line(("lookup", at as u64, 2), (x, y), (x - 0.95 * back, y + 0.35 * back), paint);
+    }
+
+    // Both lines stand on the side of the arrows that has more room.
+    let (x, lane) = (pen.x(lookup.column), layout.lane);
+    let (left, right) = (x - 1.2 * em - layout.content.left, layout.content.right() - x - 1.2 * em);
+    let lines = words::lookup(lookup, pen.lang);
+    for (at, wordings) in lines.iter().enumerate() {
+        let font = match lane.height / em {
+            6.0.. => Font::normal(colors[at]).sized(1.45),
+            4.0.. => Font::normal(colors[at]),
+            _ => Font::small(colors[at]),
+        };
+        let y = lane.middle() + (at as f64 - 0.5) * 1.35 * font.ems * em;
+        let name = ("lookup-words", at as u64, 0);
+        if right >= left {
+            pen.write_fitting(name, wordings, (x + 1.2 * em, y), font.bold().at_start(), right);
+        } else {
+            pen.write_fitting(name, wordings, (x - 1.2 * em, y), font.bold().at_end(), left);
+        }
+    }
 }

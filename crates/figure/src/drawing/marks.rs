@@ -1,61 +1,95 @@
-//! The shapes of the marks. Each path lies within 12 units of its origin, and is filled by the
-//! even-odd rule.
+//! The symbols of replicas. A circle votes and a diamond does not; a ring leads; a dashed outline
+//! stands for a replica that is not there.
 
-use view::picture::Mark;
-use yew::{Html, classes, html};
+use sim::store::Engine;
+use view::picture::{Mark, Member};
 
-use super::pen::px;
+use super::item::{Color, Exit, Glyph, Paint, Point, Stroke};
+use super::pen::Pen;
 
-fn outline(mark: Mark) -> &'static str {
-    match mark {
-        Mark::Leader => {
-            "M0-12a12 12 0 1 0 .01 0zM0-10.2a10.2 10.2 0 1 0 .01 0zM0-8a8 8 0 1 0 .01 0z"
-        }
-        Mark::ForceLeader => "M0-12a12 12 0 1 0 .01 0zM0-10.2a10.2 10.2 0 1 0 .01 0zM0-8l7 12H-7z",
-        Mark::Follower => "M0-8a8 8 0 1 0 .01 0z",
-        Mark::Learner => "M0-11L11 0 0 11-11 0z",
-        Mark::Joint => "M0-8a8 8 0 1 0 .01 0zM0-6V6A6 6 0 0 0 0-6z",
-        Mark::Empty => "M0-11L11 0 0 11-11 0zM0-8L8 0 0 8-8 0z",
-        Mark::Behind => "M0-8a8 8 0 1 0 .01 0zM-6 0H6A6 6 0 0 0-6 0z",
-        Mark::Leaderless => "M0-9a9 9 0 1 0 .01 0zM0-6a6 6 0 1 0 .01 0z",
-        Mark::Stray => "M-7-7H7V7H-7zM-5-5H5V5H-5z",
-        Mark::Down => "M0 10L-10-8H10z",
-        Mark::Stopped => {
-            "M0-8a8 8 0 1 0 .01 0zM3.6-5A6.2 6.2 0 0 0-5 3.6zM-3.6 5A6.2 6.2 0 0 0 5-3.6z"
-        }
-        Mark::Dead => "M-7-9.6l7 7 7-7L9.6-7l-7 7 7 7L7 9.6l-7-7-7 7L-9.6 7l7-7-7-7z",
+/// The opacity of replicas that the scene is not about.
+pub(super) const DIMMED: f64 = 0.4;
+
+pub(super) fn engine_color(engine: Engine) -> Color {
+    match engine {
+        Engine::TiKv => Color::Kv,
+        Engine::TiFlash => Color::Flash,
     }
 }
 
-/// The colour of a mark. Silent members are red only where they do harm, so that those stand out.
-pub(super) fn tone_class(mark: Mark, is_harmful: bool) -> &'static str {
-    match mark {
-        Mark::Leader => "p-ink",
-        Mark::Learner => "p-whole",
-        Mark::Empty | Mark::Behind => "p-message",
-        Mark::ForceLeader => "p-warn",
-        Mark::Leaderless => "p-broken",
-        Mark::Down | Mark::Stopped | Mark::Dead if is_harmful => "p-broken",
-        Mark::Follower | Mark::Joint | Mark::Stray | Mark::Down | Mark::Stopped | Mark::Dead => {
-            "p-dim"
+/// The colour of a member's symbol and label.
+pub(super) fn color(pen: &Pen<'_>, member: &Member) -> Color {
+    match member.mark {
+        Mark::Dead | Mark::Down if member.is_harmful => pen.on_card(member.column, Color::Broken),
+        Mark::StrandedLeader => Color::Broken,
+        Mark::ForceLeader | Mark::Pending | Mark::Down => Color::Warn,
+        Mark::Stopped | Mark::Dead | Mark::Stray => pen.on_card(member.column, Color::Soft),
+        Mark::Follower | Mark::Leaderless if member.is_candidate => Color::Warn,
+        Mark::Leader | Mark::Follower | Mark::Leaderless | Mark::Learner | Mark::Joint => {
+            engine_color(member.engine)
         }
     }
 }
 
-/// A mark with its middle at (x, y).
-pub(super) fn draw(mark: Mark, tone: &'static str, x: f64, y: f64, radius: f64) -> Html {
-    html! {
-        <path class={classes!("p-mark", tone)} data-mark={mark.name()} d={outline(mark)}
-            transform={format!("translate({} {})scale({:.2})", px(x), px(y), radius / 12.0)} />
+/// Draws a member of the row that `region` stands for. A leader's ring has the radius `outer`.
+pub(super) fn draw(
+    pen: &mut Pen<'_>,
+    region: u64,
+    member: &Member,
+    at: Point,
+    outer: f64,
+    opacity: f64,
+) {
+    let color = color(pen, member);
+    // Small symbols would be mostly outline.
+    let stroke = if outer > 0.9 * pen.em { Stroke::Thick } else { Stroke::Thin };
+    let (glyph, radius) = if member.is_learner {
+        (Glyph::Diamond, 0.96 * outer)
+    } else {
+        (Glyph::Circle, 0.74 * outer)
+    };
+    let card = if pen.panel.columns[member.column].is_running { Color::Paper } else { Color::Dark };
+    let (paint, radius) = match member.mark {
+        Mark::Leader | Mark::StrandedLeader | Mark::ForceLeader => {
+            (Paint::fill(color), 0.95 * radius)
+        }
+        Mark::Learner => (Paint::fill(color), radius),
+        Mark::Follower | Mark::Leaderless | Mark::Joint | Mark::Down => {
+            (Paint::tinted(color, stroke), radius)
+        }
+        Mark::Pending => (Paint::line(color, stroke).over(card), radius),
+        Mark::Stopped => (Paint::line(color, Stroke::Thin).over(card), radius),
+        Mark::Dead => (Paint::line(color, Stroke::Dashed).over(card), radius),
+        Mark::Stray => (Paint::fill(color), 0.35 * radius),
+    };
+    let store = member.store.0;
+    let body = pen.glyph(("replica", region, store), glyph, at, radius, paint);
+    body.opacity = if member.mark == Mark::Stopped { 0.55 * opacity } else { opacity };
+    if !member.mark.is_silent() {
+        body.exit = Exit::Break;
     }
-}
 
-/// A mark by itself, for legends and tables. Its meaning has to stand beside it.
-pub fn icon(mark: Mark) -> Html {
-    let class = classes!("p-mark", tone_class(mark, mark == Mark::Dead));
-    framed(html! { <path {class} d={outline(mark)} /> })
-}
-
-pub(super) fn framed(shape: Html) -> Html {
-    html! { <svg class="picture-mark" viewBox="-13 -13 26 26" aria-hidden="true">{ shape }</svg> }
+    // The ring's key has no store, so that it travels to the next leader.
+    let ring = ("ring", region, 0);
+    let (name, glyph, radius, paint) = match member.mark {
+        Mark::Leader => (ring, Glyph::Circle, outer, Paint::line(color, stroke)),
+        Mark::StrandedLeader => (ring, Glyph::Circle, outer, Paint::line(color, Stroke::Dashed)),
+        Mark::ForceLeader => (ring, Glyph::Square, 0.92 * outer, Paint::line(color, stroke)),
+        Mark::Joint => (("joint", region, store), Glyph::HalfCircle, radius, Paint::fill(color)),
+        Mark::Down => {
+            (("down", region, store), Glyph::Slash, 0.75 * outer, Paint::line(color, stroke))
+        }
+        // In a group, a small dot says that the store leads some of the Regions.
+        Mark::Follower if member.leads > 0 => {
+            (("leads", region, store), Glyph::Circle, 0.45 * radius, Paint::fill(color))
+        }
+        Mark::Follower
+        | Mark::Learner
+        | Mark::Pending
+        | Mark::Leaderless
+        | Mark::Stray
+        | Mark::Stopped
+        | Mark::Dead => return,
+    };
+    pen.glyph(name, glyph, at, radius, paint).opacity = opacity;
 }

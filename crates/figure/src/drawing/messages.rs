@@ -1,92 +1,121 @@
-//! Messages: dots while the picture moves, and arrows while it does not.
+//! Messages on their way: a write is a block, a vote is a word, and the others are dots.
 
 use sim::traffic::Content;
-use view::picture::{Dot, Route};
-use yew::{Html, classes, html};
+use view::Lang;
+use view::picture::{Dot, Layout, Route};
+use view::scene::Layer;
 
-use super::pen::{Area, Pen, circle, path, px, ring};
-use super::{opened, words};
+use super::item::{Area, Color, Depth, Exit, Glyph, Item, Key, Paint, Point, Shape, Stroke};
+use super::movement::along;
+use super::opened::{self, Body};
+use super::pen::{Font, Pen, straight, width_in_ems};
+use super::{caches, rows, words};
 
-pub(super) fn draw(pen: &Pen<'_>, moving: Option<&[Dot]>) -> Html {
-    let (mut shapes, mut labels) = (Vec::new(), Vec::new());
-    // Of equal messages only one is named: that on the highest arc, which has the most room.
-    let mut dots = moving.unwrap_or(&pen.picture.arrows).to_vec();
-    dots.sort_by_key(|dot| position(pen, dot.route, 0.5).1 as u32);
-    let mut taken: Vec<(Area, Content)> = Vec::new();
-    for dot in &dots {
-        let ((x, y), way) = (position(pen, dot.route, dot.progress), direction(dot.route));
-        let tone = tone_class(dot.content);
-        if dot.content == Content::Snapshot {
-            let (x, y) = position(pen, dot.route, 1.0);
-            labels.push(ring("p-ring p-message", x, y, 0.85 * pen.em, dot.progress));
+/// The geometry of a panel that messages need.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Ways {
+    side: usize,
+    corner: Point,
+    em: f64,
+    layout: Layout,
+    body: Body,
+    app: Option<Area>,
+    /// The height of each row.
+    rows: Vec<f64>,
+    /// The column whose lookup is spelled out.
+    asking: Option<usize>,
+    has_indexes: bool,
+}
+
+impl Ways {
+    pub(super) fn of(pen: &Pen<'_>) -> Ways {
+        let body = Body::of(pen);
+        let rows = rows::bands(pen.panel, pen.em).into_iter().flat_map(|(_, rows)| rows);
+        Ways {
+            side: pen.side,
+            corner: pen.corner,
+            em: pen.em,
+            layout: pen.layout.clone(),
+            body,
+            app: opened::application_area(pen, body),
+            rows: rows.map(|band| band.middle()).collect(),
+            asking: pen.panel.lookup.as_ref().map(|lookup| lookup.column),
+            has_indexes: pen.picture.scene.layers.has(Layer::Raft),
         }
-        if let Some(text) = label(pen, dot) {
-            // Low arcs would carry the label across the marks.
-            let opened =
-                pen.picture.opened.as_ref().filter(|_| matches!(dot.route, Route::Arc(..)));
-            let lowest = opened.map_or(y, |opened| opened.row.band.top - 0.6 * pen.em);
-            let area = pen.pill_area(x, y.min(lowest), &text);
-            if taken.iter().all(|(other, said)| !area.overlaps(*other) && *said != dot.content) {
-                taken.push((area, dot.content));
-                labels.push(pen.pill(tone, area, &text));
-                continue;
+    }
+
+    /// The curve of a route; `None` if the panel does not have it.
+    fn curve(&self, route: Route) -> Option<[Point; 3]> {
+        let Ways { layout, body, em, .. } = self;
+        let x = |column: usize| layout.cards.get(column).map(|card| card.middle());
+        Some(match route {
+            Route::FromApp(leader) => {
+                opened::way_from_app(self.app?, layout, *body, x(leader).and(Some(leader))?)
             }
-        }
-        let is_heartbeat = matches!(dot.content, Content::Heartbeat | Content::HeartbeatResponse);
-        shapes.push(match moving {
-            Some(_) => {
-                let size = if dot.content == Content::Snapshot { 0.5 } else { 0.29 };
-                let radius = if is_heartbeat { 0.18 } else { size } * pen.em;
-                circle(classes!("p-dot", tone), x, y, radius)
+            Route::Arc(from, to) => {
+                opened::way(layout, *body, *em, from, x(from.max(to)).and(Some(to))?)
             }
-            None => path(classes!("p-arrow", tone), arrow(x, y, way, 0.28 * pen.em)),
+            Route::Row(from, to, row) => {
+                let y = *self.rows.get(row)?;
+                straight((x(from)?, y), (x(to)?, y))
+            }
+            Route::ToPd(column) if self.asking == Some(column) => {
+                caches::ways(layout, *em, column)[0]
+            }
+            Route::FromPd(column) if self.asking == Some(column) => {
+                caches::ways(layout, *em, column)[1]
+            }
+            Route::ToPd(column) => {
+                straight((x(column)?, layout.body.top), (x(column)?, layout.lane.top))
+            }
+            Route::FromPd(column) => {
+                straight((x(column)?, layout.lane.top), (x(column)?, layout.body.top))
+            }
+        })
+    }
+}
+
+/// Adds the shapes of one panel's messages.
+pub(super) fn draw(items: &mut Vec<Item>, ways: &Ways, dots: &[Dot], lang: Lang) {
+    let em = ways.em;
+    let mut add = |shape: Shape, paint: Paint| {
+        let key = Key { side: ways.side, part: "message", ids: (items.len() as u64, 0) };
+        let (shape, depth) = (shape.moved(ways.corner), Depth::Label);
+        items.push(Item {
+            key,
+            shape,
+            paint,
+            depth,
+            opacity: 1.0,
+            exit: Exit::Fade,
+            is_leaving: false,
         });
-    }
-    html! { <g class="p-inert" aria-hidden="true"><g>{ for shapes }</g><g>{ for labels }</g></g> }
-}
-
-fn tone_class(content: Content) -> &'static str {
-    if matches!(content, Content::NoAddress | Content::Rejected) { "p-broken" } else { "p-message" }
-}
-
-/// The name of a message of the opened Region, or of a snapshot, while it is clear of the marks.
-fn label(pen: &Pen<'_>, dot: &Dot) -> Option<String> {
-    let is_named = matches!(dot.route, Route::Arc(..))
-        || dot.content == Content::Snapshot && 9.0 * pen.em < pen.layout.column;
-    if !is_named || !(0.15..0.85).contains(&dot.progress) {
-        return None;
-    }
-    let name = words::message(dot.content, pen.lang)?;
-    Some(if direction(dot.route).0 < 0.0 { format!("← {name}") } else { format!("{name} →") })
-}
-
-fn position(pen: &Pen<'_>, route: Route, progress: f64) -> (f64, f64) {
-    let (layout, network) = (pen.layout, pen.layout.network);
-    let between = |from, to| layout.x(from) + progress * (layout.x(to) - layout.x(from));
-    match route {
-        Route::ToPd(from) => (layout.x(from), network.bottom() - progress * network.height),
-        Route::FromPd(to) => (layout.x(to), network.top + progress * network.height),
-        Route::Row(from, to, y) => (between(from, to), y),
-        Route::Arc(from, to) => {
-            let height = 4.0 * progress * (1.0 - progress) * opened::rise(pen, from, to);
-            (between(from, to), layout.opened_y() - height)
+    };
+    // More words than this at once cannot be read.
+    let mut words_left = 4;
+    for dot in dots {
+        let Some(curve) = ways.curve(dot.route) else { continue };
+        let at = along(curve, dot.progress);
+        let is_close = matches!(dot.route, Route::Arc(..) | Route::FromApp(_));
+        let color = match dot.content {
+            Content::NoAddress | Content::Rejected => Color::Broken,
+            _ if dot.is_slow => Color::Warn,
+            _ => Color::Kv,
+        };
+        let ground =
+            if dot.is_slow { Paint::tinted(color, Stroke::Thick) } else { Paint::fill(color) };
+        let label = words::message(dot.content, ways.has_indexes && is_close, lang);
+        if let Some(label) = label.filter(|it| words_left > 0 && !it.is_empty()) {
+            words_left -= 1;
+            let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
+            let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
+            add(Shape::Box(Area::around(at, width, 1.3 * em), 0.65 * em), ground);
+            add(font.text(&label, at, em), Paint::fill(font.color));
+        } else if let Content::Entries(_) = dot.content {
+            let width = if is_close { 1.4 * em } else { 0.75 * em };
+            add(Shape::Box(Area::around(at, width, 0.55 * width), 0.14 * width), ground);
+        } else {
+            add(Shape::Glyph(Glyph::Circle, at, 0.24 * em), Paint::fill(color));
         }
     }
-}
-
-fn direction(route: Route) -> (f64, f64) {
-    match route {
-        Route::ToPd(_) => (0.0, -1.0),
-        Route::FromPd(_) => (0.0, 1.0),
-        Route::Row(from, to, _) | Route::Arc(from, to) => (if from < to { 1.0 } else { -1.0 }, 0.0),
-    }
-}
-
-/// A triangle that points in a direction.
-fn arrow(x: f64, y: f64, (dx, dy): (f64, f64), size: f64) -> String {
-    let corner = |along: f64, across: f64| {
-        let (x, y) = (x + size * (along * dx + across * dy), y + size * (along * dy + across * dx));
-        format!("{} {}", px(x), px(y))
-    };
-    format!("M{}L{} {}z", corner(1.0, 0.0), corner(-1.0, 1.0), corner(-1.0, -1.0))
 }

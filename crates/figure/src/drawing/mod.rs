@@ -1,102 +1,108 @@
-//! Draws a [`Picture`] as SVG: live in the browser, in static pages, and as a file.
+//! Draws a [`Picture`], in three steps that every page and file shares.
 //!
-//! The drawing has no event handlers. Parts that can be clicked name their
-//! [`Target`](view::picture::Target) in `data-target`, and the page around them listens.
+//! 1. [`Drawing::of`] turns the picture into a flat list of shapes, each with a key.
+//! 2. [`Drawing::between`] makes a frame of the movement between two drawings, by those keys.
+//! 3. [`SceneView`] writes a drawing as SVG into a page, and [`svg_file`] as a file.
+//!
+//! A drawing has no event handlers. Its controls name their [`Target`](view::picture::Target) in
+//! `data-target`, and the page around them listens.
 
 mod caches;
 mod file;
-mod legend;
+mod item;
+mod margins;
 mod marks;
 mod messages;
-mod network;
+mod movement;
 mod opened;
 mod pd;
 mod pen;
 mod rows;
 mod stores;
+mod svg;
 mod words;
-
-use std::rc::Rc;
 
 use view::Lang;
 use view::picture::{Dot, Picture};
-use yew::{Component, Context, Html, Properties, html};
 
-pub use file::{Panel, export, svg_file};
-pub use legend::{legend, mark_words};
-pub use marks::icon;
+pub use file::{export, svg_file};
+pub use item::{Area, Color, Control, Item, Role, Shape};
+pub use movement::MOVEMENT_MS;
 use pen::Pen;
+pub use svg::SceneView;
 
 /// The colours and fonts of all pages.
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");
 
-/// The style of the picture and its legend.
+/// The style of a drawing.
 pub const PICTURE_CSS: &str = include_str!("../../assets/picture.css");
 
-/// What [`ClusterPicture`] draws.
-#[derive(Clone, PartialEq, Properties)]
-pub struct Props {
-    /// The cluster.
-    pub picture: Rc<Picture>,
-    /// The language of its labels.
-    pub lang: Lang,
-    /// The moving messages. Without them, arrows show the last ones.
-    #[prop_or_default]
-    pub dots: Option<Rc<[Dot]>>,
-    /// Whether its parts are controls. Otherwise it is one image.
-    #[prop_or_default]
-    pub interactive: bool,
+/// The shapes of a scene at one instant, in the order in which they are painted.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Drawing {
+    /// The width.
+    pub width: f64,
+    /// The height.
+    pub height: f64,
+    /// The size of ordinary text. Line widths are relative to it.
+    pub em: f64,
+    /// The picture in a sentence, for screen readers.
+    pub summary: String,
+    /// The shapes.
+    pub items: Vec<Item>,
+    /// The parts that can be clicked.
+    pub controls: Vec<Control>,
+    /// The ways that messages take in each panel.
+    ways: Vec<messages::Ways>,
 }
 
-/// The picture of a cluster.
-pub struct ClusterPicture;
-
-impl Component for ClusterPicture {
-    type Message = ();
-    type Properties = Props;
-
-    fn create(_: &Context<Self>) -> Self {
-        ClusterPicture
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let props = ctx.props();
-        let pen = props.pen();
-        let still = Props { dots: None, ..props.clone() };
-        html! {
-            <svg class="picture" viewBox={format!("0 0 {} {}", pen.layout.width, pen.layout.height)}
-                font-size={pen.em.to_string()} aria-label={words::summary(&pen)}
-                role={if props.interactive { "group" } else { "img" }}>
-                <Still ..still />
-                { messages::draw(&pen, props.dots.as_deref()) }
-            </svg>
+impl Drawing {
+    /// A picture without its messages, which move on a clock of their own.
+    pub fn of(picture: &Picture, lang: Lang) -> Drawing {
+        let mut drawing = Drawing {
+            width: picture.grid.width,
+            height: picture.grid.height,
+            em: picture.grid.em,
+            summary: words::summary(picture, lang),
+            ..Drawing::default()
+        };
+        for side in 0..picture.panels.len() {
+            let mut pen = Pen::new(&mut drawing, picture, side, lang);
+            margins::draw(&mut pen);
+            pd::draw(&mut pen);
+            stores::draw(&mut pen);
+            opened::draw(&mut pen);
+            rows::draw(&mut pen);
+            caches::draw(&mut pen);
+            let ways = messages::Ways::of(&pen);
+            drawing.ways.push(ways);
         }
-    }
-}
-
-/// Everything but the messages: a component of its own, so that most frames skip it.
-struct Still;
-
-impl Component for Still {
-    type Message = ();
-    type Properties = Props;
-
-    fn create(_: &Context<Self>) -> Self {
-        Still
+        drawing.items.sort_by_key(|item| item.depth);
+        drawing
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        still(&ctx.props().pen())
+    /// A picture that stands still, with the messages that are under way at its moment.
+    pub fn still(picture: &Picture, lang: Lang) -> Drawing {
+        let mut drawing = Drawing::of(picture, lang);
+        let dots: Vec<&[Dot]> = picture.panels.iter().map(|panel| &panel.messages[..]).collect();
+        drawing.items.extend(drawing.messages(&dots, lang));
+        drawing
     }
-}
 
-impl Props {
-    fn pen(&self) -> Pen<'_> {
-        Pen::new(&self.picture, self.lang, self.interactive)
+    /// The shapes of some messages, given by panel.
+    pub fn messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<Item> {
+        let mut items = Vec::new();
+        for (ways, dots) in self.ways.iter().zip(dots) {
+            messages::draw(&mut items, ways, dots, lang);
+        }
+        items
     }
-}
 
-fn still(pen: &Pen<'_>) -> Html {
-    let layers = [pd::draw, stores::draw, network::draw, opened::draw, rows::draw, caches::draw];
-    pen::group("", layers.map(|draw| draw(pen)))
+    /// All texts, in the order in which they are painted.
+    pub fn texts(&self) -> impl Iterator<Item = &str> {
+        self.items.iter().filter_map(|item| match &item.shape {
+            Shape::Text(text) => Some(text.words.as_str()),
+            Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(..) => None,
+        })
+    }
 }

@@ -1,159 +1,438 @@
-//! The opened Region: roles, election timers, terms, and the end of each replica's Raft log.
+//! One Region from close by: the application, the replicas with their roles, the arcs from the
+//! leader, and the Raft logs as stacks of blocks.
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Mark, Member, Opened, Part, ReplicaLog, Target};
-use yew::{Html, classes};
+use view::picture::{Band, Layout, Mark, Member, Opened, ReplicaLog, Span, Target};
+use view::scene::{Grade, Layer};
+use view::state::links::LinkFault;
 
-use super::pen::{Area, Control, Pen, arc, circle, group, horizontal, rect, ring};
-use super::{rows, words};
+use super::item::{Area, Color, Depth, Exit, Glyph, Paint, Point, Role, Shape, Stroke};
+use super::pen::{Font, Pen, straight};
+use super::{marks, words};
 
-/// The most log entries that a card shows.
-const MOST_ENTRIES: u64 = 8;
+/// The index before the first entry of every Region's log. TiKV: `RAFT_INIT_LOG_INDEX`.
+const INIT_LOG_INDEX: u64 = 5;
 
-/// How high the arc between two columns rises: longer arcs pass over shorter ones.
-pub(super) fn rise(pen: &Pen<'_>, from: usize, to: usize) -> f64 {
-    let room = pen.layout.opened_y() - pen.layout.opened.top - 0.6 * pen.em;
-    let longest = pen.picture.columns.len().max(2) - 1;
-    room * (0.3 + 0.7 * from.abs_diff(to) as f64 / longest as f64)
+/// The parts of a card's body in a close view.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Body {
+    pub(super) mark_y: f64,
+    /// The radius of a leader's ring.
+    pub(super) radius: f64,
+    role: Band,
+    notes: Band,
+    logs: Band,
 }
 
-/// The heights of the lines below the marks.
-struct Lines {
-    role: f64,
-    log: Band,
-    last: f64,
-    term: f64,
-}
-
-pub(super) fn draw(pen: &Pen<'_>) -> Html {
-    let Some(opened) = &pen.picture.opened else { return group("", []) };
-    let (layout, row) = (pen.layout, &opened.row);
-    let step = (layout.opened.bottom() - row.band.bottom()) / 4.4;
-    let at = |line: f64| row.band.bottom() + line * step;
-    let log = Band { top: at(1.1), height: 1.05 * step };
-    let lines = Lines { role: at(0.45), log, last: at(2.75), term: at(3.7) };
-    let radius = (0.42 * row.band.height).min(0.36 * layout.card());
-    let is_emphasized = matches!(pen.picture.emphasized, Some(Part::Tables(_)));
-    let band = Band { height: layout.opened.bottom() - row.band.top - 2.0, ..row.band };
-    let parts = [
-        if is_emphasized { rows::emphasized_columns(pen, band) } else { Html::default() },
-        names(pen, opened, &lines),
-        edges(pen, opened),
-        rows::members(pen, row, radius, Control::Button),
-        group("p-inert", row.members.iter().map(|one| replica(pen, opened, one, &lines, radius))),
-        horizontal("p-rule", 0.0, layout.width - 2.0, layout.opened.bottom()),
-    ];
-    group("p-opened", parts)
-}
-
-fn names(pen: &Pen<'_>, opened: &Opened, lines: &Lines) -> Html {
-    let (layout, lang, region) = (pen.layout, pen.lang, opened.row.regions[0]);
-    let y = opened.row.band.middle() - 0.7 * pen.em;
-    let small =
-        |y, text: &[&str]| pen.text("p-small p-soft", 1.0, y, &pen.fit(text, layout.gutter));
-    let name =
-        pen.fit(&[&format!("▾ Region {region}"), &format!("▾ {region}")], 0.82 * layout.gutter);
-    let table = opened.table.as_deref().map(words::short_name).unwrap_or_default();
-    let title = group("", [pen.text("p-strong", 1.0, y, &name), small(y + 1.2 * pen.em, &[table])]);
-    let band = Band { top: y - 0.8 * pen.em, height: 2.7 * pen.em };
-    let area = Area { left: 0.0, width: layout.gutter - 2.0, band };
-    let (target, label) = (EntityRef::Region(region), words::row_in_full(pen, &opened.row));
-    let parts = [
-        pen.control(Control::Disclosure(true), &Target::Entity(target), &label, area, title),
-        small(lines.log.middle(), &[lang.text("picture-log-long"), lang.text("picture-log")]),
-        small(lines.last, &[lang.text("picture-last-entry")]),
-        small(lines.term, &[lang.text("picture-term")]),
-    ];
-    group("", parts)
-}
-
-fn edges(pen: &Pen<'_>, Opened { row, .. }: &Opened) -> Html {
-    let leads = |member: &&Member| matches!(member.mark, Mark::Leader | Mark::ForceLeader);
-    let Some(leader) = row.members.iter().find(leads) else { return group("", []) };
-    let others = row.members.iter().filter(|member| !leads(member) && member.mark != Mark::Stray);
-    let edge = |member: &Member| {
-        let class = match (member.is_harmful || member.is_cut_off, member.mark.is_silent()) {
-            (true, _) => "p-dashed p-broken",
-            (false, true) => "p-dashed p-dim",
-            (false, false) => "p-edge",
+impl Body {
+    /// Shares out the height. The role comes first, then the logs, and explanations last.
+    pub(super) fn of(pen: &Pen<'_>) -> Body {
+        let (em, body) = (pen.em, pen.layout.body);
+        // The side of a small contrast needs its room for the symbols.
+        let has_logs = pen.picture.scene.layers.has(Layer::Logs)
+            && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
+        let running = pen.cards().filter(|(_, it, _)| it.is_running && it.stores.len() == 1);
+        let narrowest = running.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
+        let share = if has_logs { 0.32 } else { 0.62 };
+        let highest = if has_logs { 4.5 } else { 5.5 };
+        let mark =
+            (share * body.height).clamp(2.2 * em, highest * em).min(narrowest).min(body.height);
+        let role = if body.height - mark >= 1.15 * em { 1.15 * em } else { 0.0 };
+        let free = body.height - mark - role;
+        let wanted_lines = match narrowest / em {
+            _ if pen.is_contrast() && !has_remarks(pen) => 0.0,
+            8.6.. => 1.0,
+            4.3.. => 2.0,
+            _ if has_remarks(pen) => 2.0,
+            _ => 0.0,
         };
-        let (from, to) = (pen.layout.x(leader.column), pen.layout.x(member.column));
-        arc(class, from, to, row.band.middle(), rise(pen, leader.column, member.column))
-    };
-    group("", others.map(edge))
-}
-
-fn replica(pen: &Pen<'_>, opened: &Opened, member: &Member, lines: &Lines, radius: f64) -> Html {
-    let (x, y, lang) = (pen.layout.x(member.column), opened.row.band.middle(), pen.lang);
-    let log = opened.logs.iter().find(|log| log.store == member.store);
-    let line = |tone: &'static str, y: f64, wordings: &[&str]| {
-        let size = if pen.layout.is_narrow && y == lines.role { "p-tiny" } else { "p-small" };
-        let room = pen.layout.card() * if size == "p-tiny" { 1.2 } else { 1.0 };
-        pen.text(classes!(size, "p-middle", tone), x, y, &pen.fit(wordings, room))
-    };
-    let role = match log.is_some_and(|log| log.is_candidate) {
-        true => lang.text("picture-candidate"),
-        false => lang.text(words::mark(member.mark)[0]),
-    };
-    let leader =
-        opened.row.members.iter().find(|one| one.mark == Mark::Leader).map(|one| one.store);
-    let is_led_awake = opened.logs.iter().any(|log| Some(log.store) == leader && !log.is_asleep);
-    let long = match log {
-        // Followers stop their timers under a busy leader too, which is not worth a word.
-        Some(ReplicaLog { is_asleep: true, .. })
-            if member.mark != Mark::Learner && !is_led_awake =>
-        {
-            text!(lang, "picture-asleep", role)
+        let least_logs = if has_logs { 2.9 * em } else { 0.0 };
+        let notes = wanted_lines * 1.1 * em;
+        let notes = if free - notes >= least_logs { notes } else { 0.0 };
+        let logs = if has_logs && free - notes >= 1.6 * em { free - notes } else { 0.0 };
+        // Without logs, the symbol and its words stand in the middle of the card.
+        let mark = Band { top: body.top + (free - notes - logs) / 2.0, height: mark };
+        let role = mark.then(role);
+        let notes = role.then(notes);
+        Body {
+            mark_y: mark.middle() + 0.06 * mark.height,
+            radius: 0.39 * mark.height,
+            role,
+            notes,
+            logs: notes.then(logs),
         }
-        Some(ReplicaLog { timer: Some((ticks @ 3.., timeout)), is_candidate: false, .. }) => {
-            text!(lang, "picture-timer", seconds = timeout.saturating_sub(*ticks))
-        }
-        _ if member.mark == Mark::Learner => lang.text("picture-learner-long").to_owned(),
-        Some(_) | None => role.to_owned(),
-    };
-    let tone = if member.is_harmful { "p-broken" } else { "p-ink" };
-    let mut parts = vec![line(tone, lines.role, &[&long, role, ""])];
-    match log {
-        Some(log) => {
-            let newest = opened.logs.iter().map(|log| log.last).max().unwrap_or_default();
-            let tone = if log.last == newest { "p-strong" } else { "p-soft" };
-            parts.push(entries(pen, member, log, newest, lines.log));
-            parts.push(line(tone, lines.last, &[&log.last.to_string()]));
-            parts.push(line("p-soft", lines.term, &[&log.term.to_string()]));
-            if let Some((ticks, timeout)) = log.timer {
-                parts.push(circle("p-rule", x, y, radius));
-                parts.push(ring("p-timer", x, y, radius, ticks as f64 / timeout as f64));
-            }
-        }
-        None if opened.logs.is_empty() => {}
-        None => parts.push(line(tone, lines.log.middle(), &[lang.text("picture-no-log"), "–"])),
     }
-    group("", parts)
 }
 
-/// The same range of entries in every card, so that a longer log reaches further. Committed
-/// entries are filled.
-fn entries(pen: &Pen<'_>, member: &Member, log: &ReplicaLog, newest: u64, band: Band) -> Html {
-    let card = pen.cards(member.column, member.column, band);
-    let room = card.width - (0.6 * pen.em).min(0.15 * card.width);
-    let numbered = (room / ((0.42 * newest.to_string().len() as f64 + 0.55) * pen.em)) as u64;
-    let has_numbers = 4 <= numbered;
-    let count = if has_numbers { numbered.min(MOST_ENTRIES) } else { 6 };
-    let (first, width) = (newest.saturating_sub(count) + 1, room / count as f64);
-    let mut parts = Vec::new();
-    for index in first..=newest {
-        let x = card.middle() - room / 2.0 + ((index - first) as f64 + 0.5) * width;
-        let class = match index {
-            _ if log.last < index => "p-absent",
-            _ if log.committed < index => "p-uncommitted",
-            _ if member.mark.is_silent() => "p-committed p-soft",
-            _ => "p-committed",
+/// Whether a replica on any side has a note about its state.
+fn has_remarks(pen: &Pen<'_>) -> bool {
+    let mut sides = pen.picture.panels.iter().filter_map(|panel| panel.opened.as_ref());
+    let has_terms = pen.picture.scene.layers.has(Layer::Raft);
+    sides.any(|it| {
+        it.row.members.iter().any(|member| has_terms || Logs::of(it).lead(member).is_some())
+    })
+}
+
+/// The state of all logs of a Region, against which each one is ahead or behind.
+pub(super) struct Logs {
+    /// The index of the highest block.
+    top: u64,
+    /// The highest index that any replica knows to be committed.
+    committed: u64,
+    /// The last index of the most advanced running voter, if no leader works.
+    best_voter: Option<u64>,
+    term: u64,
+}
+
+/// A log that differs from the others in a way that matters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lead {
+    Ahead,
+    Behind,
+}
+
+impl Logs {
+    pub(super) fn of(opened: &Opened) -> Logs {
+        let members = &opened.row.members;
+        let all = || members.iter().filter_map(|member| Some((member, member.log?)));
+        let live = || all().filter(|(member, _)| !member.mark.is_silent());
+        let committed = all().map(|(_, log)| log.committed).max().unwrap_or(0);
+        let voters = live().filter(|(member, _)| !member.is_learner).map(|(_, log)| log.last);
+        // What a stopped leader has committed counts too: the others lack it.
+        let stopped = all().filter(|(member, _)| member.mark == Mark::Stopped);
+        let highest =
+            live().map(|(_, log)| log.landed).chain(stopped.map(|(_, log)| log.committed));
+        let leader = members.iter().find(|member| member.mark == Mark::Leader);
+        let is_led = leader.is_some();
+        Logs {
+            top: leader.and_then(|it| it.log).map_or(highest.max().unwrap_or(0), |it| it.landed),
+            committed,
+            best_voter: if is_led { None } else { voters.max() },
+            term: live().map(|(_, log)| log.term).max().unwrap_or(0),
+        }
+    }
+
+    /// The index above which a member's entries are at risk: no voter that could lead has them, or
+    /// a deposed leader has appended them alone.
+    fn safe_up_to(&self, member: &Member, log: &ReplicaLog) -> u64 {
+        if member.is_learner {
+            self.best_voter.unwrap_or(u64::MAX)
+        } else if member.mark == Mark::StrandedLeader || log.term < self.term {
+            log.committed
+        } else {
+            u64::MAX
+        }
+    }
+
+    /// Whether a member is ahead or behind while the Region has no working leader.
+    pub(super) fn lead(&self, member: &Member) -> Option<Lead> {
+        let (log, best_voter) = (member.log?, self.best_voter?);
+        if member.mark.is_silent() {
+            None
+        } else if member.is_learner && log.last > best_voter {
+            Some(Lead::Ahead)
+        } else {
+            (log.last < self.committed).then_some(Lead::Behind)
+        }
+    }
+}
+
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let Some(opened) = &pen.panel.opened else { return };
+    let (body, logs) = (Body::of(pen), Logs::of(opened));
+    // A fold shows its best member. A folded zone shows none.
+    for members in opened.row.members.chunk_by(|a, b| a.column == b.column) {
+        let member = &members[0];
+        if !pen.panel.columns[member.column].is_lost_zone {
+            replica(pen, opened, member, body, &logs);
+            stack(pen, opened, member, body, &logs);
+            link(pen, opened, member, body);
+        }
+    }
+    application(pen, opened, body);
+    explain_blocks(pen, opened, body);
+}
+
+fn replica(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: &Logs) {
+    let (em, lang, card) = (pen.em, pen.lang, pen.layout.cards[member.column]);
+    let (region, store, x) = (opened.row.regions[0], member.store, card.middle());
+    let center = (x, body.mark_y);
+    marks::draw(pen, region.0, member, center, body.radius.min(0.42 * card.width), 1.0);
+    if opened.row.wanted.contains(&member.column) {
+        let paint = Paint::line(Color::Ink, Stroke::Dotted);
+        pen.glyph(("wanted", region.0, store.0), Glyph::Circle, center, 1.2 * body.radius, paint);
+    }
+    let area = Area::new(card, pen.layout.body);
+    let label = words::member(&opened.row, member, lang);
+    pen.control(
+        Role::Replica(member.mark),
+        Target::Entity(EntityRef::Peer(region, store)),
+        label,
+        area,
+    );
+    if member.mark == Mark::Stopped || !pen.panel.columns[member.column].is_running {
+        return;
+    }
+
+    // An election timer is shown once it matters: when heartbeats are overdue.
+    let timer = member.log.and_then(|log| log.timer).filter(|(ticks, _)| *ticks > 2);
+    if let (Some((ticks, timeout)), true) = (timer, opened.can_elect) {
+        let (glyph, paint) =
+            (Glyph::Timer(ticks as f64 / timeout as f64), Paint::line(Color::Warn, Stroke::Thick));
+        pen.glyph(("timer", store.0, 0), glyph, center, body.radius, paint);
+    }
+
+    let (color, room) = (marks::color(pen, member), card.width - 0.35 * em);
+    if body.role.height > 0.0 {
+        let (name, at) = (("role-name", store.0, 0), (x, body.role.middle()));
+        let wordings = words::role(member, opened.replaced == Some(store), lang);
+        if !pen.write_fitting(name, &wordings[..1], at, Font::normal(color).bold(), room) {
+            pen.write_fitting(name, &wordings, at, Font::small(color).bold(), room + 0.3 * em);
+        }
+    }
+    let has_terms = pen.picture.scene.layers.has(Layer::Raft);
+    let Some((is_remark, wordings)) = words::note(member, logs.lead(member), has_terms, lang)
+    else {
+        return;
+    };
+    if !is_remark && pen.is_contrast() && !has_terms {
+        return;
+    }
+    let font = if is_remark { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };
+    let most = (body.notes.height / (1.1 * em)).round() as usize;
+    let lines = wordings.iter().find_map(|words| pen.wrapped(words, font, room, most));
+    for (at, line) in lines.iter().flatten().enumerate() {
+        let y = body.notes.top + (at as f64 + 0.5) * 1.1 * em;
+        pen.write(("note", store.0, at as u64), line, (x, y), font);
+    }
+}
+
+/// The number of blocks in a stack, and the distance from one to the next.
+fn stack_size(pen: &Pen<'_>, body: Body) -> (u64, f64) {
+    let room = body.logs.height - 0.4 * pen.em;
+    let has_indexes = pen.picture.scene.layers.has(Layer::Raft);
+    let least = if has_indexes { 1.15 } else { 0.62 };
+    let most = if pen.is_contrast() { 5.0 } else { (room / (1.6 * pen.em)).floor().max(6.0) };
+    let count = (room / (least * pen.em)).floor().clamp(1.0, most);
+    (count as u64, (room / count).min(1.7 * pen.em))
+}
+
+/// The last entries of a log. All stacks show the same indexes, so their heights compare.
+fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: &Logs) {
+    let Some(log) = member.log else { return };
+    if body.logs.height == 0.0 || matches!(member.mark, Mark::Stopped | Mark::Dead) {
+        return;
+    }
+    let (count, pitch) = stack_size(pen, body);
+    let (card, color) = (pen.layout.cards[member.column], marks::engine_color(member.engine));
+    let first = logs.top.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
+    let safe = logs.safe_up_to(member, &log);
+    for index in first..=logs.top {
+        let y = body.logs.bottom() - 0.1 * pen.em - ((index - first) as f64 + 0.5) * pitch;
+        let area =
+            Area::around((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch);
+        let (paint, exit) = if index > log.last {
+            (Paint::line(Color::Warn, Stroke::Dashed), Exit::Fade)
+        } else if index > log.landed {
+            continue;
+        } else if index > safe {
+            (Paint::tinted(Color::Warn, Stroke::Thick), Exit::Fall)
+        } else if index > logs.committed {
+            (Paint::line(color, Stroke::Thin), Exit::Fade)
+        } else {
+            (Paint::fill(color.tint()), if index == first { Exit::Sink } else { Exit::Fade })
         };
-        let cell = rect("", Area::around(x, band.middle(), 0.84 * width, band.height), width / 8.0);
-        let number = (has_numbers && index <= log.last)
-            .then(|| pen.text("p-tiny p-middle", x, band.middle() - 1.0, &index.to_string()));
-        parts.push(group(class, [cell].into_iter().chain(number)));
+        // Region and index in one ID: another Region's blocks must not take these places.
+        let entry = opened.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
+        pen.rect(("block", member.store.0, entry), Depth::Mark, area, 0.25, paint).exit = exit;
+        if pen.picture.scene.layers.has(Layer::Raft) && index <= log.last {
+            let name = ("index", member.store.0, entry);
+            pen.write(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit = exit;
+        }
     }
-    group("", parts)
+}
+
+/// The way between the replicas in two columns: an arc over the cards, or a straight line between
+/// neighbors where the lane is too low for one.
+pub(super) fn way(layout: &Layout, body: Body, em: f64, from: usize, to: usize) -> [Point; 3] {
+    let (start, end) = (layout.cards[from].middle(), layout.cards[to].middle());
+    let distance = from.abs_diff(to);
+    if distance == 1 && layout.lane.height < 3.0 * em {
+        let clear = (1.15 * body.radius).copysign(end - start);
+        return straight((start + clear, body.mark_y), (end - clear, body.mark_y));
+    }
+    let y = body.mark_y - body.radius;
+    let (lowest, highest) =
+        (layout.body.top - 0.25 * em, layout.lane.top + 0.35 * layout.lane.height);
+    let share = (distance - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
+    let apex = lowest + (highest - lowest) * share.min(1.0);
+    [(start, y), (f64::midpoint(start, end), 2.0 * apex - y), (end, y)]
+}
+
+/// The arc from the leader to a member.
+fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
+    let Some(leader) = opened.row.members.iter().find(|it| it.mark.leads()) else { return };
+    let columns = &pen.panel.columns;
+    let is_apart = columns[leader.column].is_cut_from(&columns[member.column]);
+    let is_there = columns[member.column].is_running && member.mark != Mark::Stray;
+    if leader.column == member.column || is_apart || !is_there {
+        return;
+    }
+    let paint = match member.link {
+        Some(LinkFault::Cut) => return,
+        Some(LinkFault::Slow(_) | LinkFault::Unreliable) => {
+            Paint::line(Color::Warn, Stroke::Dotted)
+        }
+        None if member.mark.is_silent() => Paint::line(Color::Broken, Stroke::Dotted),
+        None => Paint::line(Color::Kv, Stroke::Thin),
+    };
+    let curve = Shape::Curve(way(pen.layout, body, pen.em, leader.column, member.column));
+    pen.add(("link", member.store.0, leader.store.0), Depth::Line, curve, paint);
+    let Some(fault) = member.link else { return };
+    // Neighbors behind the same kind of link share one label.
+    let members = &opened.row.members;
+    let is_alike =
+        |column: &usize| members.iter().any(|it| it.column == *column && it.link == member.link);
+    if member.column.checked_sub(1).is_some_and(|before| is_alike(&before)) {
+        return;
+    }
+    let last = (member.column..columns.len()).take_while(is_alike).last().unwrap_or(member.column);
+    let card = pen.layout.cards[member.column].through(pen.layout.cards[last]);
+    let font = Font::small(Color::Warn).bold();
+    let wordings = words::link(fault, pen.lang);
+    let words = pen.fitting(&wordings[1..], font, card.width + 0.6 * pen.em).unwrap_or("!");
+    let area = pen.pill(
+        ("link-name", member.store.0, 0),
+        words,
+        (card.middle(), pen.layout.body.top - 0.7 * pen.em),
+        font,
+    );
+    pen.control(Role::Button, Target::Link(member.store), wordings[0].clone(), area);
+}
+
+/// The box of the application, if the panel has one.
+pub(super) fn application_area(pen: &Pen<'_>, body: Body) -> Option<Area> {
+    let (em, layout) = (pen.em, pen.layout);
+    if layout.gutter.width > 0.0 {
+        let span = Span { left: layout.gutter.left, width: layout.gutter.width - 1.6 * em };
+        let height = (0.36 * layout.body.height).clamp(2.9 * em, 4.2 * em);
+        return Some(Area::around((span.middle(), body.mark_y), span.width, height));
+    }
+    let has_room = !pen.is_contrast() && layout.lane.height > 3.0 * em && pen.panel.pd.is_none();
+    let band = Band { top: layout.lane.top + 0.6 * em, height: 1.4 * em };
+    has_room
+        .then(|| Area::new(Span { left: layout.content.left + 0.3 * em, width: 5.6 * em }, band))
+}
+
+/// The way of a write from the application to the leader.
+pub(super) fn way_from_app(app: Area, layout: &Layout, body: Body, leader: usize) -> [Point; 3] {
+    let x = layout.cards[leader].middle();
+    if layout.gutter.width == 0.0 {
+        let start = (app.span.middle(), app.band.bottom());
+        return [start, (x, start.1), (x, body.mark_y - body.radius)];
+    }
+    let (start, end) = ((app.span.right(), body.mark_y), (x - 1.15 * body.radius, body.mark_y));
+    if leader == 0 {
+        return straight(start, end);
+    }
+    // The way leads over the stores in between.
+    let apex = layout.lane.top + 0.4 * layout.lane.height;
+    let (start, end) = ((app.span.middle(), app.band.top), (x, body.mark_y - body.radius));
+    [start, (f64::midpoint(start.0, end.0), 2.0 * apex - end.1), end]
+}
+
+fn application(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
+    let Some(area) = application_area(pen, body) else { return };
+    let (em, lang, row) = (pen.em, pen.lang, &opened.row);
+    let (paint, color, state) = if row.accepts_writes {
+        (
+            Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
+            Color::Whole,
+            format!("✓ {}", lang.text("picture-writes")),
+        )
+    } else {
+        (
+            Paint::tinted(Color::Broken, Stroke::Thin),
+            Color::Broken,
+            lang.text("picture-writes-fail").to_owned(),
+        )
+    };
+    pen.rect(("app", 0, 0), Depth::Mark, area, 0.65, paint);
+    let (x, y) = area.center();
+    let name = lang.text("picture-app");
+    if let Some((table, _)) = opened.table.tables.first() {
+        pen.control(
+            Role::Button,
+            Target::Entity(EntityRef::Table(*table)),
+            format!("{name}: {state}"),
+            area,
+        );
+    }
+    if let Some(leader) =
+        row.members.iter().find(|it| it.mark == Mark::Leader && row.accepts_writes)
+    {
+        let way = Shape::Curve(way_from_app(area, pen.layout, body, leader.column));
+        pen.add(("app-link", 0, 0), Depth::Line, way, Paint::line(Color::Kv, Stroke::Thin));
+    }
+    if pen.layout.gutter.width == 0.0 {
+        let words = if row.accepts_writes { format!("{name} ✓") } else { state };
+        pen.write(("app", 0, 2), &words, (x, y), Font::small(color).bold());
+        return;
+    }
+    pen.write(("app", 0, 1), name, (x, y - 0.62 * em), Font::normal(Color::Ink).bold());
+    pen.write(("app", 0, 2), &state, (x, y + 0.65 * em), Font::small(color).bold());
+
+    // Below the box: the Region's name, and whatever else is wrong with its table.
+    let mut lines = vec![(Font::small(Color::Soft), vec![words::regions(row, lang)])];
+    for status in words::status(&opened.table, true, lang).into_iter().skip(1) {
+        if status.grade != Grade::Good {
+            lines.push((Font::small(status.grade.into()).bold(), status.wordings));
+        }
+    }
+    let floor = pen.layout.names.top - 0.8 * em;
+    for (at, (font, wordings)) in lines.iter().enumerate() {
+        let y = area.band.bottom() + (0.85 + at as f64 * Layout::LINE) * em;
+        if y < floor {
+            pen.write_fitting(
+                ("app-note", at as u64, 0),
+                wordings,
+                (x, y),
+                *font,
+                area.span.width + em,
+            );
+        }
+    }
+}
+
+/// Says what a block is, beside the first stack, while all is well and there is room for it.
+fn explain_blocks(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
+    let (em, layout) = (pen.em, pen.layout);
+    let first = opened.row.members.first().filter(|it| it.column == 0 && !it.mark.is_silent());
+    let Some(log) = first.and_then(|member| member.log) else { return };
+    let is_quiet =
+        words::status(&opened.table, true, pen.lang).iter().all(|it| it.grade == Grade::Good);
+    if layout.gutter.width == 0.0
+        || body.logs.height < 4.5 * em
+        || !is_quiet
+        || log.last <= INIT_LOG_INDEX
+    {
+        return;
+    }
+    let (count, pitch) = stack_size(pen, body);
+    let shown = count.min(log.last - INIT_LOG_INDEX);
+    let what = if log.writes > shown { "picture-block-write" } else { "picture-block-entry" };
+    let (font, right) = (Font::small(Color::Soft).at_end(), layout.gutter.right() - 0.8 * em);
+    let y = body.logs.bottom() - 0.1 * em - (shown.min(3) as f64 - 0.5) * pitch;
+    let y = y.min(layout.names.top - 1.6 * em);
+    pen.write(
+        ("block-note", 0, 0),
+        &text!(pen.lang, "picture-block"),
+        (right, y - 0.55 * em),
+        font,
+    );
+    pen.write(("block-note", 1, 0), pen.lang.text(what), (right, y + 0.55 * em), font);
+    let block = pen.x(0) - (0.31 * layout.cards[0].width).min(3.0 * em) - 0.3 * em;
+    let paint = Paint::line(Color::Dim, Stroke::Thin);
+    pen.line(("block-note", 2, 0), (right + 0.25 * em, y), (block, y), paint);
 }

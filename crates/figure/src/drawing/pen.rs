@@ -1,199 +1,256 @@
-//! The elements that all parts of the drawing are made of.
+//! Adds the items of one panel to a drawing, and fits words into the room that they have.
 
 use view::Lang;
 use view::export::plain;
-use view::picture::{Band, Layout, Picture, Target};
-use yew::{Classes, Html, classes, html};
+use view::picture::{Column, Grid, Layout, Panel, Picture, Span, Target};
 
-/// The size of small text, in ems. `picture.css` has the same.
-pub(super) const SMALL: f64 = 0.87;
+use super::Drawing;
+use super::item::{
+    Anchor, Area, Color, Control, Depth, Exit, Glyph, Item, Key, Paint, Point, Role, Shape, Stroke,
+    Text,
+};
 
-/// A picture and how it is drawn.
+/// The kind of an item and its IDs. With the panel, they make its key.
+pub(super) type Name = (&'static str, u64, u64);
+
+/// The size, weight, anchor and colour of a text.
+#[derive(Clone, Copy)]
+pub(super) struct Font {
+    pub(super) ems: f64,
+    is_bold: bool,
+    anchor: Anchor,
+    pub(super) color: Color,
+}
+
+impl Font {
+    pub(super) fn normal(color: Color) -> Font {
+        Font { ems: 1.0, is_bold: false, anchor: Anchor::Middle, color }
+    }
+
+    pub(super) fn small(color: Color) -> Font {
+        Font { ems: Grid::SMALL, ..Font::normal(color) }
+    }
+
+    pub(super) fn bold(self) -> Font {
+        Font { is_bold: true, ..self }
+    }
+
+    pub(super) fn sized(self, ems: f64) -> Font {
+        Font { ems, ..self }
+    }
+
+    pub(super) fn at_start(self) -> Font {
+        Font { anchor: Anchor::Start, ..self }
+    }
+
+    pub(super) fn at_end(self) -> Font {
+        Font { anchor: Anchor::End, ..self }
+    }
+
+    /// A text in this font, where ordinary text has the size `em`.
+    pub(super) fn text(self, words: &str, at: Point, em: f64) -> Shape {
+        let Font { ems, is_bold, anchor, .. } = self;
+        Shape::Text(Text { words: plain(words), at, size: ems * em, anchor, is_bold })
+    }
+}
+
+/// Draws one panel. Its methods take points relative to the panel's corner.
 pub(super) struct Pen<'a> {
+    drawing: &'a mut Drawing,
     pub(super) picture: &'a Picture,
+    pub(super) panel: &'a Panel,
     pub(super) layout: &'a Layout,
+    pub(super) side: usize,
+    pub(super) corner: Point,
     pub(super) em: f64,
     pub(super) lang: Lang,
-    is_interactive: bool,
-}
-
-/// A rectangle.
-#[derive(Clone, Copy)]
-pub(super) struct Area {
-    pub(super) left: f64,
-    pub(super) width: f64,
-    pub(super) band: Band,
-}
-
-impl Area {
-    pub(super) fn around(x: f64, y: f64, width: f64, height: f64) -> Area {
-        Area { left: x - width / 2.0, width, band: Band { top: y - height / 2.0, height } }
-    }
-
-    pub(super) fn right(self) -> f64 {
-        self.left + self.width
-    }
-
-    pub(super) fn middle(self) -> f64 {
-        self.left + self.width / 2.0
-    }
-
-    pub(super) fn overlaps(self, other: Area) -> bool {
-        self.left < other.right()
-            && other.left < self.right()
-            && self.band.top < other.band.bottom()
-            && other.band.top < self.band.bottom()
-    }
-}
-
-/// What a control is to the keyboard and to screen readers.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Control {
-    Button,
-    /// A button that Tab skips, because there are too many of its kind.
-    Cell,
-    /// A button that opens a Region, and whether that is open.
-    Disclosure(bool),
-    Switch(bool),
 }
 
 impl<'a> Pen<'a> {
-    pub(super) fn new(picture: &'a Picture, lang: Lang, is_interactive: bool) -> Pen<'a> {
-        Pen { picture, layout: &picture.layout, em: picture.layout.em, lang, is_interactive }
+    pub(super) fn new(
+        drawing: &'a mut Drawing,
+        picture: &'a Picture,
+        side: usize,
+        lang: Lang,
+    ) -> Pen<'a> {
+        let (panel, corner, em) =
+            (&picture.panels[side], picture.grid.corners[side], picture.grid.em);
+        Pen { drawing, picture, panel, layout: &panel.layout, side, corner, em, lang }
     }
 
-    /// The part of a stripe that the cards from `first` to `last` cover.
-    pub(super) fn cards(&self, first: usize, last: usize, band: Band) -> Area {
-        let (layout, card) = (self.layout, self.layout.card());
-        let width = layout.x(last) - layout.x(first) + card;
-        Area { left: layout.x(first) - card / 2.0, width, band }
+    pub(super) fn is_contrast(&self) -> bool {
+        self.picture.grid.is_contrast()
     }
 
-    /// A line of text whose middle is at the height `y`.
-    pub(super) fn text(&self, class: impl Into<Classes>, x: f64, y: f64, text: &str) -> Html {
-        let class = class.into();
-        html! { <text {class} x={px(x)} y={px(y + 0.33 * self.em)}>{ text.to_owned() }</text> }
+    /// Each column with its place and its card.
+    pub(super) fn cards(&self) -> impl Iterator<Item = (usize, &'a Column, Span)> + use<'a> {
+        let cards = self.panel.columns.iter().zip(&self.layout.cards).enumerate();
+        cards.map(|(at, (column, card))| (at, column, *card))
     }
 
-    /// The first of the wordings that fits as small text, or else the beginning of the last.
-    pub(super) fn fit(&self, wordings: &[&str], room: f64) -> String {
-        let fits = |text: &str| width_in_ems(text) * SMALL * self.em <= room;
-        let chosen = wordings.iter().find(|text| fits(text)).or(wordings.last());
-        let mut text = plain(chosen.unwrap_or(&""));
-        if fits(&text) {
-            return text;
-        }
-        while 1 < text.chars().count() && !fits(&format!("{text}..")) {
-            text.pop();
-        }
-        format!("{}…", text.trim_end())
+    /// The middle of a column's card.
+    pub(super) fn x(&self, column: usize) -> f64 {
+        self.layout.cards[column].middle()
     }
 
-    /// The area of a label with a border, kept within the picture.
-    pub(super) fn pill_area(&self, x: f64, y: f64, text: &str) -> Area {
-        let width = (width_in_ems(text) * SMALL + 1.2) * self.em;
-        let x = x.min(self.layout.width - width / 2.0 - 1.0).max(width / 2.0 + 1.0);
-        Area::around(x, y, width, 1.45 * self.em)
+    /// A colour as it can be read on a column's card, which is dark if the store is stopped.
+    pub(super) fn on_card(&self, column: usize, color: Color) -> Color {
+        if self.panel.columns[column].is_running { color } else { Color::OnDark }
     }
 
-    pub(super) fn pill(&self, tone: &'static str, area: Area, text: &str) -> Html {
-        let label = self.text("p-small p-middle", area.middle(), area.band.middle(), text);
-        group(classes!("p-pill", tone), [rect("", area, area.band.height / 2.0), label])
+    pub(super) fn add(
+        &mut self,
+        name: Name,
+        depth: Depth,
+        shape: Shape,
+        paint: Paint,
+    ) -> &mut Item {
+        let key = Key { side: self.side, part: name.0, ids: (name.1, name.2) };
+        let shape = shape.moved(self.corner);
+        let item =
+            Item { key, shape, paint, depth, opacity: 1.0, exit: Exit::Fade, is_leaving: false };
+        self.drawing.items.push_mut(item)
     }
 
-    /// Makes `content` a control that covers `area`. Its title is both name and tooltip.
-    pub(super) fn control(
-        &self,
-        control: Control,
-        target: &Target,
-        label: &str,
+    /// A rectangle whose corners have a radius of `rounding` ems.
+    pub(super) fn rect(
+        &mut self,
+        name: Name,
+        depth: Depth,
         area: Area,
-        content: Html,
-    ) -> Html {
-        if !self.is_interactive {
-            return content;
+        rounding: f64,
+        paint: Paint,
+    ) -> &mut Item {
+        let radius = (rounding * self.em).min(area.band.height / 2.0).min(area.span.width / 2.0);
+        self.add(name, depth, Shape::Box(area, radius), paint)
+    }
+
+    pub(super) fn glyph(
+        &mut self,
+        name: Name,
+        glyph: Glyph,
+        center: Point,
+        radius: f64,
+        paint: Paint,
+    ) -> &mut Item {
+        self.add(name, Depth::Mark, Shape::Glyph(glyph, center, radius), paint)
+    }
+
+    pub(super) fn line(&mut self, name: Name, from: Point, to: Point, paint: Paint) -> &mut Item {
+        self.add(name, Depth::Line, Shape::Curve(straight(from, to)), paint)
+    }
+
+    pub(super) fn write(&mut self, name: Name, words: &str, at: Point, font: Font) -> &mut Item {
+        self.add(name, Depth::Label, font.text(words, at, self.em), Paint::fill(font.color))
+    }
+
+    /// Writes the first of some wordings that fits. Returns whether one does.
+    pub(super) fn write_fitting(
+        &mut self,
+        name: Name,
+        wordings: &[impl AsRef<str>],
+        at: Point,
+        font: Font,
+        room: f64,
+    ) -> bool {
+        let Some(words) = self.fitting(wordings, font, room) else { return false };
+        self.write(name, words, at, font);
+        true
+    }
+
+    /// A text on a rounded ground, which keeps lines behind it from crossing the letters. It is
+    /// moved sideways to stay within the panel. Returns its area.
+    pub(super) fn pill(&mut self, name: Name, words: &str, at: Point, font: Font) -> Area {
+        let (width, content) = (self.width(words, font) + 0.9 * self.em, self.layout.content);
+        let x = at.0.min(content.right() - width / 2.0).max(content.left + width / 2.0);
+        let area = Area::around((x, at.1), width, 1.3 * self.em);
+        let ground = Paint::line(font.color, Stroke::Thin).over(Color::Paper);
+        self.rect(name, Depth::Label, area, 1.0, ground);
+        // The words are a second item, which needs a key of its own.
+        self.write((name.0, name.1, u64::MAX - name.2), words, area.center(), font);
+        area
+    }
+
+    pub(super) fn width(&self, words: &str, font: Font) -> f64 {
+        width_in_ems(words, font.is_bold) * font.ems * self.em
+    }
+
+    /// The first of some wordings that fits into a width.
+    pub(super) fn fitting<'w>(
+        &self,
+        wordings: &'w [impl AsRef<str>],
+        font: Font,
+        room: f64,
+    ) -> Option<&'w str> {
+        wordings.iter().map(AsRef::as_ref).find(|words| self.width(words, font) <= room)
+    }
+
+    /// A text, or its beginning and an ellipsis if it is too wide.
+    pub(super) fn clipped(&self, words: &str, font: Font, room: f64) -> String {
+        if self.width(words, font) <= room {
+            return words.to_owned();
         }
-        let (role, checked, expanded) = match control {
-            Control::Switch(is_on) => ("switch", Some(is_on.to_string()), None),
-            Control::Disclosure(is_open) => ("button", None, Some(is_open.to_string())),
-            Control::Button | Control::Cell => ("button", None, None),
-        };
-        let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(target);
-        html! {
-            <g data-target={target.to_string()} {role}
-                aria-checked={checked} aria-expanded={expanded}
-                tabindex={if control == Control::Cell { "-1" } else { "0" }}>
-                <title>{ label.to_owned() }</title>
-                { rect(classes!("p-hit", is_selected.then_some("p-selected")), area, 5.0) }
-                { content }
-            </g>
+        let mut kept: String = words.chars().take(120).collect();
+        while kept.chars().count() > 1 && self.width(&format!("{kept}.."), font) > room {
+            kept.pop();
         }
+        format!("{}…", kept.trim_end())
+    }
+
+    /// A text in at most `most` lines of a width; `None` if it needs more.
+    pub(super) fn wrapped(
+        &self,
+        words: &str,
+        font: Font,
+        room: f64,
+        most: usize,
+    ) -> Option<Vec<String>> {
+        let lines = wrap(words, room / (font.ems * self.em), font.is_bold);
+        let fits = lines.len() <= most && lines.iter().all(|line| self.width(line, font) <= room);
+        fits.then_some(lines)
+    }
+
+    /// Makes an area a control.
+    pub(super) fn control(&mut self, role: Role, target: Target, label: String, area: Area) {
+        let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(&target);
+        let (cluster, area) = (self.panel.cluster, area.moved(self.corner));
+        self.drawing.controls.push(Control { cluster, target, role, label, area, is_selected });
     }
 }
 
-/// A coordinate, to a tenth of a pixel.
-pub(super) fn px(value: f64) -> String {
-    let tenths = (value * 10.0).round() as i64;
-    match (tenths.abs() % 10, if tenths < 0 { "-" } else { "" }) {
-        (0, _) => (tenths / 10).to_string(),
-        (digit, sign) => format!("{sign}{}.{digit}", tenths.abs() / 10),
-    }
-}
-
-pub(super) fn group(class: impl Into<Classes>, parts: impl IntoIterator<Item = Html>) -> Html {
-    let class = class.into();
-    html! { <g {class}>{ for parts }</g> }
-}
-
-pub(super) fn rect(class: impl Into<Classes>, area: Area, radius: f64) -> Html {
-    let class = class.into();
-    html! {
-        <rect {class} x={px(area.left)} y={px(area.band.top)} rx={px(radius)}
-            width={px(area.width.max(0.0))} height={px(area.band.height.max(0.0))} />
-    }
-}
-
-pub(super) fn path(class: impl Into<Classes>, d: String) -> Html {
-    let class = class.into();
-    html! { <path {class} {d} /> }
-}
-
-pub(super) fn circle(class: impl Into<Classes>, x: f64, y: f64, radius: f64) -> Html {
-    let class = class.into();
-    html! { <circle {class} cx={px(x)} cy={px(y)} r={px(radius)} /> }
-}
-
-pub(super) fn horizontal(class: impl Into<Classes>, from: f64, to: f64, y: f64) -> Html {
-    path(class, format!("M{} {}H{}", px(from), px(y), px(to)))
-}
-
-/// A curve between two points at the height `y`, which rises by `rise` in its middle.
-pub(super) fn arc(class: impl Into<Classes>, from: f64, to: f64, y: f64, rise: f64) -> Html {
-    let (middle, top) = (px(f64::midpoint(from, to)), px(y - 2.0 * rise));
-    path(class, format!("M{} {y}Q{middle} {top} {} {y}", px(from), px(to), y = px(y)))
-}
-
-/// A share of a ring, clockwise from the top.
-pub(super) fn ring(class: &'static str, x: f64, y: f64, radius: f64, share: f64) -> Html {
-    let length = std::f64::consts::TAU * radius;
-    html! {
-        <circle {class} r={px(radius)}
-            transform={format!("translate({} {})rotate(-90)", px(x), px(y))}
-            stroke-dasharray={format!("{} {}", px(length * share), px(length))} />
-    }
+/// A straight line as a curve, so that it can bend into an arc.
+pub(super) fn straight(from: Point, to: Point) -> [Point; 3] {
+    [from, (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1)), to]
 }
 
 /// An estimate for common interface fonts: static pictures are made where nothing can be measured.
-pub(super) fn width_in_ems(text: &str) -> f64 {
+pub(super) fn width_in_ems(text: &str, is_bold: bool) -> f64 {
     let width = |c: char| match c {
-        ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' => 0.28,
-        'f' | 'r' | 't' | '-' | '(' | ')' | 'I' => 0.39,
-        'm' | 'w' | 'M' | 'W' | '%' => 0.9,
-        'A'..='Z' => 0.66,
-        '\0'..='\u{7f}' => 0.58,
+        ' ' | 'i' | 'j' | 'l' | '.' | ',' | ':' | '·' | '’' => 0.26,
+        'f' | 'r' | 't' | '-' | '(' | ')' | 'I' => 0.36,
+        '“' | '”' => 0.45,
+        'm' | 'w' | 'M' | 'W' | '%' => 0.85,
+        'A'..='Z' | '×' | '−' => 0.63,
+        '\0'..='\u{7f}' => 0.55,
         _ => 1.0,
     };
-    text.chars().map(width).sum()
+    let weight = |c: char| if is_bold && c.is_ascii() { 1.05 } else { 1.0 };
+    text.chars().map(|c| width(c) * weight(c)).sum()
+}
+
+/// Breaks a text into lines of at most `ems`, since SVG does not wrap. Chinese breaks after any
+/// character, but not before punctuation.
+pub(super) fn wrap(text: &str, ems: f64, is_bold: bool) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_inclusive(|c| c == ' ' || c > '\u{2fff}') {
+        let is_punctuation = word.starts_with(['，', '。', '、', '；', '：']);
+        let fits = |line: &str| width_in_ems(&format!("{line}{}", word.trim_end()), is_bold) <= ems;
+        match lines.last_mut() {
+            Some(line) if is_punctuation || fits(line) => line.push_str(word),
+            Some(_) | None => lines.push(word.to_owned()),
+        }
+    }
+    lines.iter().map(|line| line.trim().to_owned()).collect()
 }
 
 /// The first and last place of each run of neighbors with the same key.

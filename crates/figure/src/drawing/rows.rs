@@ -1,214 +1,308 @@
-//! Tables with their status, and Regions as rows of marks.
+//! The whole cluster: each Region is a line that joins its members, under the status of its table.
 
-use sim::store::Engine;
-use text::text;
 use view::EntityRef;
-use view::picture::{Band, Block, Layout, Mark, Member, Rest, Row, Target};
-use yew::{Html, classes, html};
+use view::picture::{Band, Block, Condition, Layout, Mark, Member, Panel, Row, Span, Target};
+use view::scene::{Grade, Layer};
+use view::state::links::LinkFault;
 
-use super::marks;
-use super::pen::{
-    Area, Control, Pen, SMALL, circle, group, horizontal, rect, ring, runs, width_in_ems,
-};
-use super::words::{self, Grade};
+use super::item::{Area, Color, Depth, Glyph, Paint, Role, Stroke};
+use super::marks::{self, DIMMED};
+use super::pen::{Font, Pen};
+use super::words;
 
-pub(super) fn draw(pen: &Pen<'_>) -> Html {
-    let (picture, layout, em) = (pen.picture, pen.layout, pen.em);
-    // The gutter holds the names of tables, and right of them those of the rows.
-    let room = layout.gutter - if layout.gutter < 9.0 * em { 5.2 } else { 6.9 } * em;
-    let rows = picture.blocks.iter().flat_map(|block| &block.rows);
-    let widest = rows.map(|row| width_in_ems(&row_name(pen, row, room))).fold(0.0, f64::max);
-    let split = layout.gutter - (widest * SMALL + 0.5) * em;
-    let mut parts = vec![emphasis(pen)];
-    for block in &picture.blocks {
-        let rows = block.rows.iter().map(|one| row(pen, one, split, &row_name(pen, one, room)));
-        parts.push(group("", [table(pen, block, split), group("", rows)]));
-    }
-    if picture.opened.is_none() {
-        let (y, end) = (layout.heads.bottom() - 0.7 * em, layout.gutter - 0.3 * em);
-        parts.push(pen.text("p-tiny p-soft", 1.0, y, pen.lang.text("picture-table")));
-        parts.push(pen.text("p-tiny p-soft p-end", end, y, pen.lang.text("picture-region")));
-    }
-    parts.push(pen.text("p-strong", 1.0, layout.heads.top + em, pen.lang.text("picture-stores")));
-    parts.extend(picture.rest.map(|one| rest(pen, one)));
-    group("", parts)
-}
+/// The height of the highest row, and the least gap between two tables, in ems.
+const HIGHEST_ROW: f64 = 3.6;
+const GAP: f64 = 0.25;
 
-/// The background of the tables and stores that a sentence speaks of.
-fn emphasis(pen: &Pen<'_>) -> Html {
-    let blocks = &pen.picture.blocks;
-    let runs = runs(blocks, |block| block.is_emphasized).into_iter();
-    let named = runs.filter(|(first, _)| blocks[*first].is_emphasized);
-    let bands = named.map(|(first, last)| {
-        let top = blocks[first].band.top;
-        Band { top, height: blocks[last].band.bottom() - top }
-    });
-    group("", bands.map(|band| emphasized_columns(pen, band)))
-}
-
-pub(super) fn emphasized_columns(pen: &Pen<'_>, band: Band) -> Html {
-    let columns = pen.picture.columns.iter().enumerate().filter(|(_, one)| one.is_emphasized);
-    let area =
-        |at| Area::around(pen.layout.x(at), band.middle(), pen.layout.card() - 4.0, band.height);
-    group("", columns.map(|(at, _)| rect("p-emphasis", area(at), 4.0)))
-}
-
-/// A table's name, and as much of its status as there is room for, failures first.
-fn table(pen: &Pen<'_>, block: &Block, width: f64) -> Html {
-    let (name, mut status) = (words::tables(block, pen.lang), words::status(block, pen.lang));
-    let said: Vec<String> = status.iter().map(|line| line.long.clone()).collect();
-    let line = Layout::LINE * pen.em;
-    let room = ((block.band.height / line + 0.3) as usize).max(1) - 1;
-    let is_broken = room == 0 && status.iter().any(|line| line.grade == Grade::Broken);
-    if room < status.len() {
-        // While writes succeed, TiFlash says more than they do.
-        if block.accepts_writes {
-            status.rotate_left(1);
-        }
-        status.truncate(room);
-    }
-    let top = block.band.middle() - status.len() as f64 * line / 2.0;
-    let shown = if is_broken { format!("✕ {name}") } else { name.clone() };
-    let is_long = width < 1.06 * width_in_ems(&shown) * pen.em;
-    let class = match block.tables.is_empty() {
-        true => classes!("p-small", "p-soft"),
-        false => {
-            classes!("p-strong", is_long.then_some("p-small"), is_broken.then_some("p-broken"))
-        }
-    };
-    let mut parts = vec![pen.text(class, 1.0, top, &pen.fit(&[&shown], 0.96 * width))];
-    for (at, one) in status.iter().enumerate() {
-        let class = match one.grade {
-            Grade::Broken => "p-small p-broken",
-            Grade::Partial => "p-small p-warn",
-            Grade::Fine => "p-small p-whole",
+/// The place of each block, and of each of its rows. Tables first get room for their status, then
+/// the rows grow.
+pub(super) fn bands(panel: &Panel, em: f64) -> Vec<(Band, Vec<Band>)> {
+    let (blocks, body) = (&panel.blocks, panel.layout.body);
+    let room = body.height / em;
+    let height = |block: &Block, row: f64, lines: f64| {
+        let status = match block.caption {
+            Some(_) => f64::min(lines, 2.0),
+            None if block.tables.is_empty() => 1.0,
+            None => lines,
         };
-        let shown = pen.fit(&[&one.long, &one.short], width);
-        parts.push(pen.text(class, 1.0, top + (at + 1) as f64 * line, &shown));
-    }
-    let [(table, full_name)] = &block.tables[..] else { return group("", parts) };
-    let label = format!("{full_name}: {}", pen.lang.list(&said));
-    let (target, area) = (EntityRef::Table(*table), Area { left: 0.0, width, band: block.band });
-    pen.control(Control::Button, &Target::Entity(target), &label, area, group("", parts))
-}
-
-fn row_name(pen: &Pen<'_>, row: &Row, room: f64) -> String {
-    let long = words::regions(row, pen.lang);
-    // A bare ID among counts would be read as a count.
-    let has_groups = pen.picture.rows().any(|row| 1 < row.regions.len());
-    match row.regions[..] {
-        [id] if has_groups => pen.fit(&[&long, &format!("Region {id}"), "×1"], room),
-        [id] => pen.fit(&[&long, &format!("Region {id}"), &id.to_string(), "×1"], room),
-        _ => pen.fit(&[&long, &format!("×{}", row.regions.len())], room.max(4.0 * pen.em)),
-    }
-}
-
-fn row(pen: &Pen<'_>, row: &Row, split: f64, name: &str) -> Html {
-    let (layout, y) = (pen.layout, row.band.middle());
-    let class = classes!("p-small", "p-end", if row.differs { "p-strong" } else { "p-soft" });
-    let name = pen.text(class, layout.gutter - 0.3 * pen.em, y, name);
-    let area = Area { left: split, width: layout.gutter - split, band: row.band };
-    let target = Target::Entity(EntityRef::Region(row.regions[0]));
-    let label = words::row_in_full(pen, row);
-    let radius = (0.44 * row.band.height).min(0.85 * pen.em);
-    html! {
-        <g data-regions={row.regions.len().to_string()}
-            data-differs={row.differs.then_some("true")}>
-            { pen.control(Control::Disclosure(false), &target, &label, area, name) }
-            { edges(pen, row) }
-            { members(pen, row, radius, Control::Cell) }
-        </g>
-    }
-}
-
-/// The edges from the leader: solid as far as members answer, and dashed beyond. A group has
-/// them twice, so that it is not taken for one Region.
-fn edges(pen: &Pen<'_>, row: &Row) -> Html {
-    let x = |member: &Member| pen.layout.x(member.column);
-    let members = || row.members.iter().filter(|member| member.mark != Mark::Stray);
-    let is_led = members().any(|member| 0 < member.leads || member.mark == Mark::ForceLeader);
-    let reached = || members().filter(|one| is_led && !one.mark.is_silent() && !one.is_cut_off);
-    let Some((left, right)) = members().next().map(x).zip(members().next_back().map(x)) else {
-        return Html::default();
+        (block.rows.len() as f64 * row).max(status * Layout::LINE)
     };
-    let (from, to) = (reached().next().map_or(right, x), reached().next_back().map_or(right, x));
-    let harmful = || members().filter(|one| !is_led || one.is_harmful || one.is_cut_off).map(x);
-    let (first, last) = (harmful().fold(from, f64::min), harmful().fold(to, f64::max));
-    let (faint, broken) = ("p-dashed p-faint", "p-dashed p-broken");
-    let stretches = [
-        (faint, left, first),
-        (broken, first, from),
-        ("p-edge", from, to),
-        (broken, to, last),
-        (faint, last, right),
-    ];
-    let offsets: &[f64] = if row.regions.len() == 1 { &[0.0] } else { &[-1.5, 1.5] };
-    let mut lines = Vec::new();
-    for (class, from, to) in stretches {
-        let offsets = offsets.iter().filter(|_| from < to);
-        lines.extend(offsets.map(|offset| horizontal(class, from, to, row.band.middle() + offset)));
+    let total = |row, lines| blocks.iter().map(|it| height(it, row, lines) + GAP).sum::<f64>();
+    let lines = [3.0, 2.0].into_iter().find(|lines| total(1.3, *lines) <= room).unwrap_or(1.0);
+    let mut row = HIGHEST_ROW;
+    // Higher rows get wider gaps, too.
+    while row > 1.0 && total(row, lines) + blocks.len() as f64 * 0.4 * (row - 1.3).max(0.0) > room {
+        row -= 0.05;
     }
-    group("", lines)
+    let gap = (GAP + (room - total(row, lines)) / blocks.len().max(1) as f64) * em;
+    let mut top = body.top + gap / 2.0;
+    let mut placed = Vec::new();
+    for block in blocks {
+        let band = Band { top, height: height(block, row, lines) * em };
+        let first = band.middle() - block.rows.len() as f64 * row * em / 2.0;
+        let of_row = |at: usize| Band { top: first + at as f64 * row * em, height: row * em };
+        placed.push((band, (0..block.rows.len()).map(of_row).collect()));
+        top = band.bottom() + gap;
+    }
+    placed
 }
 
-/// The marks of a row. Several in a folded card stand side by side.
-pub(super) fn members(pen: &Pen<'_>, row: &Row, radius: f64, control: Control) -> Html {
-    let (layout, y) = (pen.layout, row.band.middle());
-    let mut parts = Vec::new();
-    for together in row.members.chunk_by(|a, b| a.column == b.column) {
-        let width = (layout.card() / together.len() as f64).min(3.0 * radius);
-        let first = layout.x(together[0].column) - width * (together.len() - 1) as f64 / 2.0;
-        if 1 < together.len() {
-            parts.push(horizontal("p-edge", first, first + width * (together.len() - 1) as f64, y));
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let panel = pen.panel;
+    let mut all_rows = pen.picture.panels.iter().flat_map(Panel::rows);
+    let has_loud_row = all_rows.any(|row| !row.is_quiet);
+    let id_font = Font::small(Color::Soft).bold();
+    let ids = panel.rows().map(|row| pen.width(&words::row_number(row), id_font));
+    let id_width = ids.fold(0.0, f64::max) + 0.6 * pen.em;
+    // A narrow gutter keeps its room for the names of the tables.
+    let has_room = pen.layout.gutter.width - id_width >= 4.0 * pen.em;
+    let id_width = if has_room && !pen.picture.is_of_files { id_width } else { 0.0 };
+    let mut labeled = Vec::new();
+    for (at, (block, (band, rows))) in panel.blocks.iter().zip(bands(panel, pen.em)).enumerate() {
+        table(pen, at, block, band, id_width);
+        for (row, band) in block.rows.iter().zip(rows).filter(|(row, _)| !row.regions.is_empty()) {
+            let is_quiet = has_loud_row && row.is_quiet;
+            name(pen, row, band, id_width);
+            line(pen, row, band, is_quiet);
+            members(pen, row, band, is_quiet, &mut labeled);
         }
-        for (at, member) in together.iter().enumerate() {
-            let area = Area::around(first + at as f64 * width, y, width, row.band.height);
-            let shape = mark(pen, row, member, area.middle(), radius.min(0.45 * width));
-            let target = Target::Entity(EntityRef::Peer(row.regions[0], member.store));
-            parts.push(pen.control(
-                control,
-                &target,
-                &words::member(pen, row, member),
+    }
+}
+
+/// A table's name, and as many lines of its status as fit: the worst first.
+fn table(pen: &mut Pen<'_>, at: usize, block: &Block, band: Band, id_width: f64) {
+    let (em, lang, gutter) = (pen.em, pen.lang, pen.layout.gutter);
+    let span = Span { left: gutter.left, width: gutter.width - id_width - 0.25 * em };
+    // A loss that all sides share is for the narrator to say, once.
+    let lost_on = |panel: &Panel| panel.blocks[at].lost_writes;
+    let shows_losses =
+        !pen.is_contrast() || pen.picture.panels.iter().any(|it| lost_on(it) != block.lost_writes);
+    let mut status = words::status(block, shows_losses, lang);
+    let summary: Vec<String> = status.iter().map(|line| line.wordings[0].clone()).collect();
+    if status.iter().all(|line| line.grade == Grade::Good) {
+        status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
+    }
+    status.sort_by_key(|line| std::cmp::Reverse(line.grade));
+    let worst = status.first().map_or(Grade::Good, |line| line.grade);
+    status.truncate(((band.height + 0.3 * em) / (Layout::LINE * em)).max(1.0) as usize - 1);
+
+    // Without a line of status, the name itself carries the worst one.
+    let mut name = words::tables(block, lang);
+    let font = match block.tables.len() {
+        0 if block.caption.is_none() => Font::small(Color::Soft),
+        _ if status.is_empty() && worst != Grade::Good => {
+            name = format!("{} {name}", words::grade_sign(worst));
+            Font::small(worst.into()).bold()
+        }
+        _ if pen.width(&name, Font::normal(Color::Ink).bold()) > span.width => {
+            Font::small(Color::Ink).bold()
+        }
+        _ => Font::normal(Color::Ink).bold(),
+    };
+    let key = block.tables.first().map_or(u64::MAX - at as u64, |(table, _)| table.0);
+    let top = band.middle() - status.len() as f64 * Layout::LINE * em / 2.0;
+    pen.write(
+        ("table", key, 0),
+        &pen.clipped(&name, font, span.width),
+        (span.left, top),
+        font.at_start(),
+    );
+    for (at, line) in status.iter().enumerate() {
+        let (y, font) =
+            (top + (at + 1) as f64 * Layout::LINE * em, Font::small(line.grade.into()).bold());
+        let shortest = pen.clipped(&line.wordings[line.wordings.len() - 1], font, span.width);
+        let words = pen.fitting(&line.wordings, font, span.width).unwrap_or(&shortest);
+        pen.write(("status", key, at as u64), words, (span.left, y), font.at_start());
+    }
+    if let [(table, name)] = &block.tables[..] {
+        let label = format!("{name}: {}", lang.list(&summary));
+        pen.control(
+            Role::Button,
+            Target::Entity(EntityRef::Table(*table)),
+            label,
+            Area::new(span, band),
+        );
+    }
+}
+
+/// A Region's ID, or the count of a group. A click on it opens the close view.
+fn name(pen: &mut Pen<'_>, row: &Row, band: Band, width: f64) {
+    if width == 0.0 {
+        return;
+    }
+    let (region, right) = (row.regions[0], pen.layout.gutter.right());
+    let color = if row.condition == Condition::Broken { Color::Broken } else { Color::Soft };
+    let at = (right - 0.4 * pen.em, band.middle());
+    pen.write(
+        ("row", region.0, 0),
+        &words::row_number(row),
+        at,
+        Font::small(color).bold().at_end(),
+    );
+    let area = Area::new(Span { left: right - width, width }, band);
+    let label = words::row_in_full(row, pen.lang);
+    pen.control(Role::Button, Target::Entity(EntityRef::Region(region)), label, area);
+}
+
+/// The line between neighboring members. It ends at a partition.
+fn line(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool) {
+    let (y, columns) = (band.middle(), &pen.panel.columns);
+    for pair in row.members.windows(2).filter(|pair| pair[0].column != pair[1].column) {
+        let (left, right) = (&pair[0], &pair[1]);
+        let is_cut =
+            |it: &Member| it.link == Some(LinkFault::Cut) && columns[it.column].partition == 0;
+        if columns[left.column].is_cut_from(&columns[right.column]) {
+            continue;
+        }
+        let is_dead = |it: &Member| it.is_harmful && columns[it.column].is_running;
+        let paint = if !row.accepts_writes || is_dead(left) || is_dead(right) || is_cut(right) {
+            Paint::line(Color::Broken, Stroke::Dotted)
+        } else {
+            Paint::line(Color::Dim, Stroke::Thin)
+        };
+        let name = ("row-line", row.regions[0].0, right.store.0);
+        let item = pen.line(name, (pen.x(left.column), y), (pen.x(right.column), y), paint);
+        item.opacity = if is_quiet {
+            0.25
+        } else if row.condition == Condition::Broken {
+            1.0
+        } else {
+            0.45
+        };
+    }
+}
+
+/// The symbols of a row. `labeled` holds the kinds that an earlier row has named already.
+fn members(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool, labeled: &mut Vec<String>) {
+    let (em, region, y) = (pen.em, row.regions[0], band.middle());
+    let narrowest = pen.layout.cards.iter().map(|card| card.width).fold(f64::MAX, f64::min);
+    let radius = (0.4 * band.height).min(0.36 * narrowest).min(1.2 * em);
+    for in_card in row.members.chunk_by(|a, b| a.column == b.column) {
+        let (column, card) = (in_card[0].column, pen.layout.cards[in_card[0].column]);
+        // A fold shows as many members as fit, and among them the one that harms.
+        let most = ((card.width / (2.1 * radius)) as usize).max(1);
+        let mut shown: Vec<&Member> = in_card.iter().collect();
+        if shown.len() > most {
+            shown.sort_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
+            shown.truncate(most);
+        }
+        let is_dimmed = is_quiet || pen.panel.columns[column].is_dimmed;
+        for (at, member) in shown.iter().enumerate() {
+            let x = card.middle() + (at as f64 - (shown.len() - 1) as f64 / 2.0) * 2.05 * radius;
+            let is_kept = member.is_harmful || member.is_candidate;
+            let opacity = if is_dimmed && !is_kept { DIMMED } else { 1.0 };
+            if opacity < 1.0 && pen.panel.columns[column].is_running {
+                // The row's line would show through a dimmed symbol.
+                let name = ("mask", region.0, member.store.0);
+                pen.glyph(
+                    name,
+                    Glyph::Circle,
+                    (x, y),
+                    if member.mark.leads() { radius } else { 0.72 * radius },
+                    Paint::fill(Color::Paper),
+                );
+            }
+            marks::draw(pen, region.0, member, (x, y), radius, opacity);
+            let width = card.width / shown.len() as f64;
+            let area =
+                Area::around((x, y), width.min(3.0 * radius).max(width.min(24.0)), band.height);
+            let target = Target::Entity(EntityRef::Peer(region, member.store));
+            pen.control(
+                Role::Replica(member.mark),
+                target,
+                words::member(row, member, pen.lang),
                 area,
-                shape,
-            ));
+            );
+        }
+        if let ([member], true) = (&shown[..], pen.panel.columns[column].is_running) {
+            if pen.picture.scene.layers.has(Layer::Logs) {
+                small_stack(pen, row, member, band, radius);
+            } else if !is_dimmed || member.is_harmful {
+                label(pen, row, member, band, radius, labeled);
+            }
         }
     }
-    let around = |class, at: &usize| circle(class, layout.x(*at), y, radius + 2.0);
-    parts.extend(row.wanted.iter().map(|at| around("p-dashed p-whole p-wanted", at)));
-    parts.extend(row.stale_in_pd.iter().map(|at| around("p-dashed p-warn", at)));
-    group("", parts)
+    for column in &row.wanted {
+        let (name, paint) =
+            (("wanted", region.0, *column as u64), Paint::line(Color::Ink, Stroke::Dotted));
+        pen.glyph(name, Glyph::Circle, (pen.x(*column), y), 1.22 * radius, paint);
+    }
 }
 
-fn mark(pen: &Pen<'_>, row: &Row, member: &Member, x: f64, radius: f64) -> Html {
-    let (column, y) = (&pen.picture.columns[member.column], row.band.middle());
-    let tone = match member.mark == Mark::Learner && column.engine != Engine::TiFlash {
-        true => "p-dim",
-        false => marks::tone_class(member.mark, member.is_harmful),
+/// Names a kind of symbol where it first appears, if there is room. So no legend is needed.
+fn label(
+    pen: &mut Pen<'_>,
+    row: &Row,
+    member: &Member,
+    band: Band,
+    radius: f64,
+    labeled: &mut Vec<String>,
+) {
+    let (em, card) = (pen.em, pen.layout.cards[member.column]);
+    let is_plain =
+        matches!(member.mark, Mark::Leader | Mark::Follower | Mark::Leaderless | Mark::Learner)
+            && !member.is_candidate;
+    let wordings = if is_plain && pen.picture.is_of_files && !member.is_learner {
+        // Files do not tell which voter leads now.
+        vec![pen.lang.text("picture-voter").to_owned()]
+    } else {
+        words::role(member, false, pen.lang)
     };
-    let is_minor = member.mark == Mark::Dead && !member.is_harmful;
-    let radius = if is_minor { (0.55 * radius).max(5.0) } else { radius };
-    // The edge must not show through a hollow mark.
-    let is_hollow =
-        !matches!(member.mark, Mark::Follower | Mark::Learner | Mark::Dead | Mark::Down);
-    let ground = if column.is_running { "p-paper" } else { "p-sunk" };
-    let is_ringed = matches!(member.mark, Mark::Leader | Mark::ForceLeader);
-    let ground =
-        is_hollow.then(|| circle(ground, x, y, if is_ringed { radius } else { 0.65 * radius }));
-    let share = member.leads as f64 / row.regions.len() as f64;
-    let leads =
-        (0.0 < share && share < 1.0).then(|| ring("p-ring p-ink", x, y, 0.92 * radius, share));
-    [ground, Some(marks::draw(member.mark, tone, x, y, radius)), leads]
-        .into_iter()
-        .flatten()
-        .collect()
+    if labeled.contains(&wordings[0]) || is_plain && pen.is_contrast() {
+        return;
+    }
+    let color = marks::color(pen, member);
+    let font = if is_plain { Font::small(Color::Soft) } else { Font::small(color).bold() };
+    let (name, beside) =
+        ((row.regions[0].0, member.store.0), card.width / 2.0 - radius - 0.45 * em);
+    let is_last = pen.panel.rows().last().is_some_and(|last| last.regions == row.regions);
+    let floor =
+        if is_last { pen.layout.body.bottom() } else { band.bottom() + 0.5 * band.height - radius };
+    let below = band.middle() + radius + 0.55 * em;
+    if let Some(words) = pen.fitting(&wordings, font, beside) {
+        let at = (card.middle() + radius + 0.3 * em, band.middle());
+        let width = pen.width(words, font) + 0.3 * em;
+        let ground = Area::around((at.0 + width / 2.0 - 0.2 * em, at.1), width, em);
+        pen.rect(
+            ("label-ground", name.0, name.1),
+            Depth::Mark,
+            ground,
+            0.0,
+            Paint::fill(Color::Paper),
+        );
+        pen.write(("label", name.0, name.1), words, at, font.at_start());
+    } else if below + 0.45 * em > floor
+        || !pen.write_fitting(
+            ("label", name.0, name.1),
+            &wordings,
+            (card.middle(), below),
+            font,
+            card.width,
+        )
+    {
+        return;
+    }
+    labeled.push(wordings[0].clone());
 }
 
-fn rest(pen: &Pen<'_>, Rest { regions, troubled, band }: Rest) -> Html {
-    let (tone, text) = match troubled {
-        0 => ("p-soft", text!(pen.lang, "picture-rest", regions)),
-        _ => ("p-broken", text!(pen.lang, "picture-rest-troubled", regions, troubled)),
-    };
-    let x = f64::midpoint(pen.layout.gutter, pen.layout.width);
-    pen.pill(tone, Area { band, ..pen.pill_area(x, band.middle(), &text) }, &text)
+/// The last four entries of a replica's log, beside its symbol.
+fn small_stack(pen: &mut Pen<'_>, row: &Row, member: &Member, band: Band, radius: f64) {
+    let (Some(log), card) = (member.log, pen.layout.cards[member.column]) else { return };
+    let running = row.members.iter().filter(|it| !it.mark.is_silent());
+    let top = running.filter_map(|it| Some(it.log?.last)).max().unwrap_or(0);
+    let width = (card.width / 2.0 - radius - 0.5 * pen.em).min(2.0 * pen.em);
+    if width < 0.3 * pen.em || member.mark == Mark::Dead {
+        return;
+    }
+    let x = card.middle() + radius + 0.25 * pen.em + width / 2.0;
+    for below_top in 0..4 {
+        let y = band.middle() + (below_top as f64 - 1.5) * 0.5 * radius;
+        let paint = if log.last + below_top < top {
+            Paint::line(Color::Warn, Stroke::Thin).over(Color::Paper)
+        } else {
+            Paint::fill(marks::engine_color(member.engine))
+        };
+        let name = ("small-block", row.regions[0].0, 4 * member.store.0 + below_top);
+        pen.rect(name, Depth::Mark, Area::around((x, y), width, 0.36 * radius), 0.1, paint);
+    }
 }

@@ -1,141 +1,249 @@
-//! The stores: a card each, with its name and switch, and the zones below.
+//! Zones and stores: their cards, names, switches, faults and disks, and the tears of a partition.
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Column, Target};
+use view::picture::{Band, Column, NameLayout, Sign, Span, Target};
+use view::scene::Layer;
 use view::state::cluster_view::Space;
-use view::words::marks::store_mark;
-use yew::{Html, classes};
 
-use super::pen::{Area, Control, Pen, circle, group, horizontal, rect, runs};
+use super::item::{Area, Color, Depth, Glyph, Paint, Point, Role, Shape, Stroke};
+use super::pen::{Font, Pen, runs};
 use super::words;
 
-pub(super) fn draw(pen: &Pen<'_>) -> Html {
-    let columns = &pen.picture.columns;
-    let cards = columns.iter().enumerate().map(|(at, column)| card(pen, at, column));
-    let zones = runs(columns, |column| column.zone.clone()).into_iter();
-    let zones = zones.filter(|(first, _)| !columns[*first].zone.is_empty());
-    group("", [group("", cards), group("", zones.map(|(first, last)| zone(pen, first, last)))])
+pub(super) fn draw(pen: &mut Pen<'_>) {
+    let mut dark_zones = vec![false; pen.panel.columns.len()];
+    if pen.layout.zone_padding > 0.0 {
+        for (first, last) in runs(&pen.panel.columns, |column| column.zone.clone()) {
+            dark_zones[first..=last].fill(zone(pen, first, last));
+        }
+    }
+    for (at, column, span) in pen.cards() {
+        card(pen, column, span, dark_zones[at]);
+        if column.is_lost_zone {
+            lost_zone(pen, column, span);
+        } else {
+            name(pen, at, span);
+            disk(pen, at, span);
+        }
+        sign(pen, at, span);
+    }
+    tears(pen);
 }
 
-fn card(pen: &Pen<'_>, at: usize, column: &Column) -> Html {
-    let (layout, em, heads) = (pen.layout, pen.em, pen.layout.heads);
-    let area = pen.cards(at, at, Band { height: layout.caches.bottom() - heads.top, ..heads });
-    let class = classes!("p-card", (!column.is_running).then_some("p-off"));
-    let radius = (0.55 * em).min(area.width / 5.0);
-    let lower = Band { top: heads.bottom() - 1.75 * em, height: (1.75 * em).max(24.0) };
-    let upper = Area { band: Band { height: lower.top - heads.top, ..heads }, ..area };
-    let (behind, target, below) = match column.stores[..] {
-        [store] => {
-            let area = Area { band: lower, ..area };
-            (Html::default(), Target::Entity(EntityRef::Store(store)), switch(pen, column, area))
+/// The key of a card. A fold has that of its first store, so that this card grows into the fold.
+fn id(column: &Column) -> u64 {
+    column.stores[0].0
+}
+
+/// Draws the ground and name of a zone. Returns whether it has gone dark.
+fn zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
+    let (layout, columns) = (pen.layout, &pen.panel.columns[first..=last]);
+    if columns[0].zone.is_empty() || columns[0].is_lost_zone {
+        return false;
+    }
+    let cards = layout.cards[first].through(layout.cards[last]);
+    let padding = layout.zone_padding;
+    let span = Span { left: cards.left - padding, width: cards.width + 2.0 * padding };
+    // In a close view the arcs between the replicas lie within the zones.
+    let top = if pen.panel.opened.is_some() && !pen.is_contrast() {
+        layout.lane.top + 0.4 * pen.em
+    } else {
+        layout.body.top - padding.min(0.3 * pen.em)
+    };
+    let band = Band { top, height: layout.zones.bottom() - top };
+    let is_dark = columns.iter().all(|column| !column.is_running);
+    let (ground, ink) =
+        if is_dark { (Color::Dark, Color::OnDark) } else { (Color::Sunk, Color::Soft) };
+    let key = id(&columns[0]);
+    pen.rect(("zone", key, 0), Depth::Zone, Area::new(span, band), 0.9, Paint::fill(ground));
+
+    let (name, font) = (&columns[0].zone, Font::small(ink).bold().at_start());
+    let full = text!(pen.lang, "picture-zone", name);
+    let wordings = [full.clone(), pen.clipped(name, font, cards.width)];
+    let at = (cards.left + (0.35 * pen.em).min(0.03 * cards.width), layout.zones.middle());
+    pen.write_fitting(("zone-name", key, 0), &wordings, at, font, cards.width);
+    let stores: Vec<_> = columns.iter().flat_map(|column| column.stores.clone()).collect();
+    // A zone that is one card already has that card's control.
+    if columns.len() > 1 || stores.len() == 1 {
+        pen.control(Role::Button, Target::Stores(stores), full, Area::new(span, layout.zones));
+    }
+    is_dark
+}
+
+fn card(pen: &mut Pen<'_>, column: &Column, span: Span, is_in_dark_zone: bool) {
+    let is_named = !pen.picture.scene.stores.is_empty() && !column.is_dimmed;
+    let has_dimmed = pen.panel.columns.iter().any(|other| other.is_dimmed && other.is_running);
+    let paint = if is_in_dark_zone {
+        Paint::line(Color::Dim, Stroke::Dashed).over(Color::Dark)
+    } else if !column.is_running {
+        Paint::fill(Color::Dark)
+    } else if column.signs.contains(&Sign::CutOff) {
+        Paint::line(Color::Broken, Stroke::Thick).over(Color::Paper)
+    } else if is_named && has_dimmed {
+        Paint::line(Color::Ink, Stroke::Thick).over(Color::Paper)
+    } else {
+        Paint::line(Color::Line, Stroke::Thin).over(Color::Paper)
+    };
+    let area = Area::new(span, pen.layout.card_band());
+    pen.rect(("card", id(column), 0), Depth::Card, area, 0.65, paint);
+}
+
+/// A folded zone has its name, and one switch for all its stores.
+fn lost_zone(pen: &mut Pen<'_>, column: &Column, span: Span) {
+    let (em, layout) = (pen.em, pen.layout);
+    let font = Font::small(Color::OnDark).bold();
+    let is_off = words::can_return(column);
+    let state = pen.lang.text(if is_off { "picture-zone-off" } else { "picture-zone-lost" });
+    let name = pen.clipped(&column.zone, font, span.width - 0.2 * em);
+    let switch_y = layout.names.bottom() - (0.5 * layout.names.height).min(1.2 * em);
+    // Rows have their marks in the body, so the name stays below them.
+    if pen.panel.blocks.is_empty() {
+        let y = layout.body.through(layout.caches).middle();
+        pen.write(("zone-name", id(column), 0), &name, (span.middle(), y - 0.6 * em), font);
+        pen.write(("zone-state", id(column), 0), state, (span.middle(), y + 0.6 * em), font);
+        switch(pen, column, (span.middle(), switch_y), span);
+    } else if layout.name_layout == NameLayout::Beside {
+        let (name_x, switch_x) = (span.left + 0.28 * span.width, span.left + 0.72 * span.width);
+        if pen.width(&name, font) <= 0.45 * span.width {
+            pen.write(("zone-name", id(column), 0), &name, (name_x, switch_y), font);
+            switch(
+                pen,
+                column,
+                (switch_x, switch_y),
+                Span { left: span.middle(), width: span.width / 2.0 },
+            );
+        } else {
+            pen.write(("zone-name", id(column), 0), &name, (span.middle(), layout.names.top), font);
+            switch(pen, column, (span.middle(), switch_y + 0.1 * em), span);
         }
-        _ => {
-            let behind = Area::around(area.middle(), heads.top + 6.0, area.width - 8.0, 20.0);
-            let host = pen.fit(&[&column.host, ""], area.width);
-            let host =
-                pen.text("p-small p-soft p-middle", area.middle(), lower.top + 0.7 * em, &host);
-            (rect(class.clone(), behind, radius), Target::Stores(column.stores.clone()), host)
-        }
+    } else {
+        let y = layout.names.bottom() - 0.85 * em;
+        pen.write(("zone-name", id(column), 0), &name, (span.middle(), y - 1.2 * em), font);
+        switch(pen, column, (span.middle(), y), span);
+    }
+}
+
+fn name(pen: &mut Pen<'_>, at: usize, span: Span) {
+    let (em, layout, column) = (pen.em, pen.layout, &pen.panel.columns[at]);
+    let ink = pen.on_card(at, if column.is_dimmed { Color::Soft } else { Color::Ink });
+    let (font, key, names) = (Font::normal(ink).bold(), id(column), layout.names);
+    let target = match column.stores[..] {
+        [store] => Target::Entity(EntityRef::Store(store)),
+        _ => Target::Stores(column.stores.clone()),
     };
     let label = words::store_in_full(column, pen.lang);
-    let name = pen.control(Control::Button, &target, &label, upper, name(pen, column, upper));
-    group(
-        "",
-        [
-            behind,
-            rect(class, area, radius),
-            disk(pen, column, area),
-            name,
-            below,
-            fault(pen, column, area),
-        ],
-    )
-}
-
-fn name(pen: &Pen<'_>, column: &Column, area: Area) -> Html {
-    let (x, top, em) = (area.middle(), area.band.top, pen.em);
-    let tone = (!column.is_running).then_some("p-soft");
-    let class = classes!("p-small", "p-strong", "p-middle", tone);
-    let (engine, number) = (column.engine.name(), words::store_number(column));
-    if !pen.layout.is_narrow {
-        let name = pen.fit(&[&words::store(column), &number], area.width);
-        return pen.text(class, x, top + em, &name);
+    if layout.name_layout == NameLayout::Beside {
+        let margin =
+            ((span.width - pen.width(&column.name(), font) - 2.3 * em) / 2.0).min(0.7 * em);
+        let switch_span = Span { left: span.right() - margin - 2.2 * em, width: 2.2 * em + margin };
+        pen.write(
+            ("name", key, 0),
+            &column.name(),
+            (span.left + margin, names.middle()),
+            font.at_start(),
+        );
+        let own = Span { left: span.left, width: switch_span.left - span.left };
+        pen.control(Role::Button, target, label, Area::new(own, names));
+        switch(pen, column, (switch_span.left + 1.15 * em, names.middle()), switch_span);
+        return;
     }
-    // The class of the engine makes it a fifth smaller than `fit` assumes.
-    let engine = pen.fit(&[engine, engine.trim_start_matches("Ti")], area.width * 1.2);
-    let engine = pen.text("p-tiny p-soft p-middle", x, top + 0.65 * em, &engine);
-    group("", [engine, pen.text(class, x, top + 1.7 * em, &pen.fit(&[&number], area.width))])
-}
 
-fn switch(pen: &Pen<'_>, column: &Column, area: Area) -> Html {
-    let width = (2.3 * pen.em).min(area.width - 5.0);
-    let (x, y, height) = (area.middle(), area.band.top + 0.8 * pen.em, 0.54 * width);
-    let side = if column.is_running { 1.0 } else { -1.0 };
-    let parts = [
-        rect("", Area::around(x, y, width, height), height / 2.0),
-        circle("", x + side * (width - height) / 2.0, y, 0.36 * height),
-    ];
-    let shape = group(classes!("p-switch", column.is_running.then_some("p-on")), parts);
-    let (control, target) = (Control::Switch(column.is_running), Target::Switch(column.stores[0]));
-    pen.control(control, &target, &words::store(column), area, shape)
-}
-
-/// How full the disk is: a gauge along the edge of the card, and the figure where there is room.
-fn disk(pen: &Pen<'_>, column: &Column, card: Area) -> Html {
-    let (em, percent) = (pen.em, column.disk_percent);
-    if pen.picture.columns.iter().all(|column| column.disk_percent == 0) {
-        return Html::default();
+    // The switch has the last line. Above it stands as much of the name as fits.
+    let (x, switch_y, room) = (span.middle(), names.bottom() - 0.85 * em, span.width - 0.1 * em);
+    let small = Font::small(ink).bold();
+    let y = switch_y - 1.2 * em;
+    if layout.name_layout == NameLayout::Stacked {
+        let engine = [column.engine.map_or("", |engine| engine.name())];
+        pen.write_fitting(("engine", key, 0), &engine, (x, y - 1.1 * em), Font::small(ink), room);
+        pen.write(("name", key, 0), &pen.clipped(&column.number(), small, room), (x, y), small);
+    } else if !pen.write_fitting(("name", key, 0), &[column.name()], (x, y), font, room) {
+        let wordings = [column.name(), pen.clipped(&column.number(), small, room)];
+        pen.write_fitting(("name", key, 0), &wordings, (x, y), small, f64::max(room, 1.5 * em));
     }
-    let tone = match column.space {
-        Space::Enough => "p-soft",
-        Space::Low => "p-warn",
-        Space::Full => "p-broken",
+    let own = Band { top: names.top, height: y + 0.55 * em - names.top };
+    pen.control(Role::Button, target, label, Area::new(span, own));
+    switch(pen, column, (x, switch_y), span);
+}
+
+/// The switch of a card. Its control is as wide as `reach`, so that a finger can hit it.
+fn switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, reach: Span) {
+    if pen.picture.is_of_files && !words::can_return(column) {
+        return;
+    }
+    let (em, key) = (pen.em, id(column));
+    let (width, height) = ((2.1 * em).min(0.86 * reach.width), 1.1 * em);
+    let travel = (width - height) / 2.0;
+    let (track, knob, knob_x) = if column.is_running {
+        (Paint::fill(Color::Ink), Color::Paper, x + travel)
+    } else {
+        (Paint::line(Color::OnDark, Stroke::Thin).over(Color::Dark), Color::OnDark, x - travel)
     };
-    let (top, bottom) = (pen.layout.heads.bottom(), pen.layout.rows.bottom() - 0.3 * em);
-    let bar = |tone, share: f64| {
-        let height = share * (bottom - top);
-        let band = Band { top: bottom - height, height };
-        rect(classes!("p-mark", tone), Area { left: card.left + 2.5, width: 0.3 * em, band }, 2.0)
+    pen.rect(("switch", key, 0), Depth::Line, Area::around((x, y), width, height), 1.0, track);
+    pen.glyph(("knob", key, 0), Glyph::Circle, (knob_x, y), 0.38 * height, Paint::fill(knob));
+    let label = if column.is_lost_zone {
+        text!(pen.lang, "picture-zone", name = column.zone)
+    } else {
+        column.name()
     };
-    let (long, short) = (text!(pen.lang, "picture-disk", percent), format!("{percent}%"));
-    let figure = match column.space {
-        Space::Low | Space::Full if column.faults.is_empty() => {
-            badge(pen, tone, &[&long, &short, "!"], card)
+    let band = Band { top: y - 0.65 * em, height: (1.5 * em).max(24.0) };
+    let target = Target::Switch(column.stores.clone());
+    pen.control(Role::Switch(column.is_running), target, label, Area::new(reach, band));
+}
+
+/// The worst fault of a store, and the count of its others.
+fn sign(pen: &mut Pen<'_>, at: usize, span: Span) {
+    let column = &pen.panel.columns[at];
+    let Some(worst) = column.signs.first() else { return };
+    let color = Color::from(worst.grade());
+    let font = Font::small(color).bold();
+    let mut wordings = words::sign(*worst, pen.lang);
+    if column.signs.len() > 1 {
+        wordings = wordings.iter().map(|it| format!("{it} +{}", column.signs.len() - 1)).collect();
+    }
+    let room = span.width - 0.35 * pen.em;
+    let words = pen.fitting(&wordings, font, room).unwrap_or("!");
+    let center = (span.middle(), pen.layout.signs.middle());
+    let width = (pen.width(words, font) + 0.9 * pen.em).min(span.width - 0.2 * pen.em);
+    let area = Area::around(center, width, 1.25 * pen.em);
+    pen.rect(("sign", id(column), 0), Depth::Mark, area, 0.35, Paint::fill(color.tint()));
+    pen.write(("sign", id(column), 1), words, center, font);
+    if let ([store], Sign::SlowLink(_) | Sign::Unreliable) = (&column.stores[..], worst) {
+        pen.control(Role::Button, Target::Link(*store), wordings[0].clone(), area);
+    }
+}
+
+fn disk(pen: &mut Pen<'_>, at: usize, span: Span) {
+    let (em, column, band) = (pen.em, &pen.panel.columns[at], pen.layout.disks);
+    if !pen.picture.scene.layers.has(Layer::Disks) || column.signs.contains(&Sign::DiskLost) {
+        return;
+    }
+    let color = match column.space {
+        Space::Enough => Color::Soft,
+        Space::Low => Color::Warn,
+        Space::Full => Color::Broken,
+    };
+    let (key, percent, color) = (id(column), column.disk_percent, pen.on_card(at, color));
+    let track = Area::around((span.middle(), band.top + 0.3 * em), 0.8 * span.width, 0.4 * em);
+    let used = Span { width: track.span.width * percent.min(100) as f64 / 100.0, ..track.span };
+    pen.rect(("disk", key, 0), Depth::Line, track, 0.2, Paint::fill(Color::Line));
+    pen.rect(("disk", key, 1), Depth::Mark, Area::new(used, track.band), 0.2, Paint::fill(color));
+    let wordings = [text!(pen.lang, "picture-disk", percent), format!("{percent}%")];
+    let font =
+        if column.space == Space::Enough { Font::small(color) } else { Font::small(color).bold() };
+    let y = f64::midpoint(track.band.bottom(), band.bottom());
+    pen.write_fitting(("disk", key, 2), &wordings, (span.middle(), y), font, span.width + 0.2 * em);
+}
+
+/// A zigzag in each gap between stores that cannot talk to each other.
+fn tears(pen: &mut Pen<'_>) {
+    let (columns, layout) = (&pen.panel.columns, pen.layout);
+    for at in 1..columns.len() {
+        if columns[at - 1].is_cut_from(&columns[at]) {
+            let x = f64::midpoint(layout.cards[at - 1].right(), layout.cards[at].left);
+            let band = layout.card_band();
+            let area = Area::around((x, band.middle()), 0.5 * pen.em, band.height);
+            let paint = Paint::line(Color::Broken, Stroke::Thick);
+            pen.add(("tear", id(&columns[at]), 0), Depth::Mark, Shape::Tear(area), paint);
         }
-        Space::Enough | Space::Low | Space::Full => {
-            let text = pen.fit(&[&long, &short, ""], 1.2 * (card.width / 2.0 - 1.4 * em).max(0.0));
-            pen.text(classes!("p-tiny", tone), card.left + 3.0, top - 0.9 * em, &text)
-        }
-    };
-    group("p-inert", [bar("p-faint", 1.0), bar(tone, percent as f64 / 100.0), figure])
-}
-
-/// The worst fault of the machine, as a label on top of the card.
-fn fault(pen: &Pen<'_>, column: &Column, card: Area) -> Html {
-    let Some(fault) = column.faults.first() else { return Html::default() };
-    let full = store_mark(*fault, pen.lang);
-    let brief = full.split(" (").next().unwrap_or_default();
-    badge(pen, "p-warn", &[&full, brief, "!"], card)
-}
-
-fn badge(pen: &Pen<'_>, tone: &'static str, wordings: &[&str], card: Area) -> Html {
-    let text = pen.fit(wordings, pen.layout.column - 1.2 * pen.em);
-    pen.pill(tone, pen.pill_area(card.middle(), card.band.top - 0.55 * pen.em, &text), &text)
-}
-
-fn zone(pen: &Pen<'_>, first: usize, last: usize) -> Html {
-    let columns = &pen.picture.columns[first..=last];
-    let (area, name) = (pen.cards(first, last, pen.layout.zones), &columns[0].zone);
-    let label = match columns.iter().any(|column| column.is_running) {
-        true => text!(pen.lang, "picture-zone", name),
-        false => text!(pen.lang, "picture-zone-stopped", name),
-    };
-    let (top, shown) = (area.band.top, pen.fit(&[&label, name], area.width));
-    let parts = [
-        horizontal("p-edge", area.left, area.right(), top + 0.35 * pen.em),
-        pen.text("p-small p-soft p-middle", area.middle(), top + pen.em, &shown),
-    ];
-    let stores = columns.iter().flat_map(|column| column.stores.iter().copied()).collect();
-    pen.control(Control::Button, &Target::Stores(stores), &label, area, group("", parts))
+    }
 }

@@ -1,256 +1,499 @@
-//! The labels of the drawing, and what it says to screen readers.
+//! The labels of the drawing, and what it says to screen readers. A function that returns several
+//! wordings has the longest first; the drawing takes the first that fits.
 
-use sim::event::{BlockedReason, RecoveryStage};
+use sim::diagnosis::Health;
+use sim::event::{BlockedReason, OperatorName, RecoveryStage};
+use sim::message::GetStoreError;
+use sim::store::{Engine, StoreStatus};
 use sim::traffic::Content;
 use text::text;
 use view::Lang;
-use view::picture::{Block, CacheEntry, CacheState, Column, Mark, Member, PdActivity, Row};
+use view::guide::health_text;
+use view::picture::{
+    Block, CacheEntry, CacheState, Column, Lookup, Mark, Member, Panel, PdActivity, Picture, Rest,
+    Row, Sign,
+};
+use view::scene::{Amount, Grade, Measure, Value};
 use view::state::cluster_view::Standing;
 use view::state::links::LinkFault;
+use view::state::marks::StoreMark;
 use view::words::marks::store_mark;
 
-use super::pen::Pen;
+use super::item::Color;
+use super::opened::Lead;
 
-/// The keys of a mark's name and of its meaning.
-pub(super) fn mark(mark: Mark) -> [&'static str; 2] {
-    match mark {
-        Mark::Leader => ["picture-leader", "picture-leader-means"],
-        Mark::ForceLeader => ["picture-force-leader", "picture-force-leader-means"],
-        Mark::Follower => ["picture-follower", "picture-follower-means"],
-        Mark::Learner => ["picture-learner", "picture-learner-means"],
-        Mark::Joint => ["picture-joint", "picture-joint-means"],
-        Mark::Empty => ["picture-empty", "picture-empty-means"],
-        Mark::Behind => ["picture-behind", "picture-behind-means"],
-        Mark::Leaderless => ["picture-leaderless", "picture-leaderless-means"],
-        Mark::Stray => ["picture-stray", "picture-stray-means"],
-        Mark::Down => ["picture-down", "picture-down-means"],
-        Mark::Stopped => ["picture-stopped", "picture-stopped-means"],
-        Mark::Dead => ["picture-dead", "picture-dead-means"],
+fn texts(keys: &[&'static str], lang: Lang) -> Vec<String> {
+    keys.iter().map(|key| lang.text(key).to_owned()).collect()
+}
+
+/// The picture in a sentence for each panel: its size or its Region, its value and its faults.
+pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
+    let of_panel = |panel: &Panel| {
+        let stores: usize = panel.columns.iter().map(|column| column.stores.len()).sum();
+        let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
+        let regions = shown + panel.rest.map_or(0, |rest| rest.regions);
+        let mut parts =
+            Vec::from_iter(panel.heading.iter().map(|it| format!("{} {}", it.release, it.role)));
+        parts.extend(
+            panel
+                .value
+                .map(|it| value(it, lang))
+                .map(|(amount, label)| format!("{label}: {amount}")),
+        );
+        parts.push(text!(lang, "picture-summary", stores, regions));
+        parts.extend(panel.opened.iter().map(|opened| row_in_full(&opened.row, lang)));
+        parts.extend(panel.health.map(|health| health_text(health, lang).to_owned()));
+        parts.iter().map(|part| format!("{}. ", part.trim())).collect::<String>()
+    };
+    picture.panels.iter().map(of_panel).collect::<String>().trim_end().to_owned()
+}
+
+/// The reading of a large value, and its label.
+pub(super) fn value(value: Value, lang: Lang) -> (String, String) {
+    let (amount, count) = match value.amount {
+        Amount::Count(count) => (count.to_string(), count),
+        Amount::Percent(percent) => (format!("{percent}%"), 0),
+        Amount::OutOf(count, wanted) => (format!("{count}/{wanted}"), 0),
+        Amount::Stage(RecoveryStage::Finished) => (text!(lang, "large-finished"), 0),
+        Amount::Stage(RecoveryStage::Failed) => (text!(lang, "large-failed"), 0),
+        Amount::Stage(RecoveryStage::Idle) => (text!(lang, "large-idle"), 0),
+        Amount::Stage(_) => (text!(lang, "large-running"), 0),
+        Amount::State(store, state) => (standing(state, lang).to_owned(), store.0),
+        Amount::Held(true) => (text!(lang, "large-held"), 0),
+        Amount::Held(false) => (text!(lang, "large-accepted"), 0),
+        Amount::Health(health) => (health_text(health, lang).to_owned(), 0),
+    };
+    let label = match value.measure {
+        Measure::Recovery => text!(lang, "measure-recovery"),
+        Measure::Unavailable => text!(lang, "measure-unavailable", count),
+        Measure::Change => text!(lang, "measure-change"),
+        Measure::Tiflash => text!(lang, "measure-tiflash"),
+        Measure::Stopped => text!(lang, "measure-stopped", count),
+        Measure::Dead => text!(lang, "measure-dead", count),
+        Measure::Lost => text!(lang, "measure-lost", count),
+        Measure::State => text!(lang, "measure-state", store = count),
+        Measure::Routes => text!(lang, "measure-routes", count),
+        Measure::Blacklisted => text!(lang, "measure-blacklisted", count),
+        Measure::Lookups => text!(lang, "measure-lookups", count),
+        Measure::LogLines => text!(lang, "measure-log-lines", count),
+        Measure::Voters => text!(lang, "measure-voters"),
+        Measure::Verdict => text!(lang, "measure-verdict"),
+    };
+    (amount, label)
+}
+
+/// The sign that repeats a grade's colour.
+pub(super) fn grade_sign(grade: Grade) -> char {
+    match grade {
+        Grade::Good => '✓',
+        Grade::AtRisk => '△',
+        Grade::Broken => '✕',
     }
 }
 
-pub(super) fn summary(pen: &Pen<'_>) -> String {
-    let picture = pen.picture;
-    let stores: usize = picture.columns.iter().map(|column| column.stores.len()).sum();
-    let shown: usize = picture.rows().map(|row| row.regions.len()).sum();
-    let regions = shown + picture.rest.map_or(0, |rest| rest.regions);
-    text!(pen.lang, "picture-summary", stores, regions)
+pub(super) fn verdict(health: Health, lang: Lang) -> String {
+    format!("{} {}", grade_sign(health.into()), health_text(health, lang))
 }
 
-/// What PD is doing, in full and in short.
-pub(super) fn activity(activity: PdActivity, lang: Lang) -> [String; 2] {
-    let both = |key| [key, key].map(|key| lang.text(key).to_owned());
-    match activity {
-        PdActivity::Silent => both("picture-pd-silent"),
-        PdActivity::Recovery(stage, step) => {
+pub(super) fn rest(rest: Rest, lang: Lang) -> [String; 2] {
+    [text!(lang, "picture-rest", count = rest.regions), format!("+{}", rest.regions)]
+}
+
+/// The worst that a fold of Regions hides.
+pub(super) fn rest_trouble(rest: Rest, lang: Lang) -> Option<(Grade, String)> {
+    if rest.broken > 0 {
+        Some((Grade::Broken, text!(lang, "picture-rest-broken", count = rest.broken)))
+    } else if rest.at_risk > 0 {
+        Some((Grade::AtRisk, text!(lang, "picture-rest-at-risk", count = rest.at_risk)))
+    } else {
+        None
+    }
+}
+
+/// PD's remark in its own voice, with its colour.
+pub(super) fn activity(activity: PdActivity, lang: Lang) -> (Color, Vec<String>) {
+    let (color, keys): (Color, &[&'static str]) = match activity {
+        PdActivity::Silent => (Color::Broken, &["picture-pd-silent"]),
+        PdActivity::Recovery(stage) => {
             let stage = lang.text(stage_key(stage));
-            [text!(lang, "picture-pd-recovery", step, stage), format!("{step}. {stage}")]
+            return (
+                Color::Warn,
+                vec![text!(lang, "picture-pd-recovery", stage), stage.to_owned()],
+            );
         }
-        PdActivity::LearnerInTheWay(store) => {
-            [text!(lang, "picture-pd-listed", store), text!(lang, "picture-pd-listed-short", store)]
+        PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
+        PdActivity::ChangeHeld => (Color::Whole, &["picture-pd-held", "picture-pd-held-short"]),
+        PdActivity::LearnerInTheWay(_) => {
+            (Color::Broken, &["picture-pd-listed", "picture-pd-listed-short"])
         }
-        PdActivity::Operators(name, region, count) => {
-            let (name, more) = (name.name(), count - 1);
-            let long = match more {
-                0 => text!(lang, "picture-pd-operator", name, region),
-                _ => text!(lang, "picture-pd-operators", name, region, more),
-            };
-            [long, name.to_owned()]
+        PdActivity::LearnerAdded(_) => {
+            (Color::Whole, &["picture-pd-added", "picture-pd-added-short"])
         }
-        PdActivity::RecoveryFailed => both("picture-pd-recovery-failed"),
-        PdActivity::NoLeader => both("picture-pd-no-leader"),
-        PdActivity::Blocked(why) => both(match why {
-            BlockedReason::PeerDownStoreUp => "picture-pd-store-up",
-            BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => "picture-pd-no-store",
-            BlockedReason::OrphanKeptWhileUnhealthy => "picture-pd-orphan-kept",
-        }),
-        PdActivity::Idle => both("picture-pd-idle"),
+        PdActivity::Operators(name, _) => (Color::Soft, &[operator_key(name)]),
+        PdActivity::Blocked(BlockedReason::PeerDownStoreUp) => {
+            (Color::Warn, &["picture-pd-store-up"])
+        }
+        PdActivity::Blocked(BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd) => {
+            (Color::Warn, &["picture-pd-no-store"])
+        }
+        PdActivity::Blocked(BlockedReason::OrphanKeptWhileUnhealthy) => {
+            (Color::Warn, &["picture-pd-orphan-kept"])
+        }
+    };
+    (color, texts(keys, lang))
+}
+
+fn operator_key(name: OperatorName) -> &'static str {
+    use OperatorName as O;
+    match name {
+        O::AddRulePeer | O::AdminAddLearner | O::AdminAddPeer => "picture-pd-adding",
+        O::RemoveOrphanPeer
+        | O::RemoveUnhealthyOrphanPeer
+        | O::RemoveReplacedOrphanPeer
+        | O::RemoveLostPeer
+        | O::AdminRemovePeer => "picture-pd-removing",
+        O::ReplaceDownPeerWithOrphanPeer
+        | O::ReplaceRuleDownPeer
+        | O::ReplaceRuleOfflinePeer
+        | O::ReplaceRuleSwapFitPeer
+        | O::MoveToBetterLocation
+        | O::BalanceRegion
+        | O::AdminMovePeer => "picture-pd-moving",
+        O::FixPeerRole | O::FixFollowerRole | O::FixDemoteVoter | O::LeaveJointState => {
+            "picture-pd-roles"
+        }
+        O::FixLeaderRole | O::BalanceLeader | O::EvictLeader | O::AdminTransferLeader => {
+            "picture-pd-leaders"
+        }
+        O::AdminSplitRegion | O::RuleSplitRegion => "picture-pd-splitting",
+        O::AdminMergeRegion | O::MergeRegion => "picture-pd-merging",
     }
 }
 
 fn stage_key(stage: RecoveryStage) -> &'static str {
     match stage {
-        RecoveryStage::CollectReport => "picture-stage-collect",
+        RecoveryStage::Idle | RecoveryStage::CollectReport => "picture-stage-collect",
         RecoveryStage::TombstoneTiFlashLearner => "picture-stage-tombstone",
         RecoveryStage::ForceLeaderForCommitMerge => "picture-stage-merge",
         RecoveryStage::ForceLeader => "picture-stage-force",
         RecoveryStage::DemoteFailedVoter => "picture-stage-demote",
         RecoveryStage::CreateEmptyRegion => "picture-stage-create",
-        RecoveryStage::ExitForceLeader => "picture-stage-exit",
-        RecoveryStage::Idle | RecoveryStage::Finished | RecoveryStage::Failed => "picture-pd-idle",
+        RecoveryStage::ExitForceLeader | RecoveryStage::Finished | RecoveryStage::Failed => {
+            "picture-stage-exit"
+        }
     }
 }
 
-pub(super) fn standing(standing: Standing, lang: Lang) -> &'static str {
+pub(super) fn pd_in_full(panel: &Panel, lang: Lang) -> String {
+    match panel.pd {
+        Some(remark) => format!("PD: {}", activity(remark, lang).1[0]),
+        None => "PD".to_owned(),
+    }
+}
+
+fn standing(standing: Standing, lang: Lang) -> &'static str {
     match standing {
         Standing::Known(status) => status.name(),
         Standing::Unknown => lang.text("picture-no-record"),
     }
 }
 
-/// The ID of a store, or the count of a folded card.
-pub(super) fn store_number(column: &Column) -> String {
-    match column.stores[..] {
-        [store] => store.to_string(),
-        _ => format!("×{}", column.stores.len()),
-    }
+/// Whether PD would accept a card's stores if they started again.
+pub(super) fn can_return(column: &Column) -> bool {
+    !matches!(column.standing, Some(Standing::Unknown | Standing::Known(StoreStatus::Tombstone)))
 }
 
-pub(super) fn store(column: &Column) -> String {
-    format!("{} {}", column.engine.name(), store_number(column))
+/// PD's state of a card's stores, with its colour; `None` if they have different ones.
+pub(super) fn record(
+    column: &Column,
+    is_subject: bool,
+    lang: Lang,
+) -> Option<(Color, Vec<String>)> {
+    if column.owes_report {
+        return Some((
+            Color::Warn,
+            texts(&["picture-owes-report", "picture-owes-report-short"], lang),
+        ));
+    }
+    let state = column.standing?;
+    let color = match state {
+        Standing::Known(StoreStatus::Up) if column.is_running && !column.is_unheard => Color::Whole,
+        Standing::Known(StoreStatus::Up) => {
+            return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
+        }
+        Standing::Known(StoreStatus::Disconnected | StoreStatus::Offline) => Color::Warn,
+        Standing::Known(StoreStatus::Tombstone) if !column.is_running => Color::Soft,
+        Standing::Unknown if !column.is_running && !is_subject => Color::Soft,
+        Standing::Known(StoreStatus::Down | StoreStatus::Tombstone) | Standing::Unknown => {
+            Color::Broken
+        }
+    };
+    Some((color, vec![standing(state, lang).to_owned()]))
 }
 
 pub(super) fn store_in_full(column: &Column, lang: Lang) -> String {
-    let process = lang.text(if column.is_running { "picture-running" } else { "picture-stopped" });
-    let in_pd = text!(lang, "picture-in-pd", state = standing(column.standing, lang));
     let mut facts =
-        vec![process.to_owned(), in_pd, text!(lang, "picture-disk", percent = column.disk_percent)];
-    facts.extend(column.owes_report.then(|| lang.text("picture-owes-report").to_owned()));
-    facts.extend(column.faults.iter().map(|fault| store_mark(*fault, lang)));
-    format!("{}: {}", store(column), lang.list(&facts))
+        texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
+    facts
+        .extend(column.standing.map(|it| text!(lang, "picture-in-pd", state = standing(it, lang))));
+    facts.push(text!(lang, "picture-disk", percent = column.disk_percent));
+    facts.extend(column.signs.iter().map(|it| sign(*it, lang).swap_remove(0)));
+    format!("{}: {}", column.name(), lang.list(&facts))
 }
 
-pub(super) fn link(fault: LinkFault, lang: Lang) -> String {
-    match fault {
-        LinkFault::Cut => lang.text("picture-link-cut").to_owned(),
-        LinkFault::Unreliable => lang.text("picture-link-unreliable").to_owned(),
-        LinkFault::Slow(ms) => text!(lang, "picture-link-slow", seconds = ms as f64 / 1_000.0),
+pub(super) fn sign(sign: Sign, lang: Lang) -> Vec<String> {
+    match sign {
+        Sign::DiskLost => texts(&["picture-disk-lost", "picture-disk-lost-short"], lang),
+        Sign::CutOff => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
+        Sign::DiskFull => texts(&["picture-disk-full", "picture-disk-full-short"], lang),
+        Sign::LowSpace => texts(&["picture-low-space"], lang),
+        Sign::NoPd => texts(&["picture-no-pd", "picture-no-pd-short"], lang),
+        Sign::NoLink(store) => vec![text!(lang, "picture-no-link", store), format!("✕ {store}")],
+        Sign::NoAddress(store) => {
+            vec![text!(lang, "picture-no-address", store), format!("{store} → ?")]
+        }
+        Sign::Record(state) => {
+            let state = standing(state, lang);
+            vec![text!(lang, "picture-in-pd", state), state.to_owned()]
+        }
+        Sign::Machine(mark @ StoreMark::SlowDisk(_)) => {
+            vec![store_mark(mark, lang), text!(lang, "store-mark-slow-disk")]
+        }
+        Sign::Machine(mark) => vec![store_mark(mark, lang)],
+        Sign::Unreliable => link(LinkFault::Unreliable, lang),
+        Sign::SlowLink(ms) => link(LinkFault::Slow(ms), lang),
+        Sign::WouldHelp => texts(&["picture-would-help", "picture-would-help-short"], lang),
     }
 }
 
-/// A table's name without its database.
-pub(super) fn short_name(table: &str) -> &str {
-    table.split_once('.').map_or(table, |(_, name)| name)
+/// The first wording has all details.
+pub(super) fn link(fault: LinkFault, lang: Lang) -> Vec<String> {
+    match fault {
+        LinkFault::Cut => texts(&["picture-cut-off", "picture-cut-off-short"], lang),
+        LinkFault::Unreliable => texts(&["picture-link-unreliable", "picture-link-lossy"], lang),
+        LinkFault::Slow(ms) => {
+            let delay =
+                if ms % 1_000 == 0 { format!("{} s", ms / 1_000) } else { format!("{ms} ms") };
+            let mut all = vec![text!(lang, "picture-link-delay", delay)];
+            all.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
+            all
+        }
+    }
+}
+
+/// The name of a member's role or state. A `renewed` one replaces a replica that was destroyed.
+pub(super) fn role(member: &Member, is_renewed: bool, lang: Lang) -> Vec<String> {
+    let keys: &[&'static str] = match member.mark {
+        Mark::Leader => &["picture-leader"],
+        Mark::StrandedLeader => &["picture-stranded", "picture-stranded-short"],
+        Mark::ForceLeader => &["picture-force-leader", "picture-force-leader-short"],
+        Mark::Follower | Mark::Leaderless if member.is_candidate => &["picture-candidate"],
+        Mark::Follower | Mark::Leaderless => &["picture-follower"],
+        Mark::Learner if is_renewed => &["picture-new-learner", "picture-learner"],
+        Mark::Learner => &["picture-learner"],
+        Mark::Joint => &["picture-joint"],
+        Mark::Pending => &["picture-pending"],
+        Mark::Stray => &["picture-stray"],
+        Mark::Down => &["picture-down"],
+        Mark::Stopped => &["picture-stopped"],
+        Mark::Dead if member.is_destroyed => &["picture-destroyed", "picture-dead"],
+        Mark::Dead => &["picture-dead"],
+    };
+    texts(keys, lang)
+}
+
+/// The line below a role in a close view, and whether it remarks on a state instead of explaining.
+pub(super) fn note(
+    member: &Member,
+    lead: Option<Lead>,
+    has_terms: bool,
+    lang: Lang,
+) -> Option<(bool, Vec<String>)> {
+    if let Some(log) = member.log.filter(|it| has_terms && it.term > 0 && !member.mark.is_silent())
+    {
+        let term = text!(lang, "picture-term", term = log.term);
+        let asleep = text!(lang, "picture-asleep", term);
+        return Some((false, if log.is_asleep { vec![asleep, term] } else { vec![term] }));
+    }
+    let keys: &[&'static str] = match (lead, member.mark) {
+        (Some(Lead::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
+        (Some(Lead::Behind), _) if member.is_learner => &["picture-behind-short"],
+        (Some(Lead::Behind), _) => &["picture-behind", "picture-behind-short"],
+        (None, Mark::Leader) => &["picture-leader-means"],
+        (None, Mark::StrandedLeader) => &["picture-stranded-means"],
+        (None, Mark::ForceLeader) => &["picture-force-leader-means"],
+        (None, Mark::Follower | Mark::Leaderless) if member.is_candidate => {
+            &["picture-candidate-means"]
+        }
+        (None, Mark::Follower) => &["picture-follower-means"],
+        (None, Mark::Leaderless) => &["picture-leaderless-means"],
+        (None, Mark::Learner) if member.engine == Engine::TiFlash => {
+            &["picture-tiflash-means", "picture-learner-means"]
+        }
+        (None, Mark::Learner) => &["picture-learner-means"],
+        (None, Mark::Joint) => &["picture-joint-means"],
+        (None, Mark::Pending) => &["picture-pending-means"],
+        (None, Mark::Stray) => &["picture-stray-means"],
+        (None, Mark::Down) => &["picture-down-means"],
+        (None, Mark::Dead) => &["picture-dead-means"],
+        (None, Mark::Stopped) => return None,
+    };
+    Some((lead.is_some(), texts(keys, lang)))
 }
 
 pub(super) fn tables(block: &Block, lang: Lang) -> String {
+    if let Some(caption) = &block.caption {
+        return caption.name.clone();
+    }
     match &block.tables[..] {
         [] => lang.text("picture-no-table").to_owned(),
-        [(_, name)] => short_name(name).to_owned(),
+        [(_, name)] => name.split_once('.').map_or(&**name, |(_, name)| name).to_owned(),
         tables => text!(lang, "picture-tables", count = tables.len()),
     }
-}
-
-/// How a line of a table's status stands, the worst first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Grade {
-    Broken,
-    Partial,
-    Fine,
 }
 
 /// A line of a table's status.
 pub(super) struct Status {
     pub(super) grade: Grade,
-    pub(super) long: String,
-    pub(super) short: String,
+    pub(super) wordings: Vec<String>,
 }
 
-pub(super) fn status(block: &Block, lang: Lang) -> Vec<Status> {
+/// The status of a block's tables: writes, then TiFlash, then lost writes.
+pub(super) fn status(block: &Block, shows_losses: bool, lang: Lang) -> Vec<Status> {
+    if let Some(caption) = &block.caption {
+        let status = |(grade, wordings)| Status { grade, wordings };
+        return caption.fault.clone().into_iter().map(status).collect();
+    }
     if block.tables.is_empty() {
         return Vec::new();
     }
-    let line = |grade, long: &str, short: &str| {
-        let sign = match grade {
-            Grade::Broken => '✕',
-            Grade::Partial => '△',
-            Grade::Fine => '✓',
-        };
-        Status { grade, long: format!("{sign} {long}"), short: format!("{sign} {short}") }
-    };
     let writes = lang.text("picture-writes");
-    let mut lines = vec![match block.accepts_writes {
-        true => line(Grade::Fine, writes, writes),
-        false if block.accepts_some_writes => line(
-            Grade::Broken,
-            lang.text("picture-some-writes-fail"),
-            lang.text("picture-some-fail"),
-        ),
-        false => line(Grade::Broken, lang.text("picture-writes-fail"), writes),
+    let mut lines = vec![if block.accepts_writes {
+        Status { grade: Grade::Good, wordings: vec![format!("✓ {writes}")] }
+    } else {
+        let key =
+            if block.accepts_some_writes { "picture-some-fail" } else { "picture-writes-fail" };
+        Status {
+            grade: Grade::Broken,
+            wordings: vec![lang.text(key).to_owned(), format!("✕ {writes}")],
+        }
     }];
     // TiFlash reads need the leader, so 100% would mislead where that is missing.
     if let Some((percent, is_ready)) = block.tiflash
         && (block.accepts_writes || !is_ready)
     {
-        let grade = match percent {
-            _ if is_ready => Grade::Fine,
-            0 => Grade::Broken,
-            _ => Grade::Partial,
+        let (grade, long) = match percent {
+            _ if is_ready && block.is_tiflash_silent => {
+                (Grade::Broken, text!(lang, "picture-tiflash-fails"))
+            }
+            _ if is_ready => (Grade::Good, "✓ TiFlash".to_owned()),
+            0 => (Grade::Broken, "TiFlash 0%".to_owned()),
+            _ => (Grade::AtRisk, format!("TiFlash {percent}%")),
         };
-        lines.push(match is_ready && block.is_tiflash_silent {
-            true => line(Grade::Broken, lang.text("picture-tiflash-fails"), "TiFlash"),
-            false => line(grade, &format!("TiFlash {percent}%"), "TiFlash"),
-        });
+        lines.push(Status { grade, wordings: vec![long, format!("{}TiFlash", grade_sign(grade))] });
     }
-    if let count @ 1.. = block.lost_writes {
-        let (long, short) =
-            (text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count));
-        lines.push(Status { grade: Grade::Partial, long, short });
+    if let (count @ 1.., true) = (block.lost_writes, shows_losses) {
+        let wordings =
+            vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)];
+        lines.push(Status { grade: Grade::AtRisk, wordings });
     }
     lines
 }
 
+/// A Region's ID, or the count of a group.
+pub(super) fn row_number(row: &Row) -> String {
+    match row.regions[..] {
+        [region] => region.to_string(),
+        _ => format!("×{}", row.regions.len()),
+    }
+}
+
 pub(super) fn regions(row: &Row, lang: Lang) -> String {
     match row.regions[..] {
-        [region] if row.is_index => text!(lang, "picture-index", region),
         [region] => format!("Region {region}"),
         _ => text!(lang, "picture-regions", count = row.regions.len()),
     }
 }
 
-fn role_on_store(pen: &Pen<'_>, member: &Member) -> String {
-    let (role, store) = (pen.lang.text(mark(member.mark)[0]), &pen.picture.columns[member.column]);
-    text!(pen.lang, "picture-member", role, store = self::store(store))
+fn role_on_store(member: &Member, lang: Lang) -> String {
+    let store = format!("{} {}", member.engine.name(), member.store);
+    text!(lang, "picture-member", role = role(member, false, lang)[0], store)
 }
 
-pub(super) fn member(pen: &Pen<'_>, row: &Row, member: &Member) -> String {
-    format!("{}: {}", regions(row, pen.lang), role_on_store(pen, member))
+pub(super) fn member(row: &Row, member: &Member, lang: Lang) -> String {
+    format!("{}: {}", regions(row, lang), role_on_store(member, lang))
 }
 
-pub(super) fn row_in_full(pen: &Pen<'_>, row: &Row) -> String {
-    let members: Vec<String> = row.members.iter().map(|one| role_on_store(pen, one)).collect();
-    format!("{}: {}", regions(row, pen.lang), pen.lang.list(&members))
+pub(super) fn row_in_full(row: &Row, lang: Lang) -> String {
+    let members: Vec<String> = row.members.iter().map(|it| role_on_store(it, lang)).collect();
+    format!("{}: {}", regions(row, lang), lang.list(&members))
 }
 
-pub(super) fn cache_state(entry: &CacheEntry, lang: Lang) -> String {
-    let address = &entry.address;
-    match entry.state {
-        CacheState::Retrying(seconds) => text!(lang, "picture-cache-retry", seconds),
-        CacheState::Asking => lang.text("picture-cache-asking").to_owned(),
-        CacheState::Blacklisted => lang.text("picture-cache-blacklisted").to_owned(),
-        CacheState::Dialing => text!(lang, "picture-cache-dialing", address),
-        CacheState::Settled if entry.seconds_left == 0 => {
-            text!(lang, "picture-cache-expired", address)
+pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
+    text!(lang, "picture-cache-of", store = column.name())
+}
+
+/// An entry as `502 → address`.
+pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
+    let host = entry.address.rsplit_once(':').map_or(&*entry.address, |(host, _)| host);
+    let (long, short) = match entry.state {
+        CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
+        CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),
+        CacheState::Blacklisted => {
+            (texts(&["picture-cache-blacklisted", "picture-cache-never"], lang), "✕")
         }
-        CacheState::Settled => address.clone(),
+        CacheState::Dialing => {
+            (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
+        }
+        CacheState::Settled => (vec![host.to_owned()], "✓"),
+    };
+    let mut wordings: Vec<String> =
+        long.iter().map(|it| format!("{} → {it}", entry.target)).collect();
+    wordings.extend([format!("{} → {short}", entry.target), format!("{} {short}", entry.target)]);
+    wordings
+}
+
+/// The question of a lookup, and PD's answer.
+pub(super) fn lookup(lookup: &Lookup, lang: Lang) -> [Vec<String>; 2] {
+    let answer = match &lookup.answer {
+        Ok(address) => address.clone(),
+        Err(GetStoreError::NotFound) => text!(lang, "picture-not-found"),
+        Err(GetStoreError::Tombstone) => "Tombstone".to_owned(),
+        Err(_) => text!(lang, "picture-no-answer"),
+    };
+    let mut answers = vec![answer.clone()];
+    if lookup.is_given_up {
+        answers.insert(0, text!(lang, "picture-given-up", answer));
+    } else if let (Err(_), count @ 2..) = (&lookup.answer, lookup.failures) {
+        answers.insert(0, text!(lang, "picture-answered-times", answer, count));
     }
+    [
+        vec![text!(lang, "picture-where", store = lookup.target), format!("{}?", lookup.target)],
+        answers,
+    ]
 }
 
-pub(super) fn cache(column: &Column, lang: Lang) -> String {
-    let entry = |one: &CacheEntry| format!("{} → {}", one.target, cache_state(one, lang));
-    let entries = lang.list(&column.cache.iter().take(8).map(entry).collect::<Vec<_>>());
-    text!(lang, "picture-cache-of", store = store(column), entries)
-}
-
-/// The name of a message between peers.
-pub(super) fn message(content: Content, lang: Lang) -> Option<String> {
-    let key = match content {
-        Content::Entries(index) => return Some(text!(lang, "picture-entry", index)),
-        Content::Commit(index) => return Some(text!(lang, "picture-commit", index)),
-        Content::Has(index) => return Some(text!(lang, "picture-has", index)),
-        Content::RequestVote => "picture-vote",
-        Content::RequestPreVote => "picture-pre-vote",
-        Content::Granted => "picture-granted",
-        Content::Rejected => "picture-rejected",
-        Content::Snapshot => "picture-snapshot",
-        Content::TransferLeader => "picture-transfer",
-        Content::Heartbeat => "picture-heartbeat",
-        Content::HeartbeatResponse
+/// The word on a message between peers. Entries and their acknowledgements have one only
+/// `with_indexes`.
+pub(super) fn message(content: Content, with_indexes: bool, lang: Lang) -> Option<String> {
+    Some(match content {
+        Content::Entries(index) if with_indexes => text!(lang, "picture-entry", index),
+        Content::Has(index) if with_indexes => text!(lang, "picture-has", index),
+        Content::RequestVote => text!(lang, "picture-vote"),
+        Content::RequestPreVote => text!(lang, "picture-pre-vote"),
+        Content::Granted => text!(lang, "picture-granted"),
+        Content::Rejected => text!(lang, "picture-rejected"),
+        Content::Snapshot => text!(lang, "picture-snapshot"),
+        Content::TransferLeader => text!(lang, "picture-transfer"),
+        Content::Entries(_)
+        | Content::Has(_)
+        | Content::Commit(_)
+        | Content::Heartbeat
+        | Content::HeartbeatResponse
         | Content::Lookup
         | Content::Address
         | Content::NoAddress
         | Content::Order
         | Content::Report => return None,
-    };
-    Some(lang.text(key).to_owned())
+    })
 }

@@ -1,10 +1,9 @@
-//! The table beside the picture: the cost of a recovery, on the same rows.
+//! The table below the picture: the cost of a recovery, on the same rows.
 
-use figure::{drawing, terms};
+use figure::terms;
 use plan::Forecast;
 use plan::rehearsal::TiflashRepair;
 use text::text;
-use view::picture::Mark;
 use yew::{Html, classes, html};
 
 use super::Page;
@@ -20,9 +19,8 @@ impl Page<'_> {
         let release = |one: &Forecast| {
             text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
         };
-        let colspan = (1 + forecasts().count()).to_string();
         html! {
-            <div class="summary losses">
+            <div class="losses">
                 <table>
                     <caption>
                         <span>{ lang.text("plan-page-if-gone") }</span>{ " " }
@@ -37,16 +35,7 @@ impl Page<'_> {
                         } }</b>
                     </caption>
                     <thead>
-                        // As high as the zones beside it, so that the rows are level.
-                        if rows.has_zones() {
-                            <tr class="zones">
-                                <td></td>
-                                <th scope="colgroup" {colspan}>
-                                    { lang.text("plan-page-afterwards") }
-                                </th>
-                            </tr>
-                        }
-                        <tr class="ids">
+                        <tr>
                             <td></td>
                             <th scope="col">{ lang.text("plan-page-column-writes") }</th>
                             { for forecasts().map(|one| html! {
@@ -80,17 +69,27 @@ impl Page<'_> {
         if is_emptied {
             return html! { <td>{ self.lang.text("plan-page-tiflash-empty") }</td> };
         }
-        let mark = match repair {
-            TiflashRepair::Nothing | TiflashRepair::Reset => Some(Mark::Learner),
-            TiflashRepair::ResetAndWait | TiflashRepair::Unknown => Some(Mark::Dead),
-            TiflashRepair::NotSimulated => None,
+        let is_blocked = matches!(repair, TiflashRepair::ResetAndWait | TiflashRepair::Unknown);
+        let class = classes!(is_blocked.then_some("broken"));
+        html! { <td {class}>{ plan::sheet::repair(repair, self.lang) }</td> }
+    }
+
+    /// The names of a row's tables: the first one, and all of them on demand.
+    fn name(&self, row: &TableGroup) -> Html {
+        let names: Vec<String> = row.tables.iter().map(|table| self.table(*table)).collect();
+        let name = match &names[..] {
+            [] => html! { { self.lang.text("report-outside-tables") } },
+            [name] => html! { { name } },
+            [name, others @ ..] => html! {
+                <details>
+                    <summary>
+                        { text!(self.lang, "plan-page-and-more", name, more = others.len()) }
+                    </summary>
+                    <p>{ names.join(", ") }</p>
+                </details>
+            },
         };
-        html! {
-            <td class="tiflash-after">
-                { for mark.map(drawing::icon) }
-                { plan::sheet::repair(repair, self.lang) }
-            </td>
-        }
+        html! { <th scope="row">{ name }</th> }
     }
 
     /// What a recovery does to the data of a row's tables.

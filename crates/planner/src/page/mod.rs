@@ -13,7 +13,7 @@ use plan::plan::TABLE_NAMES;
 use plan::sheet::{self, Section, advice};
 use plan::{Plan, Problem, Progress, Report, Snapshot};
 use text::{Lang, text};
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
 use rows::Rows;
 pub(crate) use rows::is_dead_on_living_store;
@@ -55,11 +55,8 @@ impl<'a> Page<'a> {
                 { notices(advice::warnings(self.report)) }
                 if !is_complete { { notices(self.report.problems.clone()) } }
                 if has_picture {
-                    <div class={classes!("summaries", has_losses.then_some("paired"))}>
-                        { self.picture() }
-                        if has_losses { { self.losses() } }
-                    </div>
-                    { self.legend() }
+                    { self.members() }
+                    if has_losses { { self.losses() } }
                 }
                 { self.actions(has_picture) }
                 if has_plan { { self.recovery_plan() } }

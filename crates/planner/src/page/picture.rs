@@ -1,175 +1,135 @@
-//! The picture: tables are rows, stores are columns, and the marks are those of the playground.
-//!
-//! The playground's own picture also shows PD's work, messages and address caches. Files tell none
-//! of these, and drawing them idle would claim that they are well.
+//! The scene of the cluster: tables are rows, and each store has a switch that fails it.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use figure::drawing::{icon, mark_words};
+use figure::drawing::{Drawing, Role, SceneView};
 use plan::sheet::advice;
 use sim::StoreId;
-use sim::store::StoreStatus;
-use text::{Lang, text};
-use view::picture::Mark;
+use sim::diagnosis::Severity;
+use text::text;
+use view::picture::files::{Caption, FileStores, FileTables, of_files};
+use view::picture::{Picture, Target};
+use view::scene::Grade;
+use view::state::cluster_view::Standing;
 use view::words::findings;
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
 use super::Page;
 use super::rows::{Column, TableGroup};
 
+/// The class, width and font size of the scene for a desk and for a phone. The worker that writes
+/// the page does not know the window, so CSS chooses.
+const SIZES: [(&str, u32, u32); 2] = [("for-desk", 1_100, 15), ("for-phone", 350, 13)];
+
 impl Page<'_> {
     /// Where the tables have their members now.
-    pub(super) fn picture(&self) -> Html {
-        let Page { plan, rows, lang, .. } = self;
+    pub(super) fn members(&self) -> Html {
+        let Page { plan, lang, .. } = self;
         let lost = plan.regions.lost();
         let is_now = plan.assumed_to_return.is_empty() && advice::living(self.report).is_empty();
+        let when = match advice::begun(self.report) {
+            Some(_) => "plan-page-before",
+            None if is_now => "plan-page-now",
+            None => "plan-page-then",
+        };
+        let scene = |(class, width, font)| {
+            let drawing = Rc::new(self.drawing(width, font));
+            // Text keeps its size: a picture that is wider than its box scrolls.
+            let style = format!("min-width: {:.0}px", drawing.width * 13.0 / f64::from(font));
+            html! { <div {class}><div {style}><SceneView {drawing} interactive=true /></div></div> }
+        };
         html! {
-            <div class="summary members">
-                <table>
-                    <caption>
-                        <span>{ lang.text(match advice::begun(self.report) {
-                            Some(_) => "plan-page-before",
-                            None if is_now => "plan-page-now",
-                            None => "plan-page-then",
-                        }) }</span>{ " " }
-                        if 0 < lost {
-                            <b class="broken">
-                                { text!(*lang, "plan-page-unavailable", count = lost) }
-                            </b>
-                        } else if advice::has_majorities(self.report) {
-                            <b>{ lang.text("plan-page-available") }</b>
-                        }
-                    </caption>
-                    <thead>{ self.zones() }{ self.stores() }</thead>
-                    <tbody>{ for rows.rows.iter().map(|row| self.row(row)) }</tbody>
-                    { self.bars() }
-                </table>
+            <figure class="members">
+                <figcaption>
+                    <span>{ lang.text(when) }</span>{ " " }
+                    if lost > 0 {
+                        <b class="broken">
+                            { text!(*lang, "plan-page-unavailable", count = lost) }
+                        </b>
+                    } else if advice::has_majorities(self.report) {
+                        <b>{ lang.text("plan-page-available") }</b>
+                    }
+                </figcaption>
+                { for SIZES.map(scene) }
                 { self.sentence() }
-            </div>
+                <p class="aside">{ lang.text("plan-page-tick") }</p>
+            </figure>
         }
     }
 
-    fn zones(&self) -> Html {
-        if !self.rows.has_zones() {
-            return html! {};
-        }
-        let zones = self.rows.columns.chunk_by(|a, b| a.zone == b.zone);
-        html! {
-            <tr class="zones">
-                <td></td>
-                { for zones.enumerate().map(|(at, zone)| {
-                    let (class, span) = ((0 < at).then_some("zone"), zone.len().to_string());
-                    let name = match zone[0].zone.as_str() {
-                        "" if zone[0].is_tiflash => "TiFlash",
-                        // A header without text means nothing to a screen reader.
-                        "" => return html! { <td {class} colspan={span}></td> },
-                        name => name,
-                    };
-                    html! { <th scope="colgroup" {class} colspan={span}>{ name }</th> }
-                }) }
-            </tr>
-        }
-    }
-
-    /// The stores. Each can be ticked as failed, or not.
-    fn stores(&self) -> Html {
-        let columns = &self.rows.columns;
-        html! {
-            <tr class="ids">
-                <th scope="row">{ self.lang.text("plan-page-stores-row") }</th>
-                { for columns.iter().enumerate().map(|(at, column)| html! {
-                    <th scope="col" class={self.column(at)}>{ self.store(column) }</th>
-                }) }
-            </tr>
-        }
-    }
-
-    fn store(&self, column: &Column) -> Html {
-        let [store] = column.stores[..] else {
-            return html! { <span>{ format!("+{}", column.stores.len()) }</span> };
+    /// The scene, laid out for a width and a smallest font.
+    pub fn picture(&self, width: u32, font: u32) -> Picture {
+        let helpful: BTreeSet<StoreId> =
+            plan::sets(self.snapshot, self.plan).iter().flatten().copied().collect();
+        let cards = Vec::from_iter(self.rows.columns.iter().map(|it| self.card(it, &helpful)));
+        let row = |row: &TableGroup| FileTables {
+            caption: self.caption(row),
+            marks: row.marks.clone(),
+            is_unavailable: row.hit > 0,
         };
-        let label = match self.snapshot.stores.get(&store) {
-            Some(known) => {
-                let status = known.status.map_or("?", StoreStatus::name);
-                format!("{} {store}, {}, {status}", known.meta.engine.name(), known.meta.address)
+        of_files(&cards, &Vec::from_iter(self.rows.rows.iter().map(row)), width, font)
+    }
+
+    /// Only the switches are controls here. They name their stores' addresses.
+    fn drawing(&self, width: u32, font: u32) -> Drawing {
+        let mut drawing = Drawing::of(&self.picture(width, font), self.lang);
+        drawing.controls.retain(|control| matches!(control.role, Role::Switch(_)));
+        for control in &mut drawing.controls {
+            if let Target::Switch(stores) = &control.target
+                && let [store] = stores[..]
+            {
+                control.label = self.snapshot.described(store, self.lang);
             }
-            None => text!(self.lang, "plan-page-no-record", id = store),
-        };
-        if self.plan.gone.contains(&store) {
-            return html! { <span class="gone" title={label}>{ store.0 }</span> };
         }
-        html! {
-            <label title={label.clone()}>
-                <input type="checkbox" name="failed" value={store.to_string()}
-                    id={format!("failed-{store}")} checked={column.is_failed} aria-label={label} />
-                { store }
-            </label>
+        let said = |row: &TableGroup| match self.caption(row) {
+            Caption { name, fault: Some((_, wordings)) } => format!("{name}: {}", wordings[0]),
+            Caption { name, fault: None } => name,
+        };
+        drawing.summary = self.lang.list(&Vec::from_iter(self.rows.rows.iter().map(said)));
+        drawing
+    }
+
+    fn card(&self, column: &Column, helpful: &BTreeSet<StoreId>) -> FileStores {
+        let standing = |store: &StoreId| match self.snapshot.stores.get(store) {
+            Some(known) => known.status.map(Standing::Known),
+            None if self.plan.gone.contains(store) => Some(Standing::Unknown),
+            None => None,
+        };
+        let first = column.stores[0];
+        let do_agree = column.stores.iter().all(|store| standing(store) == standing(&first));
+        FileStores {
+            stores: column.stores.clone(),
+            engine: self.snapshot.stores.get(&first).map(|store| store.meta.engine),
+            zone: column.zone.clone(),
+            is_failed: column.is_failed,
+            standing: if do_agree { standing(&first) } else { None },
+            would_help: helpful.contains(&first),
         }
     }
 
-    fn column(&self, at: usize) -> yew::Classes {
-        let columns = &self.rows.columns;
-        let begins = 0 < at && columns[at - 1].zone != columns[at].zone;
-        classes!(begins.then_some("zone"))
-    }
-
-    fn row(&self, row: &TableGroup) -> Html {
-        let cell = |(at, mark): (usize, &Option<Mark>)| {
-            let column = &self.rows.columns[at];
-            // Only the members that cost a majority stand out, or else those at fault.
-            let is_meant = match self.plan.regions.lost() {
-                0 => Some(Mark::Learner) < *mark,
-                _ => 0 < row.hit && column.is_failed && !column.is_tiflash,
-            };
-            html! {
-                <td class={classes!(self.column(at), is_meant.then_some("meant"))}>
-                    if let Some(mark) = *mark {
-                        <span role="img" aria-label={described(mark, self.lang)}
-                            data-mark={mark.name()}>{ icon(mark) }</span>
-                    }
-                </td>
-            }
+    /// The first of a row's tables. Below it stands how many Regions they have lost, which may be
+    /// few of many; or else their first finding.
+    fn caption(&self, row: &TableGroup) -> Caption {
+        let (lang, TableGroup { hit, regions, .. }) = (self.lang, row);
+        let name = match &row.tables[..] {
+            [] => text!(lang, "picture-no-table"),
+            [table] => self.table(*table),
+            [table, others @ ..] => format!("{} +{}", self.table(*table), others.len()),
         };
-        html! {
-            <tr class={classes!((0 < row.hit || row.finding.is_some()).then_some("meant"))}>
-                { self.name(row) }
-                { for row.marks.iter().enumerate().map(cell) }
-            </tr>
-        }
-    }
-
-    /// The names of a row's tables: the first one, and all of them on demand. Below it stands how
-    /// many Regions they have lost, which may be few of many; or else their first finding.
-    pub(super) fn name(&self, row: &TableGroup) -> Html {
-        let TableGroup { hit, regions, .. } = row;
-        let unavailable = text!(self.lang, "plan-page-unavailable-of", hit, all = regions);
-        let names: Vec<String> = row.tables.iter().map(|table| self.table(*table)).collect();
-        let name = match &names[..] {
-            [] => html! { { self.lang.text("report-outside-tables") } },
-            [name] => html! { { name } },
-            [name, others @ ..] => html! {
-                <details>
-                    <summary>
-                        { text!(self.lang, "plan-page-and-more", name, more = others.len()) }
-                    </summary>
-                    <p>{ names.join(", ") }</p>
-                </details>
-            },
+        let fault = if *hit > 0 {
+            let number = text!(lang, "plan-page-unavailable-of", hit, all = regions);
+            let short = format!("✕ {hit}/{regions}");
+            Some((Grade::Broken, vec![self.per_table(row, number.clone()), number, short]))
+        } else {
+            row.finding.map(|code| {
+                let is_outage = code.severity() == Severity::Unavailable;
+                let name = findings::name(code, lang).to_owned();
+                let wordings = vec![name, text!(lang, "plan-page-has-finding")];
+                (if is_outage { Grade::Broken } else { Grade::AtRisk }, wordings)
+            })
         };
-        html! {
-            <th scope="row">
-                <div class="name">
-                    { name }
-                    if 0 < *hit {
-                        <b class="broken">{ self.per_table(row, unavailable) }</b>
-                    } else if let Some(code) = row.finding {
-                        <a href={format!("#{}", code.name())}>
-                            { findings::name(code, self.lang) }
-                        </a>
-                    }
-                </div>
-            </th>
-        }
+        Caption { name, fault }
     }
 
     /// A number of Regions, and whether each of a row's tables has so many or all together.
@@ -182,35 +142,17 @@ impl Page<'_> {
     }
 
     /// A table's name, without the schema if all have the same.
-    fn table(&self, table: sim::TableId) -> String {
+    pub(super) fn table(&self, table: sim::TableId) -> String {
         let Some(name) = self.snapshot.table_names.get(&table) else {
             return text!(self.lang, "unnamed-table", id = table);
         };
-        name.split_once('.')
-            .filter(|_| self.has_one_schema)
-            .map_or(name.as_str(), |(_, name)| name)
-            .to_owned()
-    }
-
-    /// The bars under the stores that would help.
-    fn bars(&self) -> Html {
-        let helpful = self.helpful();
-        html! {
-            <tfoot aria-hidden="true"><tr>
-                <td></td>
-                { for self.rows.columns.iter().enumerate().map(|(at, column)| {
-                    let is_meant = column.stores.iter().any(|store| helpful.contains(store));
-                    html! { <td class={classes!(self.column(at), is_meant.then_some("bar"))}></td> }
-                }) }
-            </tr></tfoot>
+        match name.split_once('.') {
+            Some((_, short)) if self.has_one_schema => short.to_owned(),
+            Some(_) | None => name.clone(),
         }
     }
 
-    /// The stores that are in a smallest set.
-    fn helpful(&self) -> BTreeSet<StoreId> {
-        plan::sets(self.snapshot, self.plan).iter().flatten().copied().collect()
-    }
-
+    /// The gain from the stores that are marked as helpful.
     fn sentence(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
         let sets = plan::sets(snapshot, plan);
@@ -223,32 +165,4 @@ impl Page<'_> {
         };
         html! { <p class="helpful">{ sentence }</p> }
     }
-
-    /// The meaning of the marks in the picture, and that stores can be ticked.
-    pub(super) fn legend(&self) -> Html {
-        let marks = self.rows.rows.iter().flat_map(|row| row.marks.iter().flatten());
-        let marks: BTreeSet<Mark> = marks.copied().collect();
-        html! {
-            <p class="summary-legend">
-                { for marks.into_iter().map(|mark| html! {
-                    <span>{ icon(mark) }{ described(mark, self.lang) }</span>
-                }) }
-                <span>{ self.lang.text("plan-page-tick") }</span>
-            </p>
-        }
-    }
-}
-
-/// A mark in words. One stands for the replicas of many Regions, so leaders are not told apart.
-fn described(mark: Mark, lang: Lang) -> String {
-    if mark == Mark::Follower {
-        return text!(lang, "plan-page-mark-replica");
-    }
-    if mark == Mark::Learner {
-        return text!(lang, "plan-page-mark-tiflash");
-    }
-    if mark == Mark::Dead {
-        return text!(lang, "plan-page-mark-dead");
-    }
-    mark_words(mark, lang).join(": ")
 }

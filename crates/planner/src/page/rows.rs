@@ -79,11 +79,6 @@ impl TableGroup {
 }
 
 impl Rows {
-    /// Whether the stores have zones, which take a line above them.
-    pub(super) fn has_zones(&self) -> bool {
-        self.columns.iter().any(|column| !column.zone.is_empty())
-    }
-
     pub(super) fn of(report: &Report<'_>) -> Rows {
         let Report { input: snapshot, plan, .. } = report;
         let columns = columns(snapshot, plan);
@@ -137,7 +132,7 @@ fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> M
     } else if is_in(&input.down_peers) {
         Mark::Down
     } else if is_in(&input.pending_peers) {
-        if is_learner { Mark::Empty } else { Mark::Behind }
+        Mark::Pending
     } else if is_learner && column.is_tiflash {
         Mark::Learner
     } else if !is_learner && plan.without_leader.binary_search(&region).is_ok() {

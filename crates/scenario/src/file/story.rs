@@ -8,7 +8,7 @@
 //!
 //! step
 //! title en Two TiFlash replicas are missing
-//! look 8.5.2 tpcc.stock on 503   # the releases differ from here on: a `look` for each
+//! look 8.5.2 tpcc.stock on 503 open 60 with caches by tiflash  # a `look` for each release
 //! broken en Two replicas missing
 //! say en …
 //! look 8.5.8 tpcc.stock on 503
@@ -25,36 +25,33 @@ use sim::{RegionId, Release, StoreId};
 use super::reader::append;
 use super::{Step, Text};
 use commands::ParseError;
+pub use commands::look::Subject;
+use commands::look::{Layer, Layers, Measure};
 use commands::words::{List, Word, Words, table_name};
 
 /// What the figure points at when a step is done, in both releases or in one.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Look {
     /// The release that it is about; `None` while both are the same.
     pub release: Option<Release>,
+    /// Whether the picture leaves the other release out, so that a later step can reveal it.
+    pub is_only: bool,
     /// What it points at.
     pub subject: Subject,
     /// The stores on which that is meant.
     pub stores: Vec<StoreId>,
-    /// The Region that the picture opens, to show its Raft logs.
+    /// The Region that is seen from close by.
     pub open: Option<RegionId>,
+    /// The layers that are added to those of the distance.
+    pub with: Layers,
+    /// The layers of the distance that are left out.
+    pub without: Layers,
+    /// The large value of a contrast, if the picture is not to choose one.
+    pub measure: Option<Measure>,
     /// How the release stands, in a few words, and whether that is well.
     pub outcome: Option<(Health, Text)>,
     /// What there is to see, in one sentence.
     pub sentence: Text,
-}
-
-/// The part of the picture that a sentence is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Subject {
-    /// The replicas of these tables; of all, if none is named.
-    Tables(Vec<String>),
-    /// What PD's record of each store says.
-    States,
-    /// Where PD's Region cache differs from the replicas on the stores.
-    Routes,
-    /// The stores whose address each store requests from PD without success.
-    Lookups,
 }
 
 /// How a release stands.
@@ -76,12 +73,16 @@ pub struct Cause {
 }
 
 impl Look {
-    /// `look [RELEASE] TABLES on STORES [open REGION]`, or another [`Subject`] in place of tables.
+    /// `look [[only] RELEASE] TABLES on STORES [open REGION] [with LAYERS] [without LAYERS]
+    /// [by MEASURE]`, or another [`Subject`] in place of tables.
     pub(super) fn read(mut words: Words<'_>) -> Result<Look, ParseError> {
         let what = "expect-look";
+        let is_only = words.skip("only");
         let release = words.peek().and_then(|word| Release::from_name(word.text));
         if release.is_some() {
             words.next();
+        } else if is_only {
+            return Err(words.expected(what));
         }
         let word = words.word(what)?;
         let subject = match word.text {
@@ -97,9 +98,29 @@ impl Look {
         words.demand("on", what)?;
         let stores = words.stores()?;
         let open = words.skip("open").then(|| words.region()).transpose()?;
+        let mut look = Look { release, is_only, subject, stores, open, ..Look::default() };
+        if words.skip("with") {
+            look.with = read_layers(&mut words)?;
+        }
+        if words.skip("without") {
+            look.without = read_layers(&mut words)?;
+        }
+        if words.skip("by") {
+            let word = words.word("expect-measure")?;
+            let measure = Measure::ALL.into_iter().find(|measure| measure.name() == word.text);
+            look.measure = Some(measure.ok_or_else(|| word.expected("expect-measure"))?);
+        }
         words.finish()?;
-        Ok(Look { release, subject, stores, open, outcome: None, sentence: Text::default() })
+        Ok(look)
     }
+}
+
+fn read_layers(words: &mut Words<'_>) -> Result<Layers, ParseError> {
+    let word = words.word("expect-layers")?;
+    word.text.split(',').try_fold(Layers::default(), |layers, name| {
+        let layer = Layer::ALL.into_iter().find(|layer| layer.name() == name);
+        Ok(layers.with(layer.ok_or_else(|| word.expected("expect-layers"))?, true))
+    })
 }
 
 /// `say en …`, `broken en …` and `whole en …`, which belong to the `look` before them.
@@ -124,7 +145,7 @@ pub(super) fn text_of_look(
 /// The line of the file.
 impl fmt::Display for Look {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("look ")?;
+        f.write_str(if self.is_only { "look only " } else { "look " })?;
         if let Some(release) = self.release {
             write!(f, "{} ", release.name())?;
         }
@@ -136,6 +157,15 @@ impl fmt::Display for Look {
             Subject::Lookups => f.write_str("lookups")?,
         }
         write!(f, " on {}", List(&self.stores))?;
-        self.open.map_or(Ok(()), |region| write!(f, " open {region}"))
+        if let Some(region) = self.open {
+            write!(f, " open {region}")?;
+        }
+        for (word, layers) in [("with", self.with), ("without", self.without)] {
+            let names: Vec<&str> = layers.iter().map(Layer::name).collect();
+            if !names.is_empty() {
+                write!(f, " {word} {}", List(&names))?;
+            }
+        }
+        self.measure.map_or(Ok(()), |measure| write!(f, " by {}", measure.name()))
     }
 }

@@ -1,5 +1,8 @@
 //! The ending of a story: its causes, its exercise and its cures.
 
+use std::rc::Rc;
+
+use figure::drawing::SceneView;
 use figure::{Cure, Story, moment, terms};
 use scenario::story::Health;
 use sim::ids::{MINUTE, SECOND};
@@ -15,6 +18,7 @@ const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
     let lang = place.lang;
     let is_early = story.task.as_ref().is_some_and(|task| task.is_early);
+    let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
     html! {
         <>
             if !story.causes.is_empty() {
@@ -27,7 +31,7 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
                                 if !place.is_embedded
                                     && story.causes[..at].iter().all(|one| one.step != cause.step)
                                 {
-                                    { moment::thumbnail(&story.moments[cause.step], lang) }
+                                    <SceneView drawing={thumbnail(cause.step)} />
                                 }
                                 <p>{ terms::linked(cause.text.get(lang)) }</p>
                                 <a href={format!("#step-{}", cause.step + 1)}>

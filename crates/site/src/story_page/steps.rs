@@ -21,9 +21,10 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
     let count = story.moments.len();
     let (first, shown) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
     let (title, opening) = (story.title.get(lang), story.opening.get(lang));
+    let sides: Vec<String> = story.releases.iter().map(|it| figure::release(*it, lang)).collect();
     html! {
         <article class="story" data-story={story.id.clone()} data-first={first}
-            data-releases={story.releases.names().join(" ")}>
+            data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 { text!(lang, "figure-simulation", title) }
                 if !story.is_comparison() && !opening.is_empty() {
@@ -44,8 +45,7 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
                 }) }
             </div>
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
-                data-loading={lang.text("figure-live-loading")}
-                data-ready={lang.text("figure-live-ready")}>
+                data-loading={lang.text("figure-live-loading")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
                 <p aria-live="polite"></p>
             </div>
@@ -115,8 +115,7 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
                 </details>
             }
             <button type="button" class="to-live">{ lang.text("figure-live") }</button>
-            <a class="to-lab" href={lab} target={place.is_embedded.then_some("_blank")}
-                data-open={moment.focus(0).open.map(|region| region.to_string())}>
+            <a class="to-lab" href={lab} target={place.is_embedded.then_some("_blank")}>
                 { lang.text("figure-lab") }
             </a>
             if let Some(expected) = expected {

@@ -122,7 +122,7 @@ fn is_placing(view: &ClusterView, verdict: &Verdict) -> bool {
     };
     view.pd.operators.iter().any(|operator| operator.name != OperatorName::BalanceLeader)
         || tables.any(|table| !table.is_ready() && !is_blocked(&table.name))
-        || view.pd.max_replicas <= usable(view, Engine::TiKv)
+        || view.matrix.max_replicas <= usable(view, Engine::TiKv)
             && members.any(|(_, lane)| is_lost(lane))
 }
 
@@ -144,6 +144,18 @@ pub enum Highlight {
 }
 
 impl Highlight {
+    /// Whether it changes the picture enough to stop a step that is played in a few seconds.
+    pub fn is_movement(self) -> bool {
+        use RecoveryStage::{CreateEmptyRegion, DemoteFailedVoter, TombstoneTiFlashLearner};
+        match self {
+            Highlight::Stage(stage) => {
+                matches!(stage, TombstoneTiFlashLearner | DemoteFailedVoter | CreateEmptyRegion)
+            }
+            Highlight::Destroyed | Highlight::Snapshot | Highlight::NotFound => true,
+            Highlight::Election | Highlight::NewReplica => false,
+        }
+    }
+
     /// The kind of an event, if it deserves a pause.
     #[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
     pub fn of(event: &EventKind) -> Option<Highlight> {

@@ -22,37 +22,59 @@ pub struct Bar {
 
 /// A button that is always in the bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Button {
-    /// What it is about.
-    pub kind: Kind,
-    /// What it is called.
-    pub label: &'static str,
-    /// Whether it opens a menu. Otherwise it has one choice.
-    pub has_menu: bool,
+pub enum Button {
+    /// The menu of failures.
+    Fail,
+    /// Runs unsafe recovery.
+    Recovery,
+    /// The menu of TiFlash replica counts.
+    Tiflash,
+    /// The menu that writes a row or adds a store.
+    More,
 }
 
 impl Bar {
-    /// The bar of clusters at rest, with a suggestion if it `suggests`.
-    pub fn of(views: &[&ClusterView], allowed: Allowed, suggests: bool, lang: Lang) -> Bar {
+    /// The bar of some clusters, without a suggestion.
+    pub fn of(views: &[&ClusterView], allowed: Allowed) -> Bar {
         let mut lanes = views.iter().flat_map(|view| view.matrix.lanes.iter());
         let has_tiflash = lanes.any(|lane| lane.engine == Engine::TiFlash);
-        let buttons = [
-            (Kind::Fail, "bar-fail", true),
-            (Kind::Recovery, "bar-recovery", false),
-            (Kind::Tiflash, "bar-tiflash", true),
-            (Kind::Scale, "bar-scale", false),
-            (Kind::Write, "choice-write", false),
-        ];
-        let buttons = buttons
-            .into_iter()
-            .filter(|(kind, ..)| allowed.has(*kind) && (has_tiflash || *kind != Kind::Tiflash))
-            .map(|(kind, key, has_menu)| Button { kind, label: lang.text(key), has_menu });
-        let suggestion = suggests.then(|| Suggestion::of(views, allowed, false, lang));
-        Bar { suggestion, buttons: buttons.collect() }
+        let is_offered = |button: &Button| match button {
+            Button::Fail => allowed.has(Kind::Fail),
+            Button::Recovery => allowed.has(Kind::Recovery),
+            Button::Tiflash => allowed.has(Kind::Tiflash) && has_tiflash,
+            Button::More => allowed.has(Kind::Write) || allowed.has(Kind::Scale),
+        };
+        let all = [Button::Fail, Button::Recovery, Button::Tiflash, Button::More];
+        Bar { suggestion: None, buttons: all.into_iter().filter(is_offered).collect() }
     }
 }
 
 impl Button {
+    /// Its ID in the page.
+    pub fn name(self) -> &'static str {
+        match self {
+            Button::Fail => "action:fail",
+            Button::Recovery => "action:recovery",
+            Button::Tiflash => "action:tiflash",
+            Button::More => "action:more",
+        }
+    }
+
+    /// The words on it.
+    pub fn label(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Button::Fail => "bar-fail",
+            Button::Recovery => "bar-recovery",
+            Button::Tiflash => "bar-tiflash",
+            Button::More => "guide-more",
+        })
+    }
+
+    /// Whether it opens a menu. Otherwise it has one choice.
+    pub fn has_menu(self) -> bool {
+        self != Button::Recovery
+    }
+
     /// What the button offers now. A row is written to the `open` Region, if there is one.
     ///
     /// # Errors
@@ -64,22 +86,25 @@ impl Button {
         allowed: Allowed,
         lang: Lang,
     ) -> Result<Vec<Choice>, &'static str> {
-        let mut choices = match self.kind {
-            Kind::Fail => failures(view, lang),
-            Kind::Recovery => vec![choice::recover(view, lang).ok_or(lang.text("bar-no-failure"))?],
-            Kind::Tiflash => {
+        let mut choices = match self {
+            Button::Fail => failures(view, lang),
+            Button::Recovery => {
+                vec![choice::recover(view, lang).ok_or(lang.text("bar-no-failure"))?]
+            }
+            Button::Tiflash => {
                 let counts = 0..=usable(view, Engine::TiFlash).min(MOST_LISTED as u64);
                 let counts = counts.map(|count| choice::set_tiflash(view, count, lang));
                 choice::reset_tiflash(view, lang).into_iter().chain(counts).collect()
             }
-            Kind::Scale => vec![choice::add_stores(view, Engine::TiKv, 1, lang)],
-            Kind::Write => {
+            Button::More => {
                 let mut rows = view.matrix.rows.iter();
                 let row = open.and_then(|region| view.matrix.row(region));
                 let row = row.or_else(|| rows.find(|row| row.table.is_some() && !row.is_index));
-                Vec::from_iter(row.map(|row| choice::write(row.region, lang)))
+                let mut choices = Vec::from_iter(row.map(|row| choice::write(row.region, lang)));
+                choices.push(choice::add_stores(view, Engine::TiKv, 1, lang));
+                choices.push(choice::add_stores(view, Engine::TiFlash, 1, lang));
+                choices
             }
-            Kind::Switch | Kind::Pd | Kind::Region => Vec::new(),
         };
         choices.retain(|choice| allowed.has(choice.kind) && !choice.requests.is_empty());
         if choices.is_empty() { Err(lang.text("bar-nothing")) } else { Ok(choices) }

@@ -2,7 +2,7 @@
 
 use commands::{Condition, Request, Wait};
 use sim::command::MachineCommand;
-use sim::fault::Links;
+use sim::fault::{Links, Node};
 use sim::ids::{MINUTE, SECOND};
 use sim::pd::leader::LEASE_MS;
 use sim::store::{Engine, StoreMeta, StoreStatus};
@@ -109,10 +109,27 @@ pub(super) fn start(view: &ClusterView, ids: Vec<StoreId>, lang: Lang) -> Choice
     Choice::single(label, Kind::Switch, Command::StartStores(ids))
 }
 
-/// What the switch of a store does.
-pub fn switch(view: &ClusterView, store: StoreId, lang: Lang) -> Option<Choice> {
-    let action = if view.matrix.lane(store)?.is_stopped() { start } else { stop };
-    Some(action(view, vec![store], lang))
+/// The action of a card's switch. The stores of a card all run, or are all stopped.
+pub fn switch(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Option<Choice> {
+    let action = if view.matrix.lane(*ids.first()?)?.is_stopped() { start } else { stop };
+    Some(action(view, ids.to_vec(), lang))
+}
+
+/// Ends the delays and message faults on the links of a store.
+pub fn restore_links(view: &ClusterView, store: StoreId, lang: Lang) -> Option<Choice> {
+    let own = Node::Store(store);
+    let faulty = view.matrix.links.iter().filter(|link| link.fault != LinkFault::Cut);
+    let to: Vec<Node> = faulty
+        .filter_map(|link| match link.ends {
+            (end, other) | (other, end) if end == own => Some(other),
+            _ => None,
+        })
+        .collect();
+    if to.is_empty() {
+        return None;
+    }
+    let links = Links { from: vec![own], to, both_ways: true };
+    Some(Choice::single(text!(lang, "choice-restore-link"), Kind::Fail, Command::Heal(Some(links))))
 }
 
 /// Restarts stores one after the other, so that Regions keep their majority.

@@ -97,7 +97,7 @@ fn of_store(view: &ClusterView, lane: &Lane, lang: Lang) -> Vec<Option<Choice>> 
     };
     let fill = Command::Machine(MachineCommand::FillDisk { store, percent });
     vec![
-        choice::switch(view, store, lang).filter(|_| runs || lane.can_return()),
+        choice::switch(view, &[store], lang).filter(|_| runs || lane.can_return()),
         runs.then(|| choice::restart(view, &[store], lang)),
         choice::reconnect(view, lang).filter(|_| lane.marks.contains(&StoreMark::Cut)),
         runs.then_some(isolate),

@@ -1,15 +1,17 @@
-//! The one sentence under a cluster: what just happened, or else why the cluster is as it is.
+//! The narrator's sentence: why the cluster is as it is, and what is left to do.
 
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::ids::SECOND;
-use sim::message::{GetStoreError, PeerChange};
+use sim::message::GetStoreError;
 use sim::store::{Engine, StoreStatus};
-use sim::{Event, EventId, EventKind as E, TableId};
+use sim::{Event, EventId, EventKind as E, RegionId, TableId};
 use text::text;
 
 use super::choice::usable;
-use super::verdict::{Finding, Verdict, failing_lookup, short_name, table_names};
-use crate::state::cluster_view::{AskState, Standing};
+use super::narrator::stopped_voters;
+use super::verdict::{Finding, Health, Verdict, short_name, table_names};
+use crate::state::cluster_view::{AskState, PlanProgress, Standing};
+use crate::state::links::LinkFault;
 use crate::why::Question;
 use crate::words::narration::{Names, describe};
 use crate::{ClusterView, Lang};
@@ -30,34 +32,23 @@ pub struct Sentence {
 
 impl Sentence {
     /// The sentence for a view. `events` are those of its cluster; later ones are ignored.
-    pub fn of(view: &ClusterView, events: &[Event], lang: Lang) -> Sentence {
-        Sentence::with(view, &Verdict::of(view), events, lang)
-    }
-
-    /// The same for a view whose verdict is known.
-    pub fn with(view: &ClusterView, verdict: &Verdict, events: &[Event], lang: Lang) -> Sentence {
-        let events = events.iter().enumerate().take(view.events).rev().take(MOST_SEARCHED);
-        let recent = events.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
-        let lookup = || recent.clone().find_map(|(_, event)| lookup(view, event, lang));
-        // These events supersede what came before them.
-        let mut fresh = recent.clone().take_while(|(_, event)| {
-            !matches!(event.kind, E::Commanded(_) | E::RecoveryStage { .. } | E::TableAvailable(_))
-        });
-        let mut news = || {
-            fresh.find_map(|(at, event)| {
+    pub fn of(view: &ClusterView, verdict: &Verdict, events: &[Event], lang: Lang) -> Sentence {
+        let events = &events[..view.events];
+        let newest_first = events.iter().enumerate().rev().take(MOST_SEARCHED);
+        let mut recent = newest_first.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
+        let finding = &verdict.leading;
+        let told = if verdict.health == Health::Unavailable || awaits_replica(view, finding) {
+            None
+        } else if *finding == Finding::None {
+            // Only a healthy cluster has time for news. Any other keeps to its fault.
+            recent.find_map(|(at, event)| {
                 let why = (!event.causes.is_empty()).then_some(Question::Event(EventId(at as u64)));
                 Some(Sentence { text: news(view, event, lang)?, why })
             })
-        };
-        let finding = &verdict.leading;
-        let event = if matches!(finding, Finding::Recovering | Finding::NoMajority { .. }) {
-            None
-        } else if matches!(finding, Finding::DeadLearners { .. }) {
-            lookup()
         } else {
-            news().or_else(lookup)
+            recent.find_map(|(_, event)| lookup(view, event, lang))
         };
-        event.unwrap_or_else(|| explain(view, finding, lang))
+        told.unwrap_or_else(|| explain(view, finding, events, lang))
     }
 }
 
@@ -77,27 +68,11 @@ fn news(view: &ClusterView, event: &Event, lang: Lang) -> Option<String> {
         }
         E::PeerCreated { region, store, .. } => text!(lang, "now-new-replica", region, store),
         E::SnapshotApplied { region, store, .. } => text!(lang, "now-snapshot", region, store),
-        E::MembershipChanged { region, changes, .. } => {
-            let [PeerChange::Remove(peer)] = changes.as_slice() else { return None };
-            text!(lang, "now-removed", region = region.id, store = peer.store)
-        }
         E::StoreStarted(store) => text!(lang, "now-started", store),
-        E::StoreStatusChanged { store, to: StoreStatus::Disconnected, .. } => {
-            text!(lang, "now-disconnected", store)
-        }
-        E::StoreStatusChanged { store, to: StoreStatus::Down, .. } => {
-            text!(lang, "now-down", store)
-        }
         E::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
             text!(lang, "now-tombstone", store)
         }
-        E::StoreForgotten(_) => text!(lang, "now-forgotten"),
-        E::StoreStatusChanged { .. }
-        | E::StorePanicked { .. }
-        | E::DiskLost(_)
-        | E::RegionSplit { .. }
-        | E::RegionsMerged { .. }
-        | E::PdLeaderElected => {
+        E::RegionSplit { .. } | E::RegionsMerged { .. } => {
             text!(lang, "now-event", event = describe(event, &Names::of(&view.tables), lang).text)
         }
         _ => return None,
@@ -111,7 +86,7 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     else {
         return None;
     };
-    if failing_lookup(view).is_some_and(|named| named != (store, target)) {
+    if view.matrix.failing_lookup().is_some_and(|arc| (arc.from, arc.to) != (store, target)) {
         return None;
     }
     let mut arcs = view.matrix.arcs.iter();
@@ -129,20 +104,14 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     Some(asking(text, Question::Resolve(store, target)))
 }
 
-fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
+fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) -> Sentence {
     match finding {
+        Finding::Hopeless => plain(text!(lang, "now-hopeless")),
         Finding::Recovering => asking(stage(view, lang), Question::Recovery),
         Finding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
             asking(text!(lang, "now-recovery-failed"), Question::Recovery)
         }
-        Finding::NoMajority { region, .. } => {
-            let members = view.matrix.row(*region).map(|row| view.matrix.members(row));
-            let stopped = members.and_then(|mut all| all.find(|(_, lane)| lane.is_stopped()));
-            let why = stopped.map(|(_, lane)| Question::Process(lane.store));
-            let learners =
-                view.matrix.lanes.iter().filter(|it| it.engine == Engine::TiFlash).count();
-            Sentence { text: text!(lang, "now-no-majority", learners), why }
-        }
+        Finding::NoMajority { region, .. } => no_majority(view, *region, events, lang),
         Finding::NoLeader { region, .. } => {
             asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
         }
@@ -180,19 +149,31 @@ fn explain(view: &ClusterView, finding: &Finding, lang: Lang) -> Sentence {
         }
         Finding::Unreported { .. } => plain(text!(lang, "now-unreported")),
         Finding::Other(code) => plain(crate::words::findings::meaning(*code, lang).to_owned()),
-        Finding::None => {
-            let lanes = &view.matrix.lanes;
-            plain(if lanes.iter().any(|lane| lane.standing == Standing::Unknown) {
-                text!(lang, "now-no-lookups")
-            } else if lanes.iter().any(|lane| lane.is_gone()) {
-                text!(lang, "now-repaired")
-            } else if view.headline.tables == 0 {
-                text!(lang, "now-healthy")
-            } else {
-                text!(lang, "now-healthy-tiflash")
-            })
+        Finding::None if view.matrix.lanes.iter().any(|lane| lane.is_gone()) => {
+            plain(text!(lang, "now-repaired"))
         }
+        Finding::None => plain(text!(lang, "now-healthy")),
     }
+}
+
+/// The ways out of a lost majority, which depend on what became of the voters.
+fn no_majority(view: &ClusterView, region: RegionId, events: &[Event], lang: Lang) -> Sentence {
+    let voters = stopped_voters(view, region);
+    let can_start = view.matrix.lanes.iter().any(|lane| {
+        voters.contains(&Question::Process(lane.store)) && lane.can_return() && !lane.has_lost_disk
+    });
+    let text = if can_start {
+        text!(lang, "now-no-majority")
+    } else if view.matrix.live_links().any(|link| link.fault == LinkFault::Cut) {
+        text!(lang, "now-partitioned")
+    } else if voters.is_empty() {
+        text!(lang, "now-voters-silent")
+    } else {
+        text!(lang, "now-voters-lost")
+    };
+    // The voter that stopped last took the majority with it.
+    let why = voters.into_iter().max_by_key(|question| question.answer(events));
+    Sentence { text, why: why.or(Some(Question::Leader(region))) }
 }
 
 /// Whether a replica that dead learners block was set after they died: AVAILABLE never returns to 0
@@ -209,6 +190,12 @@ fn has_destroyed_learners(view: &ClusterView) -> bool {
 }
 
 fn stage(view: &ClusterView, lang: Lang) -> String {
+    let unreported =
+        view.pd.recovery.stores.iter().filter(|it| it.progress != PlanProgress::Reported);
+    let mut lanes = unreported.filter_map(|it| view.matrix.lane(it.store));
+    if let Some(lane) = lanes.find(|lane| lane.is_stopped()) {
+        return text!(lang, "now-report-missing", store = lane.store);
+    }
     match view.pd.recovery.stage {
         RecoveryStage::Idle | RecoveryStage::CollectReport => text!(lang, "now-collect"),
         RecoveryStage::TombstoneTiFlashLearner => text!(lang, "now-destroy"),
@@ -239,17 +226,19 @@ fn missing_tiflash(view: &ClusterView, id: TableId, lang: Lang) -> String {
 
 fn lost_members(view: &ClusterView, lang: Lang) -> Sentence {
     let lanes = &view.matrix.lanes;
-    if let Some(lane) = lanes.iter().find(|lane| lane.is_stopped() && !lane.is_gone()) {
+    let stopped = lanes.iter().filter(|lane| lane.is_stopped() && !lane.is_gone());
+    if let Some(lane) = stopped.min_by_key(|lane| lane.engine) {
         let store = lane.store;
         let text = match lane.standing == Standing::Known(StoreStatus::Down) {
             true => text!(lang, "now-down", store),
+            false if lane.engine == Engine::TiFlash => text!(lang, "now-learners-out", store),
             false => text!(lang, "now-store-out", store),
         };
         return asking(text, Question::Process(store));
     }
     let room = usable(view, Engine::TiFlash);
     let mut wanted = view.tables.iter().filter(|table| table.is_wanted());
-    if view.pd.max_replicas <= usable(view, Engine::TiKv) {
+    if view.matrix.max_replicas <= usable(view, Engine::TiKv) {
         plain(text!(lang, "now-replacing"))
     } else if let Some(table) = wanted.clone().find(|table| room < table.replica_count) {
         asking(missing_tiflash(view, table.id, lang), Question::FewStores)

@@ -1,15 +1,16 @@
-//! The one action that the playground suggests next. The rules first restore what keeps the cluster
-//! from working, then follow tikv#18440 from the failure to the cures.
+//! The one action that free play suggests next: the repair that the cluster needs most, or else a
+//! way to break it.
 
+use commands::Request;
 use sim::Command;
 use sim::command::MachineCommand;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use text::text;
 
 use super::allowed::{Allowed, Kind};
 use super::choice::{self, Choice, stores, stores_name, usable};
-use super::verdict::dead_learners;
-use crate::state::cluster_view::{AskState, Lane, Space, Standing};
+use super::verdict::Verdict;
+use crate::state::cluster_view::{AskState, Lane, PlanProgress, Space, Standing};
 use crate::state::marks::StoreMark;
 use crate::{ClusterView, Lang};
 
@@ -28,14 +29,28 @@ type Rule = fn(&ClusterView, Lang) -> Option<Choice>;
 
 impl Suggestion {
     /// The suggestion for clusters that get the same commands. While they are `busy` with
-    /// elections or new replicas, only urgent actions are suggested.
-    pub fn of(views: &[&ClusterView], allowed: Allowed, busy: bool, lang: Lang) -> Suggestion {
-        let is_allowed = |choice: &Choice| allowed.has(choice.kind);
+    /// elections or new replicas, only urgent actions are suggested. A command that was just
+    /// `refused` is not suggested again.
+    pub fn of(
+        views: &[&ClusterView],
+        allowed: Allowed,
+        busy: bool,
+        refused: &[&Request],
+        lang: Lang,
+    ) -> Suggestion {
+        let is_possible = |choice: &Choice| {
+            allowed.has(choice.kind) && !choice.requests.iter().any(|it| refused.contains(&it))
+        };
         let first = |rules: &[Rule]| {
             let apply = |rule: &Rule| views.iter().find_map(|view| rule(view, lang));
-            rules.iter().filter_map(apply).find(is_allowed)
+            rules.iter().filter_map(apply).find(is_possible)
         };
-        if let Some(choice) = first(&[start_pd, resume, free_disk, choice::reconnect, register]) {
+        if views.iter().all(|view| Verdict::of(view).is_hopeless()) {
+            return Suggestion::StartOver;
+        }
+        if let Some(choice) =
+            first(&[start_pd, resume, free_disk, choice::reconnect, register, start_reporter])
+        {
             return Suggestion::Do(choice);
         }
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
@@ -44,13 +59,18 @@ impl Suggestion {
         if let Some(choice) = first(&[recover, fail_zone, stop_store, start_stores, set_tiflash]) {
             return Suggestion::Do(choice);
         }
+        if let Some(choice) = choice::remove_dead_learners(views, None, lang).filter(is_possible) {
+            let is_removing = views.iter().any(|view| !view.pd.operators.is_empty());
+            // After a recovery, PD refuses an operator until the Region's leader has reported.
+            let mut rows = views.iter().flat_map(|view| view.matrix.rows.iter());
+            let is_unreported = rows.any(|row| row.dead > 0 && row.pd_leader.is_none());
+            let must_wait = busy && (is_removing || is_unreported);
+            return if must_wait { Suggestion::Watch } else { Suggestion::Do(choice) };
+        }
         if busy {
             return Suggestion::Watch;
         }
-        first(&[add_stores, lose_records])
-            .or_else(|| choice::remove_dead_learners(views, None, lang).filter(is_allowed))
-            .or_else(|| first(&[end_lookups]))
-            .map_or(Suggestion::StartOver, Suggestion::Do)
+        first(&[add_stores, end_lookups]).map_or(Suggestion::StartOver, Suggestion::Do)
     }
 }
 
@@ -84,6 +104,16 @@ fn free_disk(view: &ClusterView, lang: Lang) -> Option<Choice> {
 fn register(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let unknown = stores(view, |lane| !lane.is_stopped() && lane.standing == Standing::Unknown)?;
     view.pd.is_serving.then(|| choice::restart(view, &unknown, lang))
+}
+
+/// Starts a stopped store whose report unsafe recovery waits for.
+fn start_reporter(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    let mut reports = view.pd.recovery.stores.iter();
+    let owed = reports.find(|it| {
+        let can_start = |lane: &Lane| lane.can_return() && !lane.has_lost_disk;
+        it.progress != PlanProgress::Reported && view.matrix.lane(it.store).is_some_and(can_start)
+    })?;
+    view.is_recovering().then(|| choice::start(view, vec![owed.store], lang))
 }
 
 fn recover(view: &ClusterView, lang: Lang) -> Option<Choice> {
@@ -123,7 +153,7 @@ fn set_tiflash(view: &ClusterView, lang: Lang) -> Option<Choice> {
 
 fn add_stores(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let wanted = [
-        (Engine::TiKv, view.pd.max_replicas),
+        (Engine::TiKv, view.matrix.max_replicas),
         (Engine::TiFlash, u64::from(0 < view.headline.tables)),
     ];
     wanted.into_iter().find_map(|(engine, wanted)| {
@@ -134,16 +164,6 @@ fn add_stores(view: &ClusterView, lang: Lang) -> Option<Choice> {
 
 /// The most stores that one suggestion adds, whatever `max-replicas` is.
 const MOST_NEW_STORES: u64 = 4;
-
-/// The lookup loop needs a member on a store that PD has no record of.
-fn lose_records(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let is_listed = dead_learners(view).any(|(row, _)| {
-        let mut members = view.matrix.members(row);
-        members.any(|(_, lane)| lane.standing == Standing::Known(StoreStatus::Tombstone))
-    });
-    let choice = choice::lose_records(view, lang).filter(|_| is_listed)?;
-    Some(Choice { label: text!(lang, "choice-lose-records-suggested"), ..choice })
-}
 
 fn end_lookups(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let arcs = &view.matrix.arcs;

@@ -2,7 +2,6 @@
 //! diagnosis have judged the cluster; here their first finding gets the details that it is told
 //! with.
 
-use std::cmp::Reverse;
 use std::rc::Rc;
 
 use sim::diagnosis::Code;
@@ -12,7 +11,7 @@ use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::choice::usable;
-use crate::state::cluster_view::{AskState, Condition, Lane, RegionRow, TableRow};
+use crate::state::cluster_view::{Condition, RegionRow, TableRow};
 use crate::state::findings::FindingRow;
 use crate::{ClusterView, Lang};
 
@@ -41,6 +40,7 @@ pub struct Verdict {
 /// The leading finding. `region` and `store` name its first case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
+    Hopeless,
     Recovering,
     NoMajority { count: usize, region: RegionId },
     NoLeader { count: usize, region: RegionId },
@@ -52,7 +52,7 @@ pub(super) enum Finding {
     Unregistered(StoreId),
     DeadLearners { tables: Vec<Rc<str>>, region: RegionId, store: StoreId },
     TiflashMissing { tables: Vec<Rc<str>>, first: TableId, shortage: Shortage },
-    FewReplicas { count: u64, wanted: u64 },
+    FewReplicas { count: u64, wanted: u64, region: Option<RegionId> },
     DeadMembers { count: usize },
     StoppedMembers { count: usize },
     Offline(StoreId),
@@ -85,8 +85,11 @@ impl Verdict {
         let first = findings.faults.first();
         let first = first.filter(|it| it.code <= Code::TiflashMissing).or(last_replica).or(first);
         let health = findings.health;
-        let leading =
-            first.map_or(Finding::None, |row| told(view, row).unwrap_or(Finding::Other(row.code)));
+        let leading = match first {
+            _ if is_hopeless(view) => Finding::Hopeless,
+            Some(row) => told(view, row).unwrap_or(Finding::Other(row.code)),
+            None => Finding::None,
+        };
         let emptied_regions = view.affected.iter().map(|table| table.empty_regions).sum();
         Verdict { health, lost_writes: view.headline.lost, emptied_regions, leading }
     }
@@ -94,6 +97,7 @@ impl Verdict {
     /// The leading finding, as a clause without a full stop.
     pub fn finding(&self, lang: Lang) -> String {
         match &self.leading {
+            Finding::Hopeless => text!(lang, "verdict-hopeless"),
             Finding::Recovering => text!(lang, "verdict-recovering"),
             Finding::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
             Finding::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
@@ -117,7 +121,7 @@ impl Verdict {
                     Shortage::Missing => text!(lang, "verdict-tiflash", tables),
                 }
             }
-            Finding::FewReplicas { count, wanted } => {
+            Finding::FewReplicas { count, wanted, .. } => {
                 text!(lang, "verdict-few-replicas", count, wanted)
             }
             Finding::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
@@ -139,6 +143,11 @@ impl Verdict {
         std::mem::discriminant(&self.leading) == std::mem::discriminant(&other.leading)
     }
 
+    /// Whether no action can bring the data back.
+    pub fn is_hopeless(&self) -> bool {
+        self.leading == Finding::Hopeless
+    }
+
     /// Whether Regions have a majority, and have yet to elect a leader.
     pub fn is_electing(&self) -> bool {
         matches!(self.leading, Finding::NoLeader { .. })
@@ -152,6 +161,12 @@ impl Verdict {
         let losses: Vec<String> = writes.into_iter().chain(regions).collect();
         (!losses.is_empty()).then(|| lang.list(&losses))
     }
+}
+
+/// Whether every TiKV store has lost its disk, or is stopped and removed from the cluster for good.
+fn is_hopeless(view: &ClusterView) -> bool {
+    let mut stores = view.matrix.lanes.iter().filter(|lane| lane.engine == Engine::TiKv);
+    stores.all(|lane| lane.is_stopped() && (lane.has_lost_disk || !lane.can_return()))
 }
 
 /// A table's name without its database, as the picture shows it.
@@ -191,9 +206,11 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
         Code::RegionUnreported => Finding::Unreported { count },
         Code::DiskFull => Finding::DiskFull(store?),
         Code::LowSpace => Finding::LowSpace(store?),
-        Code::FewReplicas => {
-            row.voters.map(|(count, wanted)| Finding::FewReplicas { count, wanted })?
-        }
+        Code::FewReplicas => row.voters.map(|(count, wanted)| Finding::FewReplicas {
+            count,
+            wanted,
+            region: row.region,
+        })?,
         Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
             let count = view.headline.dead_peers;
             match view.findings.get(Code::DeadPeer) {
@@ -205,9 +222,10 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
         Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Finding::Behind { count },
         Code::OfflineAtRisk | Code::StoreOffline => Finding::Offline(store?),
         Code::NetworkFault => Finding::Cut,
-        Code::StoreBlacklisted | Code::AddressLookup => {
-            failing_lookup(view).map(|(from, to)| Finding::Lookups { from, to })?
-        }
+        Code::StoreBlacklisted | Code::AddressLookup => view
+            .matrix
+            .failing_lookup()
+            .map(|arc| Finding::Lookups { from: arc.from, to: arc.to })?,
         Code::RegionRefused
         | Code::RecoveryFailed
         | Code::DeadPeer
@@ -265,15 +283,4 @@ fn is_coming(view: &ClusterView, table: &TableRow) -> bool {
     let mut short =
         view.matrix.rows.iter().filter(|row| row.short && row.table_id == Some(table.id));
     table.held.is_none() && short.all(is_served)
-}
-
-/// Of the lookups that fail, the one that the picture spells out.
-pub(super) fn failing_lookup(view: &ClusterView) -> Option<(StoreId, StoreId)> {
-    let is_up = |store| view.matrix.lane(store).is_some_and(Lane::is_up);
-    let failing = view.matrix.arcs.iter().filter(|arc| match arc.state {
-        AskState::Asking => true,
-        AskState::Blacklisted => is_up(arc.to),
-        AskState::Over => false,
-    });
-    failing.map(|arc| (arc.from, arc.to)).max_by_key(|(from, to)| (Reverse(*from), *to))
 }

@@ -4,16 +4,17 @@ use std::cmp::Reverse;
 
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
+use sim::store::StoreStatus;
 use sim::{Millis, StoreId};
 
-use super::Focus;
-use super::columns::{Columns, running};
+use super::Column;
+use super::columns::running;
 use crate::ClusterView;
-use crate::state::cluster_view::{Link, ResolverLine};
-use crate::words::phrases::ADDRESS_REFRESH_MS;
+use crate::scene::{Layer, Scene, Subject};
+use crate::state::cluster_view::{AskState, Link, ResolverLine, Standing};
 
-/// How long a successful lookup stays in the picture, in simulated milliseconds.
-const ANSWER_SHOWN_MS: u64 = 4 * SECOND;
+/// A successful lookup is spelled out for this many simulated milliseconds.
+const ANSWER_SHOWN_MS: u64 = 45 * SECOND;
 
 /// What a store knows of another's address.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,8 +25,8 @@ pub struct CacheEntry {
     pub target: StoreId,
     /// PD's last answer; empty if there was none.
     pub address: String,
-    /// Seconds for which the address is still used without asking PD.
-    pub seconds_left: u64,
+    /// Whether the other store runs. To give up on one that does is a fault.
+    pub is_target_running: bool,
     /// What the store does about it.
     pub state: CacheState,
 }
@@ -46,9 +47,6 @@ pub enum CacheState {
 }
 
 impl CacheEntry {
-    /// The seconds for which a new address is used.
-    pub const LIFETIME: u64 = ADDRESS_REFRESH_MS / SECOND;
-
     /// The entries of a card.
     pub(super) fn all(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
         let mut entries: Vec<CacheEntry> = Vec::new();
@@ -57,21 +55,23 @@ impl CacheEntry {
                 |line: &&ResolverLine| stores.len() == 1 || state(line, view.at).rank() < 3;
             for line in panel.lines.iter().filter(is_shown) {
                 if entries.iter().all(|entry| entry.target != line.target) {
-                    entries.push(CacheEntry::of(panel.store, line, view.at));
+                    entries.push(CacheEntry::of(panel.store, line, view));
                 }
             }
         }
-        entries.sort_by_key(|entry| (entry.state.rank(), entry.target));
+        // Among settled entries, one for a stopped store is the stale one.
+        entries.sort_by_key(|entry| (entry.state.rank(), entry.is_target_running, entry.target));
         entries
     }
 
-    fn of(owner: StoreId, line: &ResolverLine, now: Millis) -> CacheEntry {
-        let (address, age) = match &line.entry {
-            Some((address, at)) => (address.clone(), now.since(*at)),
-            None => (String::new(), ADDRESS_REFRESH_MS),
-        };
-        let seconds_left = ADDRESS_REFRESH_MS.saturating_sub(age).div_ceil(SECOND);
-        CacheEntry { owner, target: line.target, address, seconds_left, state: state(line, now) }
+    fn of(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheEntry {
+        CacheEntry {
+            owner,
+            target: line.target,
+            address: line.entry.as_ref().map(|(address, _)| address.clone()).unwrap_or_default(),
+            is_target_running: view.matrix.lane(line.target).is_some_and(|it| !it.is_stopped()),
+            state: state(line, view.at),
+        }
     }
 }
 
@@ -110,34 +110,59 @@ pub struct Lookup {
     pub answer: Result<String, GetStoreError>,
     /// How often the lookup has failed.
     pub failures: u64,
-    /// How many log lines the failures have caused. Releases differ in this.
-    pub logged: u64,
+    /// Whether the store has put the other on its blacklist, and asks no more.
+    pub is_given_up: bool,
 }
 
 impl Lookup {
-    /// A lookup that keeps failing, or else one that has just succeeded.
-    pub(super) fn of(view: &ClusterView, columns: &Columns, focus: &Focus) -> Option<Lookup> {
-        let panels = view.resolvers.iter();
-        let lines = panels.flat_map(|panel| panel.lines.iter().map(|line| (panel.store, line)));
-        let answers = lines.filter_map(|(store, line)| {
-            let answer = if let Link::BackingOff { error: Some(error), .. } = line.link {
-                Err(error)
-            } else {
-                let is_new = |(_, at): &&(String, Millis)| view.at.since(*at) < ANSWER_SHOWN_MS;
-                Ok(&line.entry.as_ref().filter(is_new)?.0)
-            };
-            Some((store, line.target, answer))
+    /// The lookup that a scene spells out: one that fails. A scene about lookups also has one that
+    /// was given up, or else one that has just succeeded.
+    pub(super) fn of(view: &ClusterView, columns: &[Column], scene: &Scene) -> Option<Lookup> {
+        if scene.region().is_some() || !scene.layers.has(Layer::Caches) {
+            return None;
+        }
+        let (matrix, is_subject) = (&view.matrix, scene.subject == Subject::Lookups);
+        let is_named = |store: StoreId| scene.stores.contains(&store);
+        let is_listed = |arc: &&_| is_subject || matrix.failing_lookups().any(|it| it == *arc);
+        let failed = matrix.arcs.iter().filter(|arc| arc.state != AskState::Over).filter(is_listed);
+        let failed = failed.max_by_key(|arc| {
+            (arc.state == AskState::Asking, is_named(arc.from), Reverse(arc.from), arc.to)
         });
-        let (store, target, answer) = answers.max_by_key(|(store, target, answer)| {
-            (answer.is_err(), focus.names_store(*store), Reverse(*store), *target)
-        })?;
-        let arc = view.matrix.arcs.iter().find(|arc| (arc.from, arc.to) == (store, target));
-        Some(Lookup {
-            column: running(&columns.list, store.into())?,
-            target,
-            answer: answer.cloned(),
-            failures: arc.map_or(0, |arc| arc.count),
-            logged: arc.map_or(0, |arc| arc.logged),
-        })
+        if let Some(arc) = failed {
+            let error = match matrix.lane(arc.to).map(|lane| lane.standing) {
+                Some(Standing::Known(StoreStatus::Tombstone)) => GetStoreError::Tombstone,
+                Some(Standing::Known(_)) if arc.state == AskState::Asking => {
+                    GetStoreError::Unreachable
+                }
+                Some(Standing::Known(_) | Standing::Unknown) | None => GetStoreError::NotFound,
+            };
+            return Some(Lookup {
+                column: running(columns, arc.from)?,
+                target: arc.to,
+                answer: Err(last_error(view, arc.from, arc.to).unwrap_or(error)),
+                failures: arc.count,
+                is_given_up: arc.state == AskState::Blacklisted,
+            });
+        }
+
+        let panels = view.resolvers.iter().filter(|panel| is_subject && is_named(panel.store));
+        let answers = panels.flat_map(|panel| {
+            panel
+                .lines
+                .iter()
+                .filter_map(|line| Some((panel.store, line.target, line.entry.as_ref()?)))
+        });
+        let (store, target, (address, at)) = answers.max_by_key(|(.., (_, at))| *at)?;
+        let column = running(columns, store)?;
+        let answer = Ok(address.clone());
+        let lookup = Lookup { column, target, answer, failures: 0, is_given_up: false };
+        (view.at.since(*at) < ANSWER_SHOWN_MS).then_some(lookup)
     }
+}
+
+/// The error after which a store waits to ask again.
+fn last_error(view: &ClusterView, store: StoreId, target: StoreId) -> Option<GetStoreError> {
+    let panel = view.resolvers.iter().find(|panel| panel.store == store)?;
+    let line = panel.lines.iter().find(|line| line.target == target)?;
+    if let Link::BackingOff { error, .. } = line.link { error } else { None }
 }

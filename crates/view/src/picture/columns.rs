@@ -1,171 +1,333 @@
-//! The columns of a picture: a store each, or all stores of a host or zone that are in one state.
+//! The cards of a panel: one for each store, or one for several where room or interest is short.
 
 use sim::StoreId;
 use sim::fault::Node;
 use sim::store::Engine;
 
-use super::{CacheEntry, Focus, Size};
-use crate::state::cluster_view::{Lane, Matrix, PlanProgress, Space, Standing};
+use super::signs::{self, Sign};
+use super::{CacheEntry, Focus, Grid, Size};
+use crate::scene::{Scene, Subject};
+use crate::state::cluster_view::{Lane, PlanProgress, Space, Standing};
 use crate::state::links::LinkFault;
-use crate::state::marks::StoreMark;
 use crate::{ClusterView, EntityRef};
+
+/// More cards than this are hard to tell apart, however wide the picture is.
+const MOST_CARDS: usize = 16;
+
+/// Unsafe recovery has waited unusually long for a report after this many milliseconds: stores
+/// report with their heartbeats, every ten seconds.
+const REPORT_OVERDUE_MS: u64 = 30_000;
 
 /// One card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its stores; several if it is folded.
+    /// Its stores; several if it is a fold.
     pub stores: Vec<StoreId>,
-    /// Their engine.
-    pub engine: Engine,
+    /// Their engine, if they have the same.
+    pub engine: Option<Engine>,
     /// Their zone; empty if they have none, or several.
     pub zone: String,
-    /// Their host; empty if they have several.
-    pub host: String,
-    /// Whether they run.
+    /// Whether they run. Running and stopped stores never share a card.
     pub is_running: bool,
-    /// Their state in PD.
-    pub standing: Standing,
-    /// The room on their disks.
+    /// Whether the card is a whole zone of stopped stores.
+    pub is_lost_zone: bool,
+    /// Their state in PD, if they have the same.
+    pub standing: Option<Standing>,
+    /// The room on the fullest disk.
     pub space: Space,
-    /// How full the fullest of them is.
+    /// The used share of the fullest disk.
     pub disk_percent: u64,
-    /// The faults of their machines, the worst first.
-    pub faults: Vec<StoreMark>,
-    /// The worst fault of their links to PD.
-    pub pd_link: Option<LinkFault>,
-    /// Whether unsafe recovery waits for a report from here.
+    /// The faults of their machines and links, the worst first.
+    pub signs: Vec<Sign>,
+    /// The group of stores that can talk to each other. The largest group is 0, and so are stopped
+    /// stores.
+    pub partition: usize,
+    /// Whether the link of one of them to PD is cut.
+    pub is_unheard: bool,
+    /// Whether unsafe recovery has waited unusually long for a report from here.
     pub owes_report: bool,
-    /// The address cache, failing entries first. A folded card has only those.
+    /// The address cache, failing entries first. A fold has only those.
     pub cache: Vec<CacheEntry>,
-    /// Whether a sentence speaks of it.
-    pub is_emphasized: bool,
+    /// Whether the scene is about other stores.
+    pub is_dimmed: bool,
 }
 
-/// A faulty link between two columns.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ColumnLink {
-    /// The fault.
-    pub fault: LinkFault,
-    /// The left column and the right one.
-    pub ends: (usize, usize),
+impl Column {
+    /// `TiKV 5` for one store, and `TiKV ×3` or `×3` for a fold.
+    pub fn name(&self) -> String {
+        match self.engine {
+            Some(engine) => format!("{} {}", engine.name(), self.number()),
+            None => self.number(),
+        }
+    }
+
+    /// The ID of one store, or the count of a fold.
+    pub fn number(&self) -> String {
+        match self.stores[..] {
+            [store] => store.to_string(),
+            _ => format!("×{}", self.stores.len()),
+        }
+    }
+
+    /// Whether a partition runs between this card and its neighbor.
+    pub fn is_cut_from(&self, neighbor: &Column) -> bool {
+        self.partition != neighbor.partition
+    }
+
+    /// The narrowest that the card may be, in ems.
+    pub(super) fn least_width(&self, scene: &Scene) -> f64 {
+        match scene.subject {
+            _ if self.is_lost_zone => 2.7,
+            Subject::Lookups if self.is_running && !self.is_dimmed => 4.2,
+            Subject::Tables(_) | Subject::States | Subject::Routes | Subject::Lookups => 2.25,
+        }
+    }
+
+    /// The card's share of the width that is left when each has its least.
+    pub(super) fn weight(&self, scene: &Scene) -> f64 {
+        match scene.subject {
+            _ if self.is_lost_zone => 0.45,
+            Subject::Lookups if self.is_dimmed || !self.is_running => 0.35,
+            Subject::States if self.is_dimmed => 0.6,
+            Subject::Tables(_) | Subject::States | Subject::Routes | Subject::Lookups => 1.0,
+        }
+    }
 }
 
-/// The columns of a cluster.
+/// The cards of a cluster.
 pub(super) struct Columns {
     pub(super) list: Vec<Column>,
-    /// The column of each lane of the matrix.
+    /// The card of each lane of the matrix.
     pub(super) of_lane: Vec<usize>,
 }
 
-/// Which stores share a card, from the finest to the coarsest.
+/// The steps of folding. Each includes those before it. A bystander is a store that the scene does
+/// not name, and that has no replica of the Region in a close view.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Folding {
     Nothing,
-    Hosts,
-    /// The stores of a zone that are Up.
-    HealthyInZones,
-    Zones,
-    All,
+    /// A zone whose stores are all stopped is one card.
+    LostZones,
+    /// Bystanders of one zone share a card if they are in the same state.
+    AlikeBystanders,
+    /// Bystanders of one zone share a card if they all run, or none does.
+    BystandersByZone,
+    /// The same across zones.
+    AllBystanders,
+    /// The other stores of a zone fold too, if they are in the same state.
+    AlikeSubjects,
+    /// One card for each engine, and one for the stopped stores.
+    Engines,
 }
 
-/// Folds the stores no further than needed for this size.
-pub(super) fn fold(view: &ClusterView, focus: &Focus, size: Size) -> Columns {
-    let lanes = &view.matrix.lanes;
-    let mut apart = Vec::from_iter(focus.selected.and_then(EntityRef::store));
-    let named = focus.emphasis.iter().flat_map(|emphasis| &emphasis.stores);
-    apart.extend(named.take(size.most_columns() - 2));
-    if let Some(row) = focus.open.and_then(|region| view.matrix.row(region)) {
-        apart.extend(row.occupied.iter().map(|at| lanes[*at].store));
-    }
-    let finer = [Folding::Nothing, Folding::Hosts, Folding::HealthyInZones, Folding::Zones];
-    let mut tries = finer.into_iter().map(|folding| cards(lanes, &apart, folding));
-    let cards = tries
-        .find(|cards| cards.len() <= size.most_columns())
-        .unwrap_or_else(|| cards(lanes, &apart, Folding::All));
-    let mut of_lane = vec![0; lanes.len()];
-    for (column, card) in cards.iter().enumerate() {
-        card.iter().for_each(|lane| of_lane[*lane] = column);
-    }
-    Columns { list: cards.iter().map(|card| column(view, card, focus)).collect(), of_lane }
-}
-
-/// The lanes of each card.
-fn cards(lanes: &[Lane], apart: &[StoreId], folding: Folding) -> Vec<Vec<usize>> {
-    let can_share = |a: &Lane, b: &Lane| {
-        let is_near = match folding {
-            Folding::Nothing => false,
-            Folding::Hosts => a.zone == b.zone && host(a) == host(b),
-            Folding::HealthyInZones => a.zone == b.zone && a.is_up() && a.marks == b.marks,
-            Folding::Zones => a.zone == b.zone,
-            Folding::All => true,
-        };
-        is_near
-            && (a.engine, a.process, a.standing, a.space)
-                == (b.engine, b.process, b.standing, b.space)
-            && !apart.contains(&a.store)
-            && !apart.contains(&b.store)
+/// The grid, and each cluster's cards. The text first shrinks as far as `size` allows; then stores
+/// are folded until they fit.
+pub(super) fn fit(
+    views: &[&ClusterView],
+    scene: &Scene,
+    focus: &Focus,
+    size: Size,
+) -> (Grid, Vec<Columns>) {
+    let is_contrast = views.len() > 1;
+    let folders: Vec<Folder<'_>> =
+        views.iter().map(|view| Folder::new(view, scene, focus, is_contrast)).collect();
+    // A contrast that names its stores has no room for a card for each of the others.
+    let least = if is_contrast && !scene.stores.is_empty() {
+        Folding::AlikeBystanders
+    } else {
+        Folding::Nothing
     };
-    let mut cards: Vec<Vec<usize>> = Vec::new();
-    for (at, lane) in lanes.iter().enumerate() {
-        match cards.iter_mut().find(|card| can_share(&lanes[card[0]], lane)) {
-            Some(card) => card.push(at),
-            None => cards.push(vec![at]),
+    let count = folders.iter().map(|it| it.cards(least).len()).max().unwrap_or(1);
+    let wanted_ems = match scene.region() {
+        Some(_) => 5.6 * count.min(8) as f64,
+        None => 9.0 + 3.9 * count.min(MOST_CARDS - 4) as f64,
+    };
+    let grid = Grid::new(size, views.len(), wanted_ems);
+    let room = grid.room_for_cards(scene);
+    (grid, folders.iter().map(|folder| folder.fold_into(room, least)).collect())
+}
+
+/// The facts that decide which stores of a cluster may share a card.
+struct Folder<'a> {
+    view: &'a ClusterView,
+    scene: &'a Scene,
+    /// The signs and the partition of each lane.
+    signs: Vec<(Vec<Sign>, usize)>,
+    /// Whether each lane is no bystander.
+    is_subject: Vec<bool>,
+    /// The zones whose stores are all stopped, each with the step from which it is folded.
+    lost_zones: Vec<(&'a str, Folding)>,
+}
+
+impl<'a> Folder<'a> {
+    fn new(view: &'a ClusterView, scene: &'a Scene, focus: &Focus, is_contrast: bool) -> Self {
+        let matrix = &view.matrix;
+        let row = scene.region().and_then(|region| matrix.row(region));
+        let selected = focus.selected.and_then(EntityRef::store);
+        let is_held =
+            |lane: &Lane| selected == Some(lane.store) || focus.unfolded.contains(&lane.store);
+        let is_named = |lane: &Lane| scene.stores.contains(&lane.store);
+        let is_subject = |(at, lane): (usize, &Lane)| {
+            is_held(lane) || is_named(lane) || row.is_some_and(|row| row.occupied.contains(&at))
+        };
+        let mut lost_zones = Vec::new();
+        for zone in matrix.lanes.chunk_by(|a, b| a.zone == b.zone) {
+            if zone.len() < 2 || zone[0].zone.is_empty() || !zone.iter().all(Lane::is_stopped) {
+                continue;
+            }
+            // A contrast needs its room for what differs, and a removed zone is past. But a scene
+            // about PD's records of these very stores keeps them.
+            let is_past = zone.iter().all(Lane::is_gone) && !zone.iter().any(is_named);
+            let is_needed = zone.iter().any(is_held)
+                || scene.subject == Subject::States && zone.iter().any(is_named);
+            let from = if is_needed {
+                Folding::BystandersByZone
+            } else if is_contrast || is_past {
+                Folding::Nothing
+            } else {
+                Folding::LostZones
+            };
+            lost_zones.push((zone[0].zone.as_str(), from));
+        }
+        Folder {
+            view,
+            scene,
+            signs: signs::of_lanes(view, scene),
+            is_subject: matrix.lanes.iter().enumerate().map(is_subject).collect(),
+            lost_zones,
         }
     }
-    cards
-}
 
-fn host(lane: &Lane) -> &str {
-    lane.address.rsplit_once(':').map_or(&lane.address, |(host, _)| host)
-}
-
-fn column(view: &ClusterView, card: &[usize], focus: &Focus) -> Column {
-    let lanes = || card.iter().map(|at| &view.matrix.lanes[*at]);
-    let first = &view.matrix.lanes[card[0]];
-    let shared = |name: fn(&Lane) -> &str| match lanes().all(|lane| name(lane) == name(first)) {
-        true => name(first).to_owned(),
-        false => String::new(),
-    };
-    let stores: Vec<StoreId> = lanes().map(|lane| lane.store).collect();
-    let mut faults: Vec<StoreMark> = lanes().flat_map(|lane| lane.marks.iter().copied()).collect();
-    // Faults of the network are drawn as links, except within a folded card.
-    faults.retain(|mark| 1 < card.len() || !matches!(mark, StoreMark::Cut | StoreMark::Disturbed));
-    faults.sort();
-    faults.dedup();
-    let mut reports = view.pd.recovery.stores.iter().filter(|one| stores.contains(&one.store));
-    Column {
-        engine: first.engine,
-        zone: shared(|lane| &lane.zone),
-        host: shared(host),
-        is_running: !first.is_stopped(),
-        standing: first.standing,
-        space: first.space,
-        disk_percent: card.iter().map(|at| view.matrix.disk_percent[*at]).max().unwrap_or(0),
-        faults,
-        pd_link: stores.iter().filter_map(|store| view.matrix.link(*store, Node::Pd)).min(),
-        owes_report: view.is_recovering()
-            && reports.any(|one| one.progress != PlanProgress::Reported),
-        cache: CacheEntry::all(view, &stores),
-        is_emphasized: stores.iter().any(|store| focus.names_store(*store)),
-        stores,
+    /// The cards of the finest folding, from `least` on, that fits into `room` ems.
+    fn fold_into(&self, room: f64, least: Folding) -> Columns {
+        let steps = [
+            Folding::Nothing,
+            Folding::LostZones,
+            Folding::AlikeBystanders,
+            Folding::BystandersByZone,
+            Folding::AllBystanders,
+            Folding::AlikeSubjects,
+        ];
+        for folding in steps.into_iter().filter(|folding| *folding >= least) {
+            let cards = self.cards(folding);
+            if cards.len() > MOST_CARDS {
+                continue;
+            }
+            let folded = self.columns(&cards, folding);
+            let width: f64 = folded.list.iter().map(|it| it.least_width(self.scene) + 0.3).sum();
+            if width <= room {
+                return folded;
+            }
+        }
+        self.columns(&self.cards(Folding::Engines), Folding::Engines)
     }
-}
 
-/// The column of a store, if the store runs.
-pub(super) fn running(columns: &[Column], node: Node) -> Option<usize> {
-    let Node::Store(store) = node else { return None };
-    columns.iter().position(|column| column.is_running && column.stores.contains(&store))
-}
+    fn is_in_lost_zone(&self, lane: &Lane, folding: Folding) -> bool {
+        let folds = |(zone, from): &(&str, Folding)| *zone == lane.zone && *from <= folding;
+        folding < Folding::Engines && self.lost_zones.iter().any(folds)
+    }
 
-impl Columns {
-    pub(super) fn links(&self, matrix: &Matrix) -> Vec<ColumnLink> {
-        let links = matrix.links.iter().filter_map(|link| {
-            let (a, b) = (running(&self.list, link.ends.0)?, running(&self.list, link.ends.1)?);
-            (a != b).then_some(ColumnLink { fault: link.fault, ends: (a.min(b), a.max(b)) })
+    /// The lanes of each card.
+    fn cards(&self, folding: Folding) -> Vec<Vec<usize>> {
+        let mut cards: Vec<Vec<usize>> = Vec::new();
+        for lane in 0..self.view.matrix.lanes.len() {
+            // Without folding, a thousand stores would each be compared with all the others.
+            let candidates = cards.len().saturating_sub(MOST_CARDS + 1);
+            match cards[candidates..].iter_mut().find(|it| self.can_share(it[0], lane, folding)) {
+                Some(card) => card.push(lane),
+                None => cards.push(vec![lane]),
+            }
+        }
+        cards
+    }
+
+    fn can_share(&self, first: usize, second: usize, folding: Folding) -> bool {
+        let (a, b) = (&self.view.matrix.lanes[first], &self.view.matrix.lanes[second]);
+        if self.is_in_lost_zone(a, folding) || self.is_in_lost_zone(b, folding) {
+            return a.zone == b.zone;
+        }
+        if a.process != b.process {
+            return false;
+        }
+        let kinds = |lane: usize| self.signs[lane].0.iter().map(std::mem::discriminant);
+        let is_alike = a.zone == b.zone
+            && (a.engine, a.standing) == (b.engine, b.standing)
+            && self.signs[first].1 == self.signs[second].1
+            && kinds(first).eq(kinds(second));
+        let are_bystanders = !self.is_subject[first] && !self.is_subject[second];
+        let are_subjects = self.is_subject[first] && self.is_subject[second];
+        match folding {
+            Folding::Nothing | Folding::LostZones => false,
+            Folding::AlikeBystanders => are_bystanders && is_alike,
+            Folding::BystandersByZone => are_bystanders && a.zone == b.zone,
+            Folding::AllBystanders => are_bystanders,
+            Folding::AlikeSubjects => are_bystanders || are_subjects && is_alike,
+            Folding::Engines => a.is_stopped() || a.engine == b.engine,
+        }
+    }
+
+    fn columns(&self, cards: &[Vec<usize>], folding: Folding) -> Columns {
+        let mut of_lane = vec![0; self.view.matrix.lanes.len()];
+        for (column, card) in cards.iter().enumerate() {
+            for lane in card {
+                of_lane[*lane] = column;
+            }
+        }
+        Columns { list: cards.iter().map(|card| self.column(card, folding)).collect(), of_lane }
+    }
+
+    fn column(&self, card: &[usize], folding: Folding) -> Column {
+        let view = self.view;
+        let lanes: Vec<&Lane> = card.iter().map(|at| &view.matrix.lanes[*at]).collect();
+        let stores: Vec<StoreId> = lanes.iter().map(|lane| lane.store).collect();
+        let standing = shared(lanes.iter().map(|lane| lane.standing));
+        let mut signs: Vec<Sign> = card.iter().flat_map(|at| self.signs[*at].0.clone()).collect();
+        if standing.is_none() && !lanes[0].is_stopped() {
+            // PD's bar has one state for a card, so the fold itself names the others.
+            signs.extend(lanes.iter().filter(|it| !it.is_up()).map(|it| Sign::Record(it.standing)));
+        }
+        signs.sort();
+        signs.dedup();
+        // One failing lookup stands for the others.
+        signs.dedup_by(|later, kept| {
+            let are_lookups = matches!((*later, *kept), (Sign::NoAddress(_), Sign::NoAddress(_)));
+            if are_lookups {
+                *kept = *later;
+            }
+            are_lookups
         });
-        let mut links: Vec<ColumnLink> = links.collect();
-        links.sort();
-        links.dedup();
-        links
+        let recovery = &view.pd.recovery;
+        let is_overdue = view.is_recovering() && view.at.since(recovery.since) > REPORT_OVERDUE_MS;
+        let mut reports = recovery.stores.iter().filter(|one| stores.contains(&one.store));
+        let named = &self.scene.stores;
+        Column {
+            engine: shared(lanes.iter().map(|lane| lane.engine)),
+            zone: shared(lanes.iter().map(|lane| &lane.zone)).cloned().unwrap_or_default(),
+            is_running: !lanes[0].is_stopped(),
+            is_lost_zone: self.is_in_lost_zone(lanes[0], folding),
+            standing,
+            space: lanes.iter().map(|lane| lane.space).max().unwrap_or(Space::Enough),
+            disk_percent: card.iter().map(|at| view.matrix.disk_percent[*at]).max().unwrap_or(0),
+            signs,
+            partition: shared(card.iter().map(|at| self.signs[*at].1)).unwrap_or(0),
+            is_unheard: stores
+                .iter()
+                .any(|it| view.matrix.link(*it, Node::Pd) == Some(LinkFault::Cut)),
+            owes_report: is_overdue && reports.any(|one| one.progress != PlanProgress::Reported),
+            cache: CacheEntry::all(view, &stores),
+            is_dimmed: !named.is_empty() && !stores.iter().any(|store| named.contains(store)),
+            stores,
+        }
     }
+}
+
+/// The value that all items have, if they agree.
+fn shared<T: PartialEq>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    let first = items.next()?;
+    items.all(|item| item == first).then_some(first)
+}
+
+/// The card of a store, if the store runs.
+pub(super) fn running(columns: &[Column], store: StoreId) -> Option<usize> {
+    columns.iter().position(|column| column.is_running && column.stores.contains(&store))
 }

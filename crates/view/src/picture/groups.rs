@@ -1,5 +1,5 @@
-//! Which Regions share a row, and where the rows are. This is decided once for all clusters, so
-//! that they compare row by row.
+//! The choice of rows: which Regions get one, which share one, and which are only counted. It is
+//! made once for all sides, so that they compare row by row.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -7,122 +7,143 @@ use std::collections::BTreeMap;
 use sim::{RegionId, TableId};
 
 use super::columns::Columns;
-use super::mark::is_failing;
-use super::{Band, Focus, Layout, Mark};
+use super::{Condition, Focus, Mark, condition};
+use crate::scene::{Scene, Subject};
 use crate::state::cluster_view::RegionRow;
 use crate::{ClusterView, EntityRef};
 
 /// More rows than this are hard to read, however high the picture is.
 const MOST_ROWS: usize = 20;
 
-/// Heights in ems: of the lowest and the highest row, and of the gap between two tables.
-const LOWEST_ROW: f64 = 1.25;
-const HIGHEST_ROW: f64 = 3.2;
-const GAP: f64 = 0.35;
+/// A cluster with no more Regions than this shows all of them.
+const FEW_REGIONS: usize = 6;
 
-/// Regions of one table that have the same marks in the same columns, in every cluster.
+/// Regions of one table that have the same marks in the same columns, on every side.
 #[derive(Clone)]
 pub(super) struct Group<'a> {
-    /// The Regions, by cluster. A cluster may lack them.
+    /// The Regions, by side. A side may lack them.
     pub(super) regions: Vec<Vec<&'a RegionRow>>,
+    /// The worst condition on any side.
+    pub(super) condition: Condition,
     pub(super) differs: bool,
-    pub(super) band: Band,
     /// Equal for groups that look alike.
     look: usize,
     table: Option<TableId>,
-    urgency: Urgency,
+    /// Whether they hold rows of a table, and not only indexes or TiDB's own data.
+    has_rows: bool,
+    /// Whether the visitor has selected one of them, or an exercise points at it.
+    is_held: bool,
+    is_named: bool,
 }
 
-/// The claim of a group to a row, the weakest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Urgency {
-    Healthy,
-    Degraded,
-    Differs,
-    Failing,
-    Named,
+impl Group<'_> {
+    /// The group's claim to a row.
+    fn urgency(&self) -> (bool, bool, bool, Condition) {
+        (self.is_held, self.condition == Condition::Broken, self.differs, self.condition)
+    }
 }
 
-/// The rows under one name.
-pub(super) struct PlannedBlock<'a> {
-    pub(super) groups: Vec<Group<'a>>,
-    pub(super) band: Band,
-}
-
-/// All rows.
+/// The rows of all sides.
+#[derive(Default)]
 pub(super) struct Plan<'a> {
-    pub(super) blocks: Vec<PlannedBlock<'a>>,
-    /// The groups without a row, and the line that counts them.
-    pub(super) rest: PlannedBlock<'a>,
+    /// The rows under each name.
+    pub(super) blocks: Vec<Vec<Group<'a>>>,
+    /// The groups that are only counted.
+    pub(super) rest: Vec<Group<'a>>,
 }
 
-/// What a Region looks like in one cluster.
+/// A Region's appearance on one side.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Look {
     marks: Vec<(usize, Mark)>,
-    is_failing: bool,
-    is_short: bool,
+    condition: Condition,
 }
 
-/// Groups the Regions no further than needed for the layout.
+/// Groups the Regions no further than needed for a body that is `room` ems high.
 pub(super) fn plan<'a>(
     views: &[&'a ClusterView],
     columns: &[Columns],
+    scene: &Scene,
     focus: &Focus,
-    layout: &Layout,
+    room: f64,
 ) -> Plan<'a> {
-    let room = layout.rows.height / layout.em;
-    let fits = |blocks: &Vec<Vec<Group>>| {
-        let rows: usize = blocks.iter().map(Vec::len).sum();
-        rows <= MOST_ROWS && rows as f64 * LOWEST_ROW + blocks.len() as f64 * GAP <= room
+    let regions = aligned(views, scene, focus);
+    let grouped = |is_single| groups(&regions, views, columns, scene, focus, is_single);
+    if scene.region().is_some() || scene.subject == Subject::Lookups {
+        return Plan { blocks: Vec::new(), rest: grouped(false) };
+    }
+    let shows_all = focus.shows_all_regions || focus.only.is_some();
+    let has_few = regions.len() <= FEW_REGIONS && scene.subject == Subject::default();
+    let select = |groups| if shows_all || has_few { (groups, Vec::new()) } else { split(groups) };
+    // A table needs room for its name and for one line of status, unless the rows are tight.
+    let fits = |blocks: &[Vec<Group>], row: f64, least: f64| {
+        let heights = blocks.iter().map(|rows| (rows.len() as f64 * row).max(least) + 0.25);
+        blocks.iter().map(Vec::len).sum::<usize>() <= MOST_ROWS && heights.sum::<f64>() <= room
     };
-    let regions = aligned(views, focus);
-    let grouped = |is_single| groups(&regions, views, columns, focus, is_single);
-    let single = (regions.len() <= MOST_ROWS).then(|| by_table(&grouped(true), Urgency::Healthy));
-    if let Some(blocks) = single.filter(fits) {
-        return place(blocks, Vec::new(), layout);
-    }
-    let mut groups = grouped(false);
-    // A few groups stay in the order of their keys, so that rows keep their places in a story.
-    if 3 * MOST_ROWS < regions.len() {
-        groups.sort_by_key(|group| Reverse(group.urgency));
-    }
-    let levels =
-        [Urgency::Healthy, Urgency::Degraded, Urgency::Differs, Urgency::Failing, Urgency::Named];
-    if let Some(blocks) = levels.into_iter().map(|least| by_table(&groups, least)).find(fits) {
-        return place(blocks, Vec::new(), layout);
-    }
-    for least in [Urgency::Failing, Urgency::Named] {
-        // The urgent rows keep the names of their tables, even if the others are only counted.
-        let (urgent, rest): (Vec<_>, Vec<_>) =
-            groups.iter().cloned().partition(|group| least <= group.urgency);
-        let blocks = by_table(&urgent, Urgency::Healthy);
-        let rows = urgent.len() + 1;
-        let is_low = room < 8.0 * LOWEST_ROW;
-        if is_low && 1 < rows && rows as f64 * LOWEST_ROW + blocks.len() as f64 * GAP <= room {
-            return place(blocks, rest, layout);
+
+    // A row for each Region.
+    if regions.len() <= 3 * MOST_ROWS {
+        let (shown, rest) = select(grouped(true));
+        let blocks = by_table(&shown, |_| true);
+        if fits(&blocks, 1.45, 2.3) {
+            return Plan { blocks, rest };
         }
     }
-    let mut shown = across_tables(groups.iter());
-    let most = (((room - GAP) / LOWEST_ROW) as usize).clamp(1, MOST_ROWS);
-    let rest = if shown.len() <= most { Vec::new() } else { shown.split_off(most - 1) };
-    place(Vec::from_iter((!shown.is_empty()).then_some(shown)), rest, layout)
+
+    // A row for the Regions of a table that look alike. Then only troubled tables keep their names.
+    let (shown, mut rest) = select(grouped(false));
+    let keeps_name: [fn(&Group) -> bool; 4] = [
+        |_| true,
+        |it| it.is_held || it.differs || it.condition > Condition::Healthy,
+        |it| it.is_held || it.differs || it.condition == Condition::Broken,
+        |it| it.is_held,
+    ];
+    for keeps_name in keeps_name {
+        let blocks = by_table(&shown, keeps_name);
+        if fits(&blocks, 1.3, 0.0) {
+            return Plan { blocks, rest };
+        }
+    }
+
+    // The most urgent rows alone.
+    let mut rows = across_tables(shown.iter());
+    let most = (((room - 0.25) / 1.3) as usize).clamp(1, MOST_ROWS);
+    rest.extend(rows.drain(most.min(rows.len())..));
+    Plan { blocks: vec![rows], rest }
 }
 
-/// Each Region with its row in each cluster, in the order of the first cluster that has it.
-fn aligned<'a>(views: &[&'a ClusterView], focus: &Focus) -> Vec<Vec<Option<&'a RegionRow>>> {
+/// The groups that get rows, and those that recede. If the scene names tables, those get the rows.
+/// Otherwise indexes and TiDB's own Regions get one only if they are worse off than every table.
+fn split(groups: Vec<Group<'_>>) -> (Vec<Group<'_>>, Vec<Group<'_>>) {
+    let has_named = groups.iter().any(|group| group.is_named);
+    let is_meant = |group: &Group| !has_named || group.is_named;
+    let with_rows = groups.iter().filter(|group| group.has_rows && is_meant(group));
+    let worst = with_rows.map(|group| (group.condition, group.differs)).max();
+    groups.into_iter().partition(|group| {
+        let stands_out = Some((group.condition, group.differs)) > worst;
+        group.is_held || is_meant(group) && (group.has_rows || stands_out)
+    })
+}
+
+/// Each Region with its row on each side, in the order of the first side that has it. The Region of
+/// a close view is not among them.
+fn aligned<'a>(
+    views: &[&'a ClusterView],
+    scene: &Scene,
+    focus: &Focus,
+) -> Vec<Vec<Option<&'a RegionRow>>> {
     let mut places: BTreeMap<RegionId, usize> = BTreeMap::new();
     let mut regions = Vec::new();
     let is_shown = |region| {
-        focus.open != Some(region) && focus.only.as_ref().is_none_or(|only| only.contains(&region))
+        scene.region() != Some(region) && focus.only.as_ref().is_none_or(|it| it.contains(&region))
     };
-    for (cluster, view) in views.iter().enumerate() {
+    for (side, view) in views.iter().enumerate() {
         for row in view.matrix.rows.iter().filter(|row| is_shown(row.region)) {
             let at = *places.entry(row.region).or_insert(regions.len());
             if at == regions.len() {
                 regions.push(vec![None; views.len()]);
             }
-            regions[at][cluster] = Some(&**row);
+            regions[at][side] = Some(&**row);
         }
     }
     regions
@@ -132,73 +153,69 @@ fn groups<'a>(
     regions: &[Vec<Option<&'a RegionRow>>],
     views: &[&ClusterView],
     columns: &[Columns],
+    scene: &Scene,
     focus: &Focus,
     is_single: bool,
 ) -> Vec<Group<'a>> {
     let (mut known_looks, mut places) = (BTreeMap::new(), BTreeMap::new());
     let mut groups: Vec<Group> = Vec::new();
+    let selected = focus.selected.and_then(EntityRef::region);
     for rows in regions {
         let Some(first) = rows.iter().flatten().next() else { continue };
         let look_in = |at: usize| rows[at].map(|row| look(row, views[at], &columns[at]));
         let looks: Vec<Look> = (0..views.len()).map(|at| look_in(at).unwrap_or_default()).collect();
         let differs = looks.iter().any(|look| look.marks != looks[0].marks);
-        let is_selected = focus.selected.and_then(EntityRef::region) == Some(first.region);
-        let urgency = match is_selected || focus.names_table(first.table.as_deref()) {
-            true => Urgency::Named,
-            false => urgency(&looks, differs),
-        };
+        let condition = looks.iter().map(|look| look.condition).max().unwrap_or_default();
         let (next, table) = (known_looks.len(), first.table_id);
+        let has_rows = table.is_some() && !first.is_index;
         let look = *known_looks.entry((looks, is_single.then_some(first.region))).or_insert(next);
-        let at = *places.entry((table, look)).or_insert(groups.len());
+        let at = *places.entry((table, has_rows, look)).or_insert(groups.len());
         if at == groups.len() {
-            let (regions, band) = (vec![Vec::new(); views.len()], Band::default());
-            groups.push(Group { regions, differs, band, look, table, urgency });
+            groups.push(Group {
+                regions: vec![Vec::new(); views.len()],
+                condition,
+                differs,
+                look,
+                table,
+                has_rows,
+                is_held: false,
+                is_named: scene.names_table(first.table.as_deref()),
+            });
         }
-        groups[at].urgency = groups[at].urgency.max(urgency);
-        groups[at].regions.iter_mut().zip(rows).for_each(|(list, row)| list.extend(row));
+        let is_wanted = focus.wanted.iter().any(|(region, _)| *region == first.region);
+        groups[at].is_held |= is_wanted || selected == Some(first.region);
+        for (list, row) in groups[at].regions.iter_mut().zip(rows) {
+            list.extend(row);
+        }
     }
     groups
 }
 
 fn look(row: &RegionRow, view: &ClusterView, columns: &Columns) -> Look {
-    let marks = Mark::all(row).map(|(lane, mark)| (columns.of_lane[lane], mark.without_leader()));
-    let mut marks: Vec<(usize, Mark)> = marks.collect();
+    let marks = Mark::all(row, &view.matrix);
+    let mut marks: Vec<(usize, Mark)> =
+        marks.map(|(lane, mark)| (columns.of_lane[lane], mark.without_leader())).collect();
     marks.sort_unstable();
-    Look { marks, is_failing: is_failing(row, &view.matrix), is_short: row.short }
+    Look { marks, condition: condition(row, &view.matrix) }
 }
 
-fn urgency(looks: &[Look], differs: bool) -> Urgency {
-    let is_degraded = |look: &Look| look.is_short || look.marks.iter().any(|(_, m)| m.is_silent());
-    if looks.iter().any(|look| look.is_failing) {
-        Urgency::Failing
-    } else if differs {
-        Urgency::Differs
-    } else if looks.iter().any(is_degraded) {
-        Urgency::Degraded
-    } else {
-        Urgency::Healthy
-    }
-}
-
-/// A block for each table with at least this urgency, and one for all other Regions.
-fn by_table<'a>(groups: &[Group<'a>], least: Urgency) -> Vec<Vec<Group<'a>>> {
-    let mut blocks: BTreeMap<Option<TableId>, Vec<Group>> = BTreeMap::new();
-    let urgent = groups.iter().filter(|group| least <= group.urgency && group.table.is_some());
-    blocks.extend(urgent.map(|group| (group.table, Vec::new())));
+/// A block for each table that has a group which keeps its name, and one for all other Regions.
+fn by_table<'a>(groups: &[Group<'a>], keeps_name: fn(&Group) -> bool) -> Vec<Vec<Group<'a>>> {
+    let named = groups.iter().filter(|group| keeps_name(group));
+    let mut tables: BTreeMap<TableId, Vec<Group>> =
+        named.filter_map(|group| Some((group.table?, Vec::new()))).collect();
     let mut others = Vec::new();
     for group in groups {
-        match blocks.get_mut(&group.table) {
+        match group.table.and_then(|table| tables.get_mut(&table)) {
             Some(block) => block.push(group.clone()),
             None => others.push(group),
         }
     }
-    let others = match least {
-        Urgency::Healthy => others.into_iter().cloned().collect(),
-        Urgency::Degraded | Urgency::Differs | Urgency::Failing | Urgency::Named => {
-            across_tables(others.into_iter())
-        }
-    };
-    blocks.into_values().chain((!others.is_empty()).then_some(others)).collect()
+    let mut blocks: Vec<Vec<Group>> = tables.into_values().collect();
+    if !others.is_empty() {
+        blocks.push(across_tables(others.into_iter()));
+    }
+    blocks
 }
 
 /// Joins the groups that look alike. The most urgent come first, and of those the largest.
@@ -206,44 +223,14 @@ fn across_tables<'a: 'b, 'b>(groups: impl Iterator<Item = &'b Group<'a>>) -> Vec
     let mut joined: BTreeMap<usize, Group> = BTreeMap::new();
     for group in groups {
         let join = |all: &mut Group<'a>| {
-            all.urgency = all.urgency.max(group.urgency);
-            all.regions.iter_mut().zip(&group.regions).for_each(|(all, more)| all.extend(more));
+            all.is_held |= group.is_held;
+            for (all, more) in all.regions.iter_mut().zip(&group.regions) {
+                all.extend(more);
+            }
         };
         joined.entry(group.look).and_modify(join).or_insert_with(|| group.clone());
     }
     let mut joined: Vec<Group> = joined.into_values().collect();
-    joined.sort_by_key(|group| Reverse((group.urgency, group.regions[0].len())));
+    joined.sort_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
     joined
-}
-
-/// Shares out the height. Tables first get room for their status, then the rows grow.
-fn place<'a>(blocks: Vec<Vec<Group<'a>>>, rest: Vec<Group<'a>>, layout: &Layout) -> Plan<'a> {
-    let em = layout.em;
-    let rest_height = if rest.is_empty() { 0.0 } else { LOWEST_ROW * em };
-    let room = (layout.rows.height - rest_height) / em;
-    let height = |block: &[Group], row: f64, lines: f64| {
-        let has_table = block.iter().any(|group| group.table.is_some());
-        (block.len() as f64 * row).max(if has_table { lines * Layout::LINE } else { 0.0 })
-    };
-    let total = |row, lines| blocks.iter().map(|b| height(b, row, lines) + GAP).sum::<f64>();
-    let lines = [3.0, 2.0].into_iter().find(|lines| total(LOWEST_ROW, *lines) <= room);
-    let (mut row, lines) = (LOWEST_ROW, lines.unwrap_or(1.0));
-    // Higher rows get wider gaps, too.
-    let gaps = |row: f64| blocks.len() as f64 * 0.5 * (row - LOWEST_ROW);
-    while row < HIGHEST_ROW && total(row + 0.05, lines) + gaps(row + 0.05) <= room {
-        row += 0.05;
-    }
-    let gap = (GAP + (room - total(row, lines)) / blocks.len().max(1) as f64) * em;
-    let mut top = layout.rows.top + gap / 2.0;
-    let placed = blocks.into_iter().map(|mut groups| {
-        let band = Band { top, height: height(&groups, row, lines) * em };
-        let first = band.middle() - groups.len() as f64 * row * em / 2.0;
-        for (at, group) in groups.iter_mut().enumerate() {
-            group.band = Band { top: first + at as f64 * row * em, height: row * em };
-        }
-        top = band.bottom() + gap;
-        PlannedBlock { groups, band }
-    });
-    let band = Band { top: layout.rows.bottom() - rest_height, height: rest_height };
-    Plan { blocks: placed.collect(), rest: PlannedBlock { groups: rest, band } }
 }

@@ -1,46 +1,115 @@
-//! Where the parts of a picture are, in pixels. Sizes are multiples of the font size, which follows
-//! the picture: the same rules serve a phone and a stage.
+//! The places of a picture's parts, in pixels. Lengths are multiples of the font size, and a small
+//! picture drops detail instead of shrinking its text. So the same rules serve a phone and a stage.
 
-use super::columns::Columns;
-use super::{Focus, Part};
+use super::Column;
+use crate::scene::{Layer, Scene, Subject};
 
-/// The size of one cluster's picture, in CSS pixels.
+/// The room for a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Size {
     /// The width.
     pub width: u32,
     /// The height.
     pub height: u32,
+    /// No text is smaller than this.
+    pub font: u32,
 }
 
-/// A smaller box shows a picture of this size, scaled down.
-const SMALLEST: Size = Size { width: 300, height: 200 };
-
 impl Size {
-    fn drawn(self) -> (f64, f64) {
-        (self.width.max(SMALLEST.width).into(), self.height.max(SMALLEST.height).into())
+    /// A size with the smallest text that is still easy to read in a page.
+    pub const fn new(width: u32, height: u32) -> Size {
+        Size { width, height, font: 13 }
     }
 
-    fn font(self) -> f64 {
-        let (width, height) = self.drawn();
-        let by_width = (width / 43.0).max((width / 29.0).min(13.0));
-        // Rounding up would leave too little height for the whole address caches.
-        by_width.round().min((height / 31.1).floor()).clamp(11.0, 24.0)
+    /// Whether this many panels fit without text below the size's font.
+    pub fn holds(self, panels: usize) -> bool {
+        let grid = Grid::new(self, panels, 0.0);
+        grid.width <= f64::from(self.width) + 1.0 && grid.height <= f64::from(self.height) + 1.0
     }
+}
 
-    /// The width of the names left of the stores.
-    fn gutter(self) -> f64 {
-        let in_ems = match self.drawn().0 / self.font() {
-            ..38.0 => 7.4,
-            ..58.0 => 10.2,
-            _ => 15.0,
+/// A panel needs this many ems across and down. A smaller box shows it scaled down.
+const SMALLEST_PANEL: (f64, f64) = (19.0, 16.0);
+
+/// The text grows with a panel until the panel measures this many ems across or down.
+const ROOMY_PANEL: (f64, f64) = (22.0, 27.0);
+
+/// The panels of a picture, and the size of its text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Grid {
+    /// The width of the picture.
+    pub width: f64,
+    /// Its height.
+    pub height: f64,
+    /// The size of ordinary text.
+    pub em: f64,
+    /// The width and height of each panel.
+    pub panel: (f64, f64),
+    /// The upper left corner of each panel.
+    pub corners: Vec<(f64, f64)>,
+}
+
+impl Grid {
+    /// The size of small text, in ems.
+    pub const SMALL: f64 = 0.9;
+
+    /// Shares a box among panels. The text shrinks, down to the size's font, until a panel is
+    /// `wanted_ems` wide.
+    pub fn new(size: Size, panels: usize, wanted_ems: f64) -> Grid {
+        let smallest_em = (f64::from(size.font) / Grid::SMALL * 10.0).ceil() / 10.0;
+        let (width, height) = (f64::from(size.width), f64::from(size.height));
+        let is_stacked = width < 2.0 * SMALLEST_PANEL.0 * smallest_em || width < height;
+        let across = if panels == 1 || is_stacked && panels == 2 { 1 } else { 2 };
+        let down = panels.div_ceil(across);
+        let gap = (0.018 * width).max(8.0);
+        let share = |length: f64, count: usize, least: f64| {
+            ((length - gap * (count - 1) as f64) / count as f64).max(least * smallest_em)
         };
-        in_ems * self.font()
+        let panel = (share(width, across, SMALLEST_PANEL.0), share(height, down, SMALLEST_PANEL.1));
+        let em = (panel.0 / ROOMY_PANEL.0.max(wanted_ems)).min(panel.1 / ROOMY_PANEL.1);
+        let corner = |at: usize| {
+            ((at % across) as f64 * (panel.0 + gap), (at / across) as f64 * (panel.1 + gap))
+        };
+        Grid {
+            width: across as f64 * (panel.0 + gap) - gap,
+            height: down as f64 * (panel.1 + gap) - gap,
+            em: em.max(smallest_em),
+            panel,
+            corners: (0..panels).map(corner).collect(),
+        }
     }
 
-    /// How many stores fit side by side.
-    pub(super) fn most_columns(self) -> usize {
-        ((self.drawn().0 - self.gutter()) / (2.3 * self.font())).min(16.0) as usize
+    /// Whether the panels are the sides of a contrast.
+    pub fn is_contrast(&self) -> bool {
+        self.corners.len() > 1
+    }
+
+    /// The space between a panel's edge and its content. Only a contrast has a border.
+    fn padding(&self) -> f64 {
+        match self.panel.0 / self.em {
+            _ if !self.is_contrast() => 1.0,
+            ..26.0 => 0.55 * self.em,
+            _ => 0.95 * self.em,
+        }
+    }
+
+    /// The width left of the stores, for the application or the names of the tables.
+    fn gutter(&self, scene: &Scene) -> f64 {
+        let width = self.panel.0 / self.em;
+        let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
+        let ems = match width {
+            40.0.. if has_rows => 9.4,
+            40.0.. if !self.is_contrast() => 8.2,
+            24.0.. if has_rows => 6.6,
+            _ if has_rows => 5.2,
+            _ => 0.0,
+        };
+        ems * self.em
+    }
+
+    /// The width that the stores share, in ems.
+    pub(super) fn room_for_cards(&self, scene: &Scene) -> f64 {
+        (self.panel.0 - 2.0 * self.padding() - self.gutter(scene)) / self.em
     }
 }
 
@@ -49,7 +118,7 @@ impl Size {
 pub struct Band {
     /// Its upper edge.
     pub top: f64,
-    /// Its height.
+    /// Its height; 0 for a part that is left out.
     pub height: f64,
 }
 
@@ -64,111 +133,237 @@ impl Band {
         self.top + self.height / 2.0
     }
 
-    fn then(self, height: f64) -> Band {
+    /// The stripe of this height directly below.
+    pub fn then(self, height: f64) -> Band {
         Band { top: self.bottom(), height }
+    }
+
+    /// The stripe from this one's upper edge to the lower edge of another.
+    pub fn through(self, last: Band) -> Band {
+        Band { top: self.top, height: last.bottom() - self.top }
     }
 }
 
-/// The stripes of a picture from top to bottom, and its columns.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Layout {
-    /// The width of the picture.
+/// A vertical stripe.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Span {
+    /// Its left edge.
+    pub left: f64,
+    /// Its width.
     pub width: f64,
-    /// Its height.
-    pub height: f64,
-    /// The font size.
-    pub em: f64,
-    /// Where the first column begins.
-    pub gutter: f64,
-    /// The width of a column, with the gap to the next.
-    pub column: f64,
-    /// Whether a store's engine and ID need a line each.
-    pub is_narrow: bool,
-    /// PD.
+}
+
+impl Span {
+    /// Its right edge.
+    pub fn right(self) -> f64 {
+        self.left + self.width
+    }
+
+    /// Halfway between its edges.
+    pub fn middle(self) -> f64 {
+        self.left + self.width / 2.0
+    }
+
+    /// The stripe from this one's left edge to the right edge of another.
+    pub fn through(self, last: Span) -> Span {
+        Span { left: self.left, width: last.right() - self.left }
+    }
+}
+
+/// The arrangement of a store's name and switch, by the room that its card has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NameLayout {
+    /// Name and switch share a line.
+    Beside,
+    /// The name stands above the switch.
+    Above,
+    /// Engine, ID and switch have a line each.
+    Stacked,
+}
+
+/// The stripes of a panel from top to bottom, and its cards.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    /// The panel without its padding.
+    pub content: Span,
+    /// The margin left of the stores; may have no width.
+    pub gutter: Span,
+    /// The card of each column.
+    pub cards: Vec<Span>,
+    /// The margin of a zone around its cards; 0 if zones are not drawn.
+    pub zone_padding: f64,
+    /// The arrangement of the stores' names.
+    pub name_layout: NameLayout,
+    /// The release and the large value of a contrast.
+    pub head: Band,
+    /// PD's bar.
     pub pd: Band,
-    /// The links from PD to the stores.
-    pub network: Band,
-    /// Names and switches.
-    pub heads: Band,
-    /// The opened Region; without height if there is none.
-    pub opened: Band,
-    /// The other Regions.
-    pub rows: Band,
+    /// The space between PD and the stores, for arcs and PD's remarks.
+    pub lane: Band,
+    /// The replicas.
+    pub body: Band,
     /// The address caches.
     pub caches: Band,
-    /// The number of lines in a cache.
-    pub cache_lines: usize,
-    /// The names of the zones.
+    /// The gauges of the disks.
+    pub disks: Band,
+    /// The stores' faults.
+    pub signs: Band,
+    /// The stores' names and switches.
+    pub names: Band,
+    /// The zones' names.
     pub zones: Band,
+    /// The verdict and the folded Regions, where the gutter has no room for them.
+    pub footer: Band,
 }
 
 impl Layout {
-    /// The height of a line of small text, in ems.
-    pub const LINE: f64 = 1.15;
+    /// The height of a line of text, in ems.
+    pub const LINE: f64 = 1.22;
 
-    pub(super) fn of(size: Size, clusters: &[Columns], focus: &Focus, is_open: bool) -> Layout {
-        let ((width, height), em, gutter) = (size.drawn(), size.font(), size.gutter());
-        let count = clusters.iter().map(|columns| columns.list.len()).max().unwrap_or(1).max(1);
-        let column = (width - gutter) / count as f64;
-        let (is_narrow, is_low) = (column < 6.0 * em, height < 27.0 * em);
-        let cache_lines = match (focus.part() == Some(&Part::Caches), is_open, is_low) {
-            (true, false, false) => 5,
-            (true, ..) => 3,
-            (false, ..) if height < 21.0 * em => 0,
-            (false, true, _) if height < 34.0 * em => 0,
-            (false, false, false) if 31.0 * em < height => 4,
-            (false, false, false) => 3,
-            (false, ..) => 2,
+    /// The layout of each panel. All have the same stripes, so that they compare line by line.
+    pub fn all(grid: &Grid, scene: &Scene, panels: &[&[Column]], has_lookup: bool) -> Vec<Layout> {
+        let (em, padding) = (grid.em, grid.padding());
+        let height = (grid.panel.1 - 2.0 * padding) / em;
+        let is_low = height < 21.0;
+        let by_height = |low: f64, roomy: f64| if is_low { low } else { roomy };
+        let if_needed = |is_needed: bool, ems: f64| if is_needed { ems } else { 0.0 };
+        let content = Span { left: padding, width: grid.panel.0 - 2.0 * padding };
+        let gutter = Span { left: padding, width: grid.gutter(scene) };
+        let stores = Span { left: gutter.right(), width: content.width - gutter.width };
+
+        // A contrast draws zones only if more than one is left to tell apart.
+        let has_zones = panels.iter().any(|columns| {
+            let named = columns.iter().filter(|it| !it.zone.is_empty() && !it.is_lost_zone);
+            let mut zones = named.map(|column| &column.zone);
+            let first = zones.next();
+            first.is_some() && (!grid.is_contrast() || zones.any(|zone| Some(zone) != first))
+        });
+        let most_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
+        let spacing = (0.07 * stores.width / most_cards).clamp(0.14 * em, 0.7 * em);
+        let zone_padding = if_needed(has_zones, spacing);
+        let cards: Vec<Vec<Span>> =
+            panels.iter().map(|it| cards(it, scene, stores, spacing, zone_padding, em)).collect();
+        let name_layout = name_layout(panels, &cards, em, is_low);
+
+        // Every stripe but the body has a fixed height.
+        let head = if_needed(grid.is_contrast(), by_height(3.4, 4.9));
+        let pd = by_height(1.9, 2.5);
+        let lane = if scene.subject == Subject::Lookups && !is_low {
+            if grid.is_contrast() { 4.6 } else { 7.0 }
+        } else if has_lookup {
+            by_height(3.1, 4.4)
+        } else if scene.region().is_some() && !grid.is_contrast() {
+            by_height(2.0, 3.9)
+        } else {
+            by_height(1.5, 2.1)
         };
-        let cache_lines = cache_lines.min(count.max(3) - 1);
-        let caches = if cache_lines == 0 { 0.0 } else { cache_lines as f64 * Self::LINE + 0.6 };
-        let has_zones = clusters.iter().flat_map(|c| &c.list).any(|store| !store.zone.is_empty());
-        let zones = if has_zones { 1.6 } else { 0.1 };
+        let names = match name_layout {
+            NameLayout::Beside => by_height(1.9, 2.4),
+            NameLayout::Above => by_height(2.7, 3.1),
+            NameLayout::Stacked => 4.1,
+        };
+        let mut columns = panels.iter().flat_map(|columns| columns.iter());
+        let signs = if_needed(columns.any(|column| !column.signs.is_empty()), 1.45);
+        let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
+        let zones = if_needed(has_zones, by_height(1.3, 1.65));
+        let footer = if_needed(gutter.width < 8.0 * em, 1.35);
+        let free = height - (head + pd + lane + disks + signs + names + zones + footer);
+        let caches = if scene.subject == Subject::Lookups {
+            free
+        } else {
+            let lines = ((0.4 * free - 0.3) / Layout::LINE).floor().clamp(1.0, 3.0);
+            if_needed(scene.layers.has(Layer::Caches), lines * Layout::LINE + 0.3)
+        };
 
-        let pd = Band { top: 1.0, height: if is_low { 2.8 } else { 3.2 } * em };
-        let network = pd.then(if is_low { 1.8 } else { 2.5 } * em);
-        let heads = network.then(if is_narrow { 4.0 } else { 3.4 } * em);
-        let free = height - heads.bottom() - (caches + zones) * em;
-        let opened = (0.66 * free).clamp(8.0 * em, 13.0 * em).min(free - 1.3 * em);
-        let opened = heads.then(if is_open { opened } else { 0.0 });
-        let rows = opened.then(free - opened.height);
-        let caches = rows.then(caches * em);
-        let zones = caches.then(zones * em);
-        Layout {
-            width,
-            height,
-            em,
+        let head = Band { top: padding, height: head * em };
+        let pd = head.then(pd * em);
+        let lane = pd.then(lane * em);
+        let body = lane.then((free - caches).max(0.0) * em);
+        let caches = body.then(caches * em);
+        let disks = caches.then(disks * em);
+        let signs = disks.then(signs * em);
+        let names = signs.then(names * em);
+        let zones = names.then(zones * em);
+        let footer = zones.then(footer * em);
+        let layout = |cards| Layout {
+            content,
             gutter,
-            column,
-            is_narrow,
+            cards,
+            zone_padding,
+            name_layout,
+            head,
             pd,
-            network,
-            heads,
-            opened,
-            rows,
+            lane,
+            body,
             caches,
-            cache_lines,
+            disks,
+            signs,
+            names,
             zones,
+            footer,
+        };
+        cards.into_iter().map(layout).collect()
+    }
+
+    /// The full height of the stores' cards.
+    pub fn card_band(&self) -> Band {
+        self.body.through(self.names)
+    }
+}
+
+/// Shares the width among the cards by their weights. Zones and partitions add gaps.
+fn cards(
+    columns: &[Column],
+    scene: &Scene,
+    room: Span,
+    spacing: f64,
+    zone_padding: f64,
+    em: f64,
+) -> Vec<Span> {
+    let gap_between = |pair: &[Column]| {
+        let mut gap = spacing;
+        if pair[0].zone != pair[1].zone {
+            gap += 2.0 * zone_padding;
+        }
+        if pair[0].is_cut_from(&pair[1]) {
+            gap += 0.9 * em;
+        }
+        gap
+    };
+    let gaps: Vec<f64> = columns.windows(2).map(gap_between).chain([0.0]).collect();
+    let free = room.width - 2.0 * zone_padding - gaps.iter().sum::<f64>();
+    let least: f64 = columns.iter().map(|column| column.least_width(scene) * em).sum();
+    let weights: f64 = columns.iter().map(|column| column.weight(scene)).sum();
+    let mut left = room.left + zone_padding;
+    let mut cards = Vec::new();
+    for (column, gap) in columns.iter().zip(gaps) {
+        let own = column.least_width(scene) * em;
+        let width = if free < least {
+            own * free / least
+        } else {
+            own + (free - least) * column.weight(scene) / weights
+        };
+        cards.push(Span { left, width });
+        left += width + gap;
+    }
+    cards
+}
+
+fn name_layout(panels: &[&[Column]], cards: &[Vec<Span>], em: f64, is_low: bool) -> NameLayout {
+    // The room that is left beside the longest name, in ems.
+    let mut spare = f64::MAX;
+    for (columns, cards) in panels.iter().zip(cards) {
+        for (column, card) in columns.iter().zip(cards) {
+            if !column.is_lost_zone {
+                spare = spare.min(card.width / em - 0.5 * column.name().len() as f64);
+            }
         }
     }
-
-    /// The same stripes for a cluster with this many columns.
-    pub(super) fn with_columns(self, count: usize) -> Layout {
-        Layout { column: (self.width - self.gutter) / count.max(1) as f64, ..self }
-    }
-
-    /// The middle of a column.
-    pub fn x(&self, column: usize) -> f64 {
-        self.gutter + (column as f64 + 0.5) * self.column
-    }
-
-    /// The width of a store's card.
-    pub fn card(&self) -> f64 {
-        self.column - (0.08 * self.column).clamp(3.0, self.em)
-    }
-
-    /// The height at which the marks of the opened Region are: below the arcs, above the logs.
-    pub fn opened_y(&self) -> f64 {
-        self.opened.bottom() - (0.72 * self.opened.height).min(7.2 * self.em)
+    match spare {
+        2.9.. => NameLayout::Beside,
+        // The name may be small text.
+        -0.3.. => NameLayout::Above,
+        _ if is_low => NameLayout::Above,
+        _ => NameLayout::Stacked,
     }
 }

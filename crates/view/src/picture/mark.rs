@@ -1,14 +1,17 @@
-//! What is drawn where a Region and a store cross.
+//! The state of a replica, and of a whole Region, in the few kinds that a picture tells apart.
 
+use sim::diagnosis::Code;
 use sim::store::Engine;
 
-use crate::state::cluster_view::{Cell, Condition, Disk, Matrix, RegionRow, Shape};
+use crate::state::cluster_view::{self, Cell, Disk, Matrix, RegionRow, Shape};
 
 /// The role and state of a peer. Marks differ in shape, not only in colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// The leader.
+    /// A leader that reaches a majority.
     Leader,
+    /// A peer that still takes itself for the leader, but cannot commit.
+    StrandedLeader,
     /// A leader without a majority, by order of unsafe recovery.
     ForceLeader,
     /// A voter that does not lead.
@@ -17,10 +20,8 @@ pub enum Mark {
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
-    /// A learner that waits for a snapshot, or that its leader reports as behind.
-    Empty,
-    /// A voter in the same state.
-    Behind,
+    /// A member that waits for a snapshot, or that its leader reports as behind.
+    Pending,
     /// A voter of a Region without a leader.
     Leaderless,
     /// A peer that is no longer a member.
@@ -35,19 +36,20 @@ pub enum Mark {
 
 impl Mark {
     /// The mark of one cell of a row; `None` where there is no peer.
-    pub fn of(row: &RegionRow, cell: &Cell) -> Option<Mark> {
-        let is_destroyed = cell.member.is_some_and(|peer| cell.disk == Disk::Tombstone(peer.id));
-        let is_behind = cell.condition == Condition::Pending || !matches!(cell.disk, Disk::Peer(_));
+    fn of(row: &RegionRow, cell: &Cell, matrix: &Matrix) -> Option<Mark> {
+        use cluster_view::Condition::{Down, OnStoppedStore, Pending};
+        let is_stranded =
+            || matches!(matrix.outages.get(&row.region), Some(Code::NoMajority | Code::NoLeader));
         Some(match (cell.shape, cell.condition) {
             (Shape::Empty | Shape::Tombstone, _) => return None,
             (Shape::Stray, _) => Mark::Stray,
+            (Shape::Leader, _) if is_stranded() => Mark::StrandedLeader,
             (Shape::Leader, _) => Mark::Leader,
             (Shape::ForceLeader, _) => Mark::ForceLeader,
-            (_, Condition::OnStoppedStore) => Mark::Stopped,
-            (_, condition) if condition.is_dead() || is_destroyed => Mark::Dead,
-            (_, Condition::Down) => Mark::Down,
-            (Shape::Learner, _) if is_behind => Mark::Empty,
-            _ if is_behind => Mark::Behind,
+            (_, OnStoppedStore) => Mark::Stopped,
+            (_, condition) if condition.is_dead() || cell.is_destroyed() => Mark::Dead,
+            (_, Down) => Mark::Down,
+            _ if cell.condition == Pending || !matches!(cell.disk, Disk::Peer(_)) => Mark::Pending,
             (Shape::Learner, _) => Mark::Learner,
             _ if row.leader.is_none() => Mark::Leaderless,
             (Shape::Incoming | Shape::Demoting, _) => Mark::Joint,
@@ -56,8 +58,8 @@ impl Mark {
     }
 
     /// The marks of a row, each with the place of its store among the lanes.
-    pub(super) fn all(row: &RegionRow) -> impl Iterator<Item = (usize, Mark)> {
-        row.occupied.iter().filter_map(|at| Some((*at, Mark::of(row, &row.cells[*at])?)))
+    pub(super) fn all(row: &RegionRow, matrix: &Matrix) -> impl Iterator<Item = (usize, Mark)> {
+        row.occupied.iter().filter_map(|at| Some((*at, Mark::of(row, &row.cells[*at], matrix)?)))
     }
 
     /// The mark in a group, whose Regions may have different leaders.
@@ -71,16 +73,21 @@ impl Mark {
         matches!(self, Mark::Down | Mark::Stopped | Mark::Dead)
     }
 
+    /// Whether the peer sends entries to the others.
+    pub fn leads(self) -> bool {
+        matches!(self, Mark::Leader | Mark::StrandedLeader | Mark::ForceLeader)
+    }
+
     /// The value of the attribute `data-mark`.
     pub fn name(self) -> &'static str {
         match self {
             Mark::Leader => "leader",
+            Mark::StrandedLeader => "stranded-leader",
             Mark::ForceLeader => "force-leader",
             Mark::Follower => "follower",
             Mark::Learner => "learner",
             Mark::Joint => "joint",
-            Mark::Empty => "empty",
-            Mark::Behind => "behind",
+            Mark::Pending => "pending",
             Mark::Leaderless => "leaderless",
             Mark::Stray => "stray",
             Mark::Down => "down",
@@ -90,17 +97,38 @@ impl Mark {
     }
 }
 
-/// Whether users feel what is wrong with a Region, or will: it takes no writes, or has a dead
-/// member on a running store, which PD does not replace.
-pub(super) fn is_failing(row: &RegionRow, matrix: &Matrix) -> bool {
-    let is_stuck = |(at, mark): (usize, Mark)| mark == Mark::Dead && !matrix.lanes[at].is_stopped();
-    !matrix.accepts_writes(row) || Mark::all(row).any(is_stuck)
+/// The health of one Region, the best first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Condition {
+    /// It has all its replicas, and they answer.
+    #[default]
+    Healthy,
+    /// It takes writes, but a replica is missing, behind or silent.
+    AtRisk,
+    /// It takes no writes, or has a dead member on a running store, which PD does not replace.
+    Broken,
+}
+
+/// The health of a Region.
+pub fn condition(row: &RegionRow, matrix: &Matrix) -> Condition {
+    if !matrix.accepts_writes(row) {
+        return Condition::Broken;
+    }
+    let (mut is_at_risk, mut voters) = (row.short, 0);
+    for (lane, mark) in Mark::all(row, matrix) {
+        if mark == Mark::Dead && !matrix.lanes[lane].is_stopped() {
+            return Condition::Broken;
+        }
+        is_at_risk |= mark.is_silent();
+        voters += u64::from(mark != Mark::Stray && matrix.lanes[lane].engine == Engine::TiKv);
+    }
+    if is_at_risk || voters < matrix.max_replicas { Condition::AtRisk } else { Condition::Healthy }
 }
 
 /// Whether a Region has members on TiFlash, and none of them answers.
 pub(super) fn is_tiflash_silent(row: &RegionRow, matrix: &Matrix) -> bool {
     let on_tiflash = |(at, _): &(usize, Mark)| matrix.lanes[*at].engine == Engine::TiFlash;
-    let members = Mark::all(row).filter(on_tiflash).filter(|(_, mark)| *mark != Mark::Stray);
+    let members = Mark::all(row, matrix).filter(on_tiflash).filter(|(_, it)| *it != Mark::Stray);
     let mut members = members.peekable();
     members.peek().is_some() && members.all(|(_, mark)| mark.is_silent())
 }

@@ -1,23 +1,55 @@
-//! One Region with the Raft state of its replicas.
-
-use std::rc::Rc;
+//! One Region from close by: PD's list of its members, and the Raft state of its replicas.
 
 use sim::raftstore::{PeerFsm, RaftRole, Store};
 use sim::region::PeerRole;
+use sim::sorted::SortedSet;
+use sim::store::Engine;
 use sim::{Cluster, RegionId, StoreId};
 
 use super::rows::Source;
-use super::{Band, Layout, Row};
+use super::{Block, Row};
+use crate::ClusterView;
+use crate::state::cluster_view::{Cell, Condition, Lane};
 
-/// The opened Region.
+/// The Region of a close view.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Opened {
     /// Its members.
     pub row: Row,
-    /// Its table, as `db.name`.
-    pub table: Option<Rc<str>>,
-    /// The logs of the replicas that have one, also on stopped stores.
-    pub logs: Vec<ReplicaLog>,
+    /// The status of its table, without rows.
+    pub table: Block,
+    /// PD's list of its members, from left to right.
+    pub list: Vec<Listed>,
+    /// Whether a running voter reaches a majority, and so could lead.
+    pub can_elect: bool,
+    /// The store of a working replica in whose place another side still lists a destroyed one.
+    pub replaced: Option<StoreId>,
+}
+
+/// An entry of PD's list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Listed {
+    /// The card below it.
+    pub column: usize,
+    /// The member's store.
+    pub store: StoreId,
+    /// The engine of that store.
+    pub engine: Engine,
+    /// How the entry relates to the replica.
+    pub listing: Listing,
+}
+
+/// How an entry of PD's list relates to what the store has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Listing {
+    /// The replica exists, even if its store is stopped.
+    Right,
+    /// The entry points at an empty place: the replica is destroyed, or its store is gone.
+    Stale,
+    /// The replica is a member, but PD does not know that.
+    Unlisted,
+    /// PD has removed the entry here, while it is stale on another side.
+    StruckOut,
 }
 
 /// The Raft state of one replica.
@@ -29,8 +61,12 @@ pub struct ReplicaLog {
     pub term: u64,
     /// The index of its last entry.
     pub last: u64,
+    /// The last index whose block has arrived in the picture; at most `last`.
+    pub landed: u64,
     /// The index up to which it knows entries to be committed.
     pub committed: u64,
+    /// How many entries at the end of the log are clients' writes, counted up to a dozen.
+    pub writes: u64,
     /// Whether it asks for votes or pre-votes.
     pub is_candidate: bool,
     /// Whether it hibernates, which stops its timers.
@@ -40,16 +76,56 @@ pub struct ReplicaLog {
 }
 
 impl Opened {
+    /// The Region on one of `sides`; `None` if that side lacks it.
     pub(super) fn of(
         source: &Source<'_>,
         region: RegionId,
-        logs: &[ReplicaLog],
-        layout: &Layout,
+        sides: &[&ClusterView],
     ) -> Option<Opened> {
-        let row = source.view.matrix.row(region)?;
-        let height = (0.25 * layout.opened.height).min(2.8 * layout.em);
-        let band = Band { top: layout.opened_y() - height / 2.0, height };
-        Some(Opened { row: source.row(&[row], band)?, table: row.table.clone(), logs: logs.into() })
+        let matrix = &source.view.matrix;
+        let row = matrix.row(region)?;
+        let is_stale_elsewhere = |store: StoreId| {
+            sides.iter().any(|view| {
+                let Some(row) = view.matrix.row(region) else { return false };
+                let mut cells = row.cells.iter().zip(view.matrix.lanes.iter());
+                cells.any(|(cell, it)| {
+                    it.store == store && listing(cell, it) == Some(Listing::Stale)
+                })
+            })
+        };
+        let (mut list, mut replaced) = (Vec::new(), None);
+        for (at, (cell, lane)) in row.cells.iter().zip(matrix.lanes.iter()).enumerate() {
+            let own = listing(cell, lane);
+            let is_cured = own != Some(Listing::Stale) && is_stale_elsewhere(lane.store);
+            if is_cured && own == Some(Listing::Right) && !lane.is_stopped() {
+                replaced = Some(lane.store);
+            }
+            if let Some(listing) = own.or(is_cured.then_some(Listing::StruckOut)) {
+                let (column, store) = (source.columns.of_lane[at], lane.store);
+                list.push(Listed { column, store, engine: lane.engine, listing });
+            }
+        }
+        list.sort_by_key(|listed| listed.column);
+        let table = source.status(&SortedSet::from_iter([row.table_id]));
+        Some(Opened {
+            row: source.row(&[row]),
+            table,
+            list,
+            can_elect: matrix.can_elect(row),
+            replaced,
+        })
+    }
+}
+
+fn listing(cell: &Cell, lane: &Lane) -> Option<Listing> {
+    let is_lost = cell.is_destroyed()
+        || cell.condition == Condition::Missing
+        || lane.is_stopped() && (lane.is_gone() || lane.has_lost_disk);
+    match (cell.pd, cell.member) {
+        (None, None) => None,
+        (None, Some(_)) => Some(Listing::Unlisted),
+        (Some(_), Some(_)) if !is_lost => Some(Listing::Right),
+        (Some(_), _) => Some(Listing::Stale),
     }
 }
 
@@ -65,14 +141,19 @@ impl ReplicaLog {
         let votes =
             disk.region.peer_on(store.id()).is_some_and(|own| own.role != PeerRole::Learner);
         let has_timer = votes && !is_asleep && role != Some(RaftRole::Leader);
+        let last = peer.map_or(disk.last_index, PeerFsm::last_index);
+        let tail = (0..=last).rev().take(12);
         Some(ReplicaLog {
             store: store.id(),
             term: peer.map_or(disk.term, PeerFsm::term),
-            last: peer.map_or(disk.last_index, PeerFsm::last_index),
+            last,
+            landed: last,
             committed: peer.map_or(disk.commit, PeerFsm::commit_index),
+            writes: tail.take_while(|it| peer.is_some_and(|peer| peer.is_write(*it))).count()
+                as u64,
             is_candidate: matches!(role, Some(RaftRole::Candidate | RaftRole::PreCandidate)),
             is_asleep,
-            timer: peer.filter(|_| has_timer).map(PeerFsm::election_timer),
+            timer: if has_timer { peer.map(PeerFsm::election_timer) } else { None },
         })
     }
 }

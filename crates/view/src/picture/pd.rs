@@ -1,61 +1,73 @@
-//! The one thing that the picture says of PD's work.
+//! The one remark that a picture makes on PD's work.
 
+use sim::StoreId;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
 use sim::store::Engine;
-use sim::{RegionId, StoreId};
 
-use super::Mark;
+use super::{Mark, Opened};
 use crate::ClusterView;
+use crate::state::cluster_view::RegionRow;
 
-/// What PD is doing, or why it cannot. Of several, the first in this order is shown.
+/// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PdActivity {
     /// It does not answer.
     Silent,
-    /// Unsafe recovery is in this stage, its n-th.
-    Recovery(RecoveryStage, usize),
+    /// Unsafe recovery is in this stage.
+    Recovery(RecoveryStage),
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
+    /// It holds a change of TiFlash replicas back until the table is healthy.
+    ChangeHeld,
     /// A TiFlash replica is missing, and a dead learner takes its place on this running store.
     LearnerInTheWay(StoreId),
+    /// It has added a learner on this store, where another side still lists a dead one.
+    LearnerAdded(StoreId),
     /// It runs this operator, and this many in all.
-    Operators(OperatorName, RegionId, usize),
-    /// Regions cannot elect a leader that could carry out an operator.
-    NoLeader,
+    Operators(OperatorName, usize),
     /// It finds no way to repair a Region.
     Blocked(BlockedReason),
-    /// It runs no operator.
-    Idle,
 }
 
 impl PdActivity {
-    pub(super) fn of(view: &ClusterView) -> PdActivity {
+    /// The remark on a cluster; in a close view, on that Region alone.
+    pub(super) fn of(view: &ClusterView, opened: Option<&Opened>) -> Option<PdActivity> {
         let pd = &view.pd;
+        let is_shown = |region| opened.is_none_or(|opened| opened.row.regions.contains(&region));
+        let operators: Vec<_> = pd.operators.iter().filter(|it| is_shown(it.region)).collect();
         let is_troubled =
-            0 < view.headline.leaderless || 0 < view.headline.dead_peers && pd.operators.is_empty();
-        let mut leaderless = view.matrix.rows.iter().filter(|row| row.leader.is_none());
-        if !pd.is_serving {
+            view.headline.leaderless > 0 || view.headline.dead_peers > 0 && operators.is_empty();
+        let mut rows = view.matrix.rows.iter().filter(|row| is_shown(row.region));
+        Some(if !pd.is_serving {
             PdActivity::Silent
         } else if view.is_recovering() {
-            PdActivity::Recovery(pd.recovery.stage, pd.recovery.stages.len())
+            PdActivity::Recovery(pd.recovery.stage)
         } else if pd.recovery.stage == RecoveryStage::Failed && is_troubled {
             PdActivity::RecoveryFailed
-        } else if let Some(store) = learner_in_the_way(view) {
+        } else if view.tables.iter().any(|table| table.held.is_some()) {
+            PdActivity::ChangeHeld
+        } else if let Some(store) = rows.find_map(|row| learner_in_the_way(row, view)) {
             PdActivity::LearnerInTheWay(store)
-        } else if let Some(first) = pd.operators.first() {
-            PdActivity::Operators(first.name, first.region, pd.operators.len())
-        } else if leaderless.any(|row| !view.matrix.can_elect(row)) {
-            PdActivity::NoLeader
+        } else if let Some(store) = opened.and_then(|opened| opened.replaced) {
+            PdActivity::LearnerAdded(store)
+        } else if let Some(first) = operators.first() {
+            PdActivity::Operators(first.name, operators.len())
         } else {
-            pd.blocked.first().map_or(PdActivity::Idle, |repair| PdActivity::Blocked(repair.why))
-        }
+            PdActivity::Blocked(pd.blocked.iter().find(|it| is_shown(it.region))?.why)
+        })
     }
 }
 
-fn learner_in_the_way(view: &ClusterView) -> Option<StoreId> {
-    let has_operator = |region| view.pd.operators.iter().any(|one| one.region == region);
-    let short = view.matrix.rows.iter().filter(|row| row.short && !has_operator(row.region));
-    let dead = short.flat_map(|row| Mark::all(row)).filter(|(_, mark)| *mark == Mark::Dead);
+/// The running TiFlash store on which a Region that lacks its replica lists a dead learner.
+fn learner_in_the_way(row: &RegionRow, view: &ClusterView) -> Option<StoreId> {
+    let is_unreported = row.pd_leader.is_none();
+    if !row.short
+        || is_unreported
+        || view.pd.operators.iter().any(|operator| operator.region == row.region)
+    {
+        return None;
+    }
+    let dead = Mark::all(row, &view.matrix).filter(|(_, mark)| *mark == Mark::Dead);
     let mut lanes = dead.map(|(at, _)| &view.matrix.lanes[at]);
     lanes.find(|lane| lane.engine == Engine::TiFlash && lane.is_up()).map(|lane| lane.store)
 }

@@ -1,21 +1,23 @@
-//! The rows of one cluster: tables with their status, and Regions with their members.
+//! The rows of one side: tables with their status, and Regions with their members.
 
 use std::rc::Rc;
 
+use sim::region::PeerRole;
 use sim::sorted::SortedSet;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
 use super::columns::Columns;
-use super::groups::{Plan, PlannedBlock};
-use super::mark::{is_failing, is_tiflash_silent};
-use super::{Band, Focus, Mark, Part};
+use super::files::Caption;
+use super::groups::Group;
+use super::mark::is_tiflash_silent;
+use super::{Condition, Detail, Focus, Mark, ReplicaLog, condition};
 use crate::state::cluster_view::RegionRow;
 use crate::state::links::LinkFault;
 use crate::{ClusterView, EntityRef};
 
 /// The rows of a table, of several tables, or of the Regions outside all tables.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Block {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
@@ -29,33 +31,30 @@ pub struct Block {
     pub is_tiflash_silent: bool,
     /// Acknowledged writes that are lost.
     pub lost_writes: u64,
-    /// Whether a sentence speaks of it.
-    pub is_emphasized: bool,
+    /// For a real cluster, the words in place of all the above.
+    pub caption: Option<Caption>,
     /// Its rows.
     pub rows: Vec<Row>,
-    /// Where it is.
-    pub band: Band,
 }
 
 /// A Region, or several with the same members in the same state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The Regions. The first one stands for all when the row is clicked.
+    /// The Regions. The first one stands for all when the row is clicked. Empty on a side that
+    /// lacks them.
     pub regions: Vec<RegionId>,
     /// The members, from left to right.
     pub members: Vec<Member>,
     /// Whether the Regions hold only indexes, which have no TiFlash replica.
     pub is_index: bool,
-    /// Whether they take no writes, or have a dead member on a running store.
-    pub is_failing: bool,
-    /// Whether another cluster has other marks in this row.
-    pub differs: bool,
+    /// Their health on this side.
+    pub condition: Condition,
+    /// Whether they accept writes.
+    pub accepts_writes: bool,
+    /// Whether they are neither broken on any side nor differ between the sides.
+    pub is_quiet: bool,
     /// The columns in which an exercise wants a change.
     pub wanted: Vec<usize>,
-    /// The columns in which PD's Region cache is wrong, while PD is selected.
-    pub stale_in_pd: Vec<usize>,
-    /// Where it is.
-    pub band: Band,
 }
 
 /// A mark in a row.
@@ -65,138 +64,164 @@ pub struct Member {
     pub column: usize,
     /// Its store, in the row's first Region.
     pub store: StoreId,
+    /// The engine of that store.
+    pub engine: Engine,
     /// The mark. In a group it is a leader only if it leads all Regions.
     pub mark: Mark,
+    /// Whether it has no vote.
+    pub is_learner: bool,
+    /// Whether its store has destroyed it.
+    pub is_destroyed: bool,
     /// How many of the row's Regions are led from here.
     pub leads: usize,
-    /// Whether the link from the leader is cut.
-    pub is_cut_off: bool,
+    /// Whether it asks for votes, and can get enough of them.
+    pub is_candidate: bool,
+    /// The fault of the link from the leader.
+    pub link: Option<LinkFault>,
     /// Whether its silence costs the Region its majority or a replica.
     pub is_harmful: bool,
+    /// Its Raft log, if the row is one Region and the log is known.
+    pub log: Option<ReplicaLog>,
 }
 
 /// The Regions that have no row.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rest {
     /// How many there are.
     pub regions: usize,
-    /// How many of them are not healthy.
-    pub troubled: usize,
-    /// Where they are counted.
-    pub band: Band,
+    /// How many of them are broken.
+    pub broken: usize,
+    /// How many of the others are at risk.
+    pub at_risk: usize,
 }
 
-/// What the rows of a cluster are made from.
+/// The inputs for the rows of one side.
 pub(super) struct Source<'a> {
     pub(super) view: &'a ClusterView,
-    /// The cluster's place among those that are compared.
-    pub(super) cluster: usize,
+    pub(super) detail: &'a Detail,
+    /// The side's place in the picture.
+    pub(super) side: usize,
     pub(super) columns: &'a Columns,
     pub(super) focus: &'a Focus,
 }
 
 impl Source<'_> {
-    pub(super) fn block(&self, planned: &PlannedBlock<'_>) -> Block {
-        let (view, groups) = (self.view, &planned.groups);
+    /// The rows of some groups, under the status of their tables.
+    pub(super) fn block(&self, groups: &[Group<'_>]) -> Block {
         let regions = groups.iter().flat_map(|group| group.regions.iter().flatten());
-        let mut ids = SortedSet::new();
-        ids.extend(regions.map(|row| row.table_id));
+        let mut tables = SortedSet::new();
+        tables.extend(regions.map(|row| row.table_id));
+        let row = |group: &Group<'_>| {
+            let is_quiet = !group.differs && group.condition < Condition::Broken;
+            Row { is_quiet, ..self.row(&group.regions[self.side]) }
+        };
+        Block { rows: groups.iter().map(row).collect(), ..self.status(&tables) }
+    }
+
+    /// The status of some tables, as a block without rows. `None` stands for TiDB's own Regions.
+    pub(super) fn status(&self, ids: &SortedSet<Option<TableId>>) -> Block {
+        let (view, matrix) = (self.view, &self.view.matrix);
         let tables = || view.tables.iter().filter(|table| ids.contains(&Some(table.id)));
-        let mut own = view.matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
-        let affected = view.affected.iter().filter(|one| 0 < one.lost_writes);
+        let own = || matrix.rows.iter().filter(|row| ids.contains(&row.table_id));
+        let affected = view.affected.iter().filter(|one| one.lost_writes > 0);
         let affected = affected.filter(|one| tables().any(|table| *table.name == one.name));
         let wanted = tables().filter(|table| table.is_wanted());
-        let rows = groups.iter().filter_map(|group| {
-            let row = self.row(&group.regions[self.cluster], group.band)?;
-            Some(Row { differs: group.differs, ..row })
-        });
-        let rows: Vec<Row> = rows.collect();
+        let accepts_some_writes = own().any(|row| matrix.accepts_writes(row));
         Block {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
-            is_tiflash_silent: own.clone().any(|row| is_tiflash_silent(row, &view.matrix)),
-            accepts_some_writes: own.clone().any(|row| view.matrix.accepts_writes(row)),
-            accepts_writes: !rows.is_empty() && own.all(|row| view.matrix.accepts_writes(row)),
+            is_tiflash_silent: own().any(|row| is_tiflash_silent(row, matrix)),
+            accepts_some_writes,
+            accepts_writes: accepts_some_writes && own().all(|row| matrix.accepts_writes(row)),
             tiflash: wanted.map(|table| (table.progress_bp / 100, table.is_ready())).min(),
             lost_writes: affected.map(|one| one.lost_writes).sum(),
-            is_emphasized: self.focus.part() == Some(&Part::Tables(Vec::new()))
-                || tables().any(|table| self.focus.names_table(Some(&table.name))),
-            rows,
-            band: planned.band,
+            caption: None,
+            rows: Vec::new(),
         }
     }
 
-    /// The row of Regions that look alike; `None` if this cluster lacks them.
-    pub(super) fn row(&self, regions: &[&RegionRow], band: Band) -> Option<Row> {
+    /// The row of Regions that look alike. It is empty if this side lacks them.
+    pub(super) fn row(&self, regions: &[&RegionRow]) -> Row {
+        let matrix = &self.view.matrix;
         let selected = self.focus.selected.and_then(EntityRef::region);
         let mut regions = regions.to_vec();
         if let Some(at) = regions.iter().position(|row| Some(row.region) == selected) {
             regions.swap(0, at);
         }
-        let first = regions.first()?;
         let ids: Vec<RegionId> = regions.iter().map(|row| row.region).collect();
-        let wanted = self
-            .focus
-            .wanted
-            .iter()
-            .filter(|(region, _)| self.cluster == 0 && ids.contains(region));
-        let column = |store| self.columns.list.iter().position(|one| one.stores.contains(store));
-        let wanted = SortedSet::from_iter(wanted.filter_map(|(_, store)| column(store)));
-        let mut stale_in_pd = SortedSet::new();
-        for row in regions.iter().filter(|_| self.focus.selected == Some(EntityRef::Pd)) {
-            let stale = row.occupied.iter().filter(|at| row.cells[**at].is_misbelieved());
-            stale_in_pd.extend(stale.map(|at| self.columns.of_lane[*at]));
+        let mut wanted = Vec::new();
+        for (region, store) in &self.focus.wanted {
+            if self.side == 0 && ids.contains(region) {
+                wanted.extend(self.columns.list.iter().position(|it| it.stores.contains(store)));
+            }
         }
-        Some(Row {
-            members: self.members(&regions),
+        wanted.sort_unstable();
+        wanted.dedup();
+        let first = regions.first();
+        Row {
+            members: first.map(|first| self.members(first, &regions)).unwrap_or_default(),
             is_index: regions.iter().all(|row| row.is_index),
-            is_failing: is_failing(first, &self.view.matrix),
-            differs: false,
-            wanted: wanted.into_iter().collect(),
-            stale_in_pd: stale_in_pd.into_iter().collect(),
+            condition: first.map(|row| condition(row, matrix)).unwrap_or_default(),
+            accepts_writes: first.is_some_and(|row| matrix.accepts_writes(row)),
+            is_quiet: false,
+            wanted,
             regions: ids,
-            band,
-        })
+        }
     }
 
-    fn members(&self, regions: &[&RegionRow]) -> Vec<Member> {
-        let (matrix, first) = (&self.view.matrix, regions[0]);
+    fn members(&self, first: &RegionRow, regions: &[&RegionRow]) -> Vec<Member> {
+        let matrix = &self.view.matrix;
         let mut led = vec![0; self.columns.list.len()];
-        for (lane, mark) in regions.iter().flat_map(|row| Mark::all(row)) {
+        for (lane, mark) in regions.iter().flat_map(|row| Mark::all(row, matrix)) {
             led[self.columns.of_lane[lane]] += usize::from(mark == Mark::Leader);
         }
-        let mut marks: Vec<(usize, Mark)> = Mark::all(first).collect();
+        let mut marks: Vec<(usize, Mark)> = Mark::all(first, matrix).collect();
         marks.sort_by_key(|(lane, mark)| (self.columns.of_lane[*lane], *mark));
-        let (is_failing, accepts_writes) =
-            (is_failing(first, matrix), matrix.accepts_writes(first));
-        let member = |(lane, mark): (usize, Mark)| {
-            let (column, store) = (self.columns.of_lane[lane], matrix.lanes[lane].store);
-            let mark = mark.without_leader();
-            // In a folded card, the first voter stands for all its leaders.
-            let leads = if mark == Mark::Follower { std::mem::take(&mut led[column]) } else { 0 };
-            let is_cut = |leader| matrix.link(leader, store) == Some(LinkFault::Cut);
-            let is_spare = accepts_writes
-                && matrix.lanes[lane].is_stopped()
-                && matrix.lanes[lane].engine == Engine::TiKv;
-            Member {
-                is_harmful: mark.is_silent() && is_failing && !is_spare,
-                column,
-                store,
-                mark: if leads == regions.len() { Mark::Leader } else { mark },
-                leads,
-                is_cut_off: regions.iter().all(|row| row.leader.is_some_and(is_cut)),
-            }
+        let is_broken = condition(first, matrix) == Condition::Broken;
+        let accepts_writes = matrix.accepts_writes(first);
+        let logs = match regions {
+            [only] => self.detail.logs.get(&only.region).map_or(&[][..], Vec::as_slice),
+            _ => &[],
         };
-        marks.into_iter().map(member).collect()
+        let mut members = Vec::new();
+        for (at, mark) in marks {
+            let (column, lane) = (self.columns.of_lane[at], &matrix.lanes[at]);
+            let mark = mark.without_leader();
+            // In a fold, the first voter stands for all its leaders.
+            let leads = if mark == Mark::Follower { std::mem::take(&mut led[column]) } else { 0 };
+            let is_spare = accepts_writes && lane.is_stopped() && lane.engine == Engine::TiKv;
+            let log = logs.iter().find(|log| log.store == lane.store).copied();
+            let link_from = |row: &RegionRow| matrix.link(row.leader?, lane.store);
+            members.push(Member {
+                column,
+                store: lane.store,
+                engine: lane.engine,
+                mark: if leads == regions.len() { Mark::Leader } else { mark },
+                is_learner: first.cells[at].member.is_some_and(|it| it.role == PeerRole::Learner),
+                is_destroyed: first.cells[at].is_destroyed(),
+                leads,
+                is_candidate: log.is_some_and(|log| log.is_candidate)
+                    && !accepts_writes
+                    && matrix.can_elect(first),
+                link: regions.iter().map(|row| link_from(row)).min().flatten(),
+                is_harmful: mark.is_silent() && is_broken && !is_spare,
+                log,
+            });
+        }
+        members
     }
 
-    pub(super) fn rest(&self, plan: &Plan<'_>) -> Option<Rest> {
-        let regions = || plan.rest.groups.iter().flat_map(|group| &group.regions[self.cluster]);
-        let troubled = regions().filter(|row| {
-            row.short
-                || is_failing(row, &self.view.matrix)
-                || Mark::all(row).any(|(_, mark)| mark.is_silent())
-        });
-        let (regions, troubled) = (regions().count(), troubled.count());
-        (0 < regions).then_some(Rest { regions, troubled, band: plan.rest.band })
+    /// The count of the Regions that have no row.
+    pub(super) fn rest(&self, groups: &[Group<'_>]) -> Option<Rest> {
+        let mut rest = Rest::default();
+        for regions in groups.iter().map(|group| &group.regions[self.side]) {
+            let Some(first) = regions.first() else { continue };
+            rest.regions += regions.len();
+            match condition(first, &self.view.matrix) {
+                Condition::Healthy => {}
+                Condition::AtRisk => rest.at_risk += regions.len(),
+                Condition::Broken => rest.broken += regions.len(),
+            }
+        }
+        (rest.regions > 0).then_some(rest)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use commands::words::List;
 use sim::{RegionId, StoreId, TableId};
 
 use crate::EntityRef;
@@ -9,24 +10,31 @@ use crate::EntityRef;
 /// What a click means.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// The switch of a store.
-    Switch(StoreId),
+    /// The switch of a store, or of all stores of a fold.
+    Switch(Vec<StoreId>),
     /// A store, Region, peer or table, or PD.
     Entity(EntityRef),
     /// A zone, or a card that stands for several stores.
     Stores(Vec<StoreId>),
     /// The first store's cache entry for the second.
     Cache(StoreId, StoreId),
+    /// The slow or unreliable links of a store.
+    Link(StoreId),
+    /// The count of the Regions that are folded away.
+    MoreRegions,
 }
 
 impl Target {
     /// Reads what `Display` wrote.
     pub fn parse(text: &str) -> Option<Target> {
         let store = |id: &str| id.parse().ok().map(StoreId);
+        let stores = |ids: &str| ids.split(',').map(store).collect::<Option<_>>();
         let region = |id: &str| id.parse().ok().map(RegionId);
         Some(match text.split(':').collect::<Vec<_>>()[..] {
-            ["switch", id] => Target::Switch(store(id)?),
-            ["stores", ids] => Target::Stores(ids.split(',').map(store).collect::<Option<_>>()?),
+            ["switch", ids] => Target::Switch(stores(ids)?),
+            ["stores", ids] => Target::Stores(stores(ids)?),
+            ["link", id] => Target::Link(store(id)?),
+            ["more"] => Target::MoreRegions,
             ["cache", id, other] => Target::Cache(store(id)?, store(other)?),
             ["pd"] => Target::Entity(EntityRef::Pd),
             ["store", id] => Target::Entity(EntityRef::Store(store(id)?)),
@@ -41,11 +49,10 @@ impl Target {
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Target::Switch(store) => write!(f, "switch:{store}"),
-            Target::Stores(stores) => {
-                let ids: Vec<String> = stores.iter().map(ToString::to_string).collect();
-                write!(f, "stores:{}", ids.join(","))
-            }
+            Target::Switch(stores) => write!(f, "switch:{}", List(stores)),
+            Target::Stores(stores) => write!(f, "stores:{}", List(stores)),
+            Target::Link(store) => write!(f, "link:{store}"),
+            Target::MoreRegions => f.write_str("more"),
             Target::Cache(store, other) => write!(f, "cache:{store}:{other}"),
             Target::Entity(EntityRef::Pd) => f.write_str("pd"),
             Target::Entity(EntityRef::Store(store)) => write!(f, "store:{store}"),

@@ -8,10 +8,11 @@ use sim::{Cluster, Command, Millis, RegionId, Release, Setup, StoreId, TableId};
 use super::*;
 use crate::Projector;
 use crate::guide::{Health, Verdict};
+use crate::scene::{Amount, Choice, Grade};
 use crate::state::project::testing::{region, two_tables};
 
-const PAGE: Size = Size { width: 660, height: 480 };
-const FRAME: Size = Size { width: 320, height: 230 };
+const PAGE: Size = Size::new(1_000, 480);
+const FRAME: Size = Size::new(320, 240);
 
 fn started(setup: &Setup) -> Cluster {
     let mut cluster = Cluster::new(setup, Release::V8_5_8.knobs(), 1).expect("the setup is sound");
@@ -42,40 +43,75 @@ fn stop(cluster: &mut Cluster, stores: &[u64]) {
     cluster.apply(&Command::StopStores(stores)).expect("the stores run");
 }
 
-fn picture(cluster: &Cluster, focus: &Focus, size: Size) -> Picture {
+fn panel(cluster: &Cluster, scene: &Scene, size: Size) -> Panel {
     let view = Projector::default().project(cluster);
-    compose(&[(&view, &Detail::of(cluster, focus.open))], focus, size).remove(0)
+    let side =
+        Side { cluster: 0, view: &view, detail: &Detail::of(cluster, &view, scene), heading: None };
+    compose(&[side], scene, &Focus::default(), size).panels.remove(0)
 }
 
-fn opening(region: u64) -> Focus {
-    Focus { open: Some(RegionId(region)), ..Focus::default() }
+fn close_to(region: u64) -> Scene {
+    Scene::at(Distance::Region(RegionId(region)))
+}
+
+fn cut(cluster: &mut Cluster, from: &[u64], to: &[u64]) {
+    let ids = |ids: &[u64]| Vec::from_iter(ids.iter().copied().map(StoreId));
+    let links = sim::fault::Links::between(&ids(from), &ids(to));
+    cluster.apply(&Command::Cut(links)).expect("the stores exist");
 }
 
 #[test]
-fn a_leader_without_a_majority_takes_no_writes() {
+fn a_leader_without_a_majority_is_stranded_and_takes_no_writes() {
     let mut cluster = started(&two_tables());
     stop(&mut cluster, &[3, 4]);
-    let picture = picture(&cluster, &Focus::default(), PAGE);
-    let writes: Vec<bool> = picture.blocks.iter().map(|block| block.accepts_writes).collect();
+    let panel = panel(&cluster, &Scene::default(), PAGE);
+    let writes: Vec<bool> = panel.blocks.iter().map(|block| block.accepts_writes).collect();
     assert_eq!(writes, [true, false]);
-    let marks: Vec<Mark> = picture.blocks[1].rows[0].members.iter().map(|one| one.mark).collect();
-    assert_eq!(marks, [Mark::Leader, Mark::Stopped, Mark::Stopped]);
+    let marks: Vec<Mark> = panel.blocks[1].rows[0].members.iter().map(|one| one.mark).collect();
+    assert_eq!(marks, [Mark::StrandedLeader, Mark::Stopped, Mark::Stopped]);
+}
+
+#[test]
+fn each_side_of_a_partition_is_a_group_and_a_single_cut_link_is_named() {
+    let mut cluster = started(&two_tables());
+    cut(&mut cluster, &[1], &[2]);
+    let columns = panel(&cluster, &Scene::default(), PAGE).columns;
+    assert!(columns.iter().all(|column| column.partition == 0));
+    assert_eq!(columns[1].signs, [Sign::NoLink(StoreId(1))]);
+
+    cut(&mut cluster, &[1], &[3, 4]);
+    cut(&mut cluster, &[4], &[2, 3]);
+    let panel = panel(&cluster, &Scene::default(), PAGE);
+    let groups: Vec<usize> = panel.columns.iter().map(|column| column.partition).collect();
+    assert_eq!(groups, [1, 0, 0, 2]);
+    let is_cut_off = |at: usize| panel.columns[at].signs == [Sign::CutOff];
+    assert_eq!([0, 1, 2, 3].map(is_cut_off), [true, false, false, true]);
+    let on_first = panel.rows().flat_map(|row| &row.members).filter(|it| it.column == 0);
+    let marks = Vec::from_iter(on_first.map(|member| member.mark));
+    assert!(marks.contains(&Mark::StrandedLeader) && !marks.contains(&Mark::Leader));
 }
 
 #[test]
 fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
     let mut cluster = started(&large());
     stop(&mut cluster, &[1, 14]);
-    for size in [PAGE, FRAME, Size { width: 0, height: 0 }] {
-        let picture = picture(&cluster, &Focus::default(), size);
-        assert!(picture.columns.len() <= size.most_columns());
-        assert_eq!(picture.columns.iter().map(|one| one.stores.len()).sum::<usize>(), 40);
-        let shown: usize = picture.rows().map(|row| row.regions.len()).sum();
-        assert_eq!(shown + picture.rest.map_or(0, |rest| rest.regions), 300);
-        assert!(picture.blocks[0].rows[0].is_failing, "what is broken comes first");
-        let column = |store| picture.columns.iter().position(|one| one.stores.contains(&store));
-        for row in picture.rows() {
-            assert!(row.band.bottom() <= picture.layout.rows.bottom() + 0.01);
+    let view = Projector::default().project(&cluster);
+    let rows = view.matrix.rows.iter();
+    let broken = rows.filter(|row| condition(row, &view.matrix) == Condition::Broken).count();
+    assert!(broken > 0);
+    for size in [PAGE, FRAME, Size::new(0, 0)] {
+        let panel = panel(&cluster, &Scene::default(), size);
+        assert!(panel.columns.len() <= 16);
+        assert_eq!(panel.columns.iter().map(|one| one.stores.len()).sum::<usize>(), 40);
+        let rest = panel.rest.unwrap_or_default();
+        let shown: usize = panel.rows().map(|row| row.regions.len()).sum();
+        assert_eq!(shown + rest.regions, 300);
+        let shown_broken = panel.rows().filter(|row| row.condition == Condition::Broken);
+        let shown_broken: usize = shown_broken.map(|row| row.regions.len()).sum();
+        assert!(shown_broken > 0, "broken Regions come forward");
+        assert_eq!(shown_broken + rest.broken, broken);
+        let column = |store| panel.columns.iter().position(|one| one.stores.contains(&store));
+        for row in panel.rows() {
             let drawn: Vec<_> = row.members.iter().map(|member| Some(member.column)).collect();
             for region in &row.regions {
                 let peers = &cluster.newest_region(*region).expect("it has a peer").peers;
@@ -88,15 +124,23 @@ fn a_large_cluster_is_folded_without_losing_or_mixing_regions() {
 }
 
 #[test]
-fn two_clusters_compare_row_by_row() {
+fn a_contrast_compares_row_by_row_and_by_the_value_that_differs() {
     let (healthy, mut broken) = (started(&large()), started(&large()));
-    stop(&mut broken, &[1]);
-    let [a, b] = [&healthy, &broken].map(|cluster| Projector::default().project(cluster));
-    assert!(look_alike(&a, &a) && !look_alike(&a, &b));
+    stop(&mut broken, &[1, 14]);
+    let views = [&healthy, &broken].map(|cluster| Projector::default().project(cluster));
+    assert!(look_alike(&views[0], &views[0]) && !look_alike(&views[0], &views[1]));
     let detail = Detail::default();
-    let pictures = compose(&[(&a, &detail), (&b, &detail)], &Focus::default(), PAGE);
-    let rows = |at: usize| Vec::from_iter(pictures[at].rows().map(|row| (&row.regions, row.band)));
+    let sides =
+        [0, 1].map(|at| Side { cluster: at, view: &views[at], detail: &detail, heading: None });
+    let panels = compose(&sides, &Scene::default(), &Focus::default(), PAGE).panels;
+    let rows = |at: usize| Vec::from_iter(panels[at].rows().map(|row| &row.regions));
     assert_eq!(rows(0), rows(1));
+    let [good, bad] = [0, 1].map(|at| panels[at].value.expect("it is a contrast"));
+    assert_eq!(
+        (good.measure, good.amount, good.grade),
+        (Measure::Unavailable, Amount::Count(0), Grade::Good)
+    );
+    assert_eq!(bad.grade, Grade::Broken);
 }
 
 #[test]
@@ -105,14 +149,16 @@ fn an_election_can_be_followed_and_watching_it_changes_nothing() {
     stop(&mut watched, &[1]);
     stop(&mut unwatched, &[1]);
     let (mut traffic, mut seen, mut longest_wait) = (Traffic::default(), Vec::new(), 0);
+    let scene = close_to(10);
     while watched.now() < Millis(45_000) {
         watched.advance(watched.now().after(200));
-        let picture = picture(&watched, &opening(10), PAGE);
-        traffic.advance(&watched, 200.0, &picture);
-        let dots = traffic.dots();
+        let panel = panel(&watched, &scene, PAGE);
+        traffic.advance(&watched, 200.0, &panel, scene.layers);
+        let dots = traffic.dots(&panel, scene.layers);
         let on_arcs = dots.iter().filter(|dot| matches!(dot.route, Route::Arc(..)));
         seen.extend(on_arcs.map(|dot| dot.content));
-        let logs = picture.opened.expect("the Region exists").logs;
+        let members = panel.opened.expect("the Region exists").row.members;
+        let logs: Vec<ReplicaLog> = members.iter().filter_map(|member| member.log).collect();
         assert_eq!(logs.len(), 3, "a stopped store keeps its log");
         longest_wait =
             logs.iter().filter_map(|log| log.timer).fold(longest_wait, |a, b| a.max(b.0));
@@ -121,30 +167,64 @@ fn an_election_can_be_followed_and_watching_it_changes_nothing() {
     let election =
         [Content::RequestPreVote, Content::Granted, Content::RequestVote, Content::Granted];
     assert!(seen.windows(4).any(|four| four == election), "{seen:?}");
-    assert!(9 <= longest_wait);
+    assert!(longest_wait >= 9);
     unwatched.advance(watched.now());
     assert_eq!(watched.fingerprint(), unwatched.fingerprint());
 }
 
 #[test]
-fn the_address_of_a_stopped_store_expires_and_is_looked_up_again() {
+fn a_write_travels_from_the_application_and_lands_when_its_block_arrives() {
+    let (mut cluster, scene) = (started(&two_tables()), close_to(10));
+    let (mut traffic, shown) = (Traffic::default(), panel(&cluster, &scene, PAGE));
+    traffic.advance(&cluster, 2_000.0, &shown, scene.layers);
+    let put = sim::TikvTest::Request { region: RegionId(10), request: sim::ClientRequest::Put };
+    cluster.apply(&Command::TikvTest(put)).expect("the Region has a leader");
+    cluster.advance(cluster.now().after(50));
+
+    // Each entry is the ways of the dots, and the stores whose block has not landed.
+    let mut stages = Vec::new();
+    for _ in 0..12 {
+        traffic.advance(&cluster, 100.0, &shown, scene.layers);
+        let routes = Vec::from_iter(traffic.dots(&shown, scene.layers).iter().map(|dot| dot.route));
+        stages.push((routes, traffic.entries_in_flight().len()));
+    }
+    stages.dedup();
+    let to_followers = vec![Route::Arc(0, 1), Route::Arc(0, 2)];
+    assert_eq!(stages, [(vec![Route::FromApp(0)], 3), (to_followers, 2), (Vec::new(), 0)]);
+}
+
+#[test]
+fn a_scene_about_lookups_spells_out_the_newest_one() {
     let mut cluster = started(&two_tables());
     stop(&mut cluster, &[3]);
-    let (mut left, mut lookups) = (Vec::new(), Vec::new());
-    while cluster.now() < Millis(80_000) {
-        cluster.advance(cluster.now().after(1_000));
-        let picture = picture(&cluster, &Focus::default(), PAGE);
-        let entry = picture.columns[0].cache.iter().find(|entry| entry.target == StoreId(3));
-        left.push(entry.expect("store 1 has sent to store 3").seconds_left);
-        lookups.extend(picture.lookup.map(|lookup| lookup.answer));
+    cluster.advance(Millis(80_000));
+    assert_eq!(panel(&cluster, &Scene::default(), PAGE).lookup, None);
+    let scene = Scene { subject: Subject::Lookups, stores: vec![StoreId(1)], ..Scene::default() };
+    let panel = panel(&cluster, &scene, PAGE);
+    let lookup = panel.lookup.expect("the address of store 3 has expired");
+    assert_eq!((lookup.target, lookup.answer), (StoreId(3), Ok("10.0.0.3:20160".to_owned())));
+    assert_eq!(panel.columns[0].cache[0].state, CacheState::Dialing);
+}
+
+#[test]
+fn the_visitors_distance_and_layers_hold_in_every_scene() {
+    let mut choice = Choice::default();
+    assert_eq!(choice.applied_to(close_to(10)), close_to(10));
+    choice.set_layer(Layer::Disks, true);
+    choice.set_layer(Layer::Messages, false);
+    choice.distance = Some(Distance::Cluster);
+    for scene in [close_to(10), Scene::default()] {
+        let chosen = choice.applied_to(scene);
+        assert_eq!(chosen.distance, Distance::Cluster);
+        assert_eq!(Vec::from_iter(chosen.layers.iter()), [Layer::Disks]);
     }
-    assert!(left.windows(2).any(|pair| pair[0] <= 1 && 58 < pair[1]), "{left:?}");
-    assert!(lookups.contains(&Ok("10.0.0.3:20160".to_owned())));
 }
 
 #[test]
 fn targets_are_read_as_they_are_written() {
-    for text in "switch:5 store:5 stores:1,2 pd table:1 region:3 peer:3:5 cache:5:2".split(' ') {
+    let all =
+        "switch:5 switch:1,2 store:5 stores:1,2 pd table:1 region:3 peer:3:5 cache:5:2 link:5 more";
+    for text in all.split(' ') {
         assert_eq!(Target::parse(text).map(|target| target.to_string()).as_deref(), Some(text));
     }
     for text in ["", "stores:", "switch:-1", "peer:3", "pd:1"] {
@@ -163,13 +243,16 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
     for (store, health) in [(1, Health::Degraded), (2, Health::Unavailable)] {
         let fill = MachineCommand::FillDisk { store: StoreId(store), percent: 100 };
         cluster.apply(&Command::Machine(fill)).expect("the store exists");
-        let picture = picture(&cluster, &Focus::default(), PAGE);
+        let picture = panel(&cluster, &Scene::default(), PAGE);
+        assert_eq!(picture.columns[0].signs, [Sign::DiskFull], "without the layer, a sign says it");
+        let view = Projector::default().project(&cluster);
+        assert!(Scene::following(&[&view], Distance::Cluster).layers.has(Layer::Disks));
         let percents = picture.columns.iter().map(|column| column.disk_percent);
         assert_eq!(percents.sum::<u64>(), 100 * store);
         assert_ne!(
             picture.blocks[0].accepts_writes,
             cluster.refuses_writes_for_space(RegionId(10))
         );
-        assert_eq!(Verdict::of(&Projector::default().project(&cluster)).health, health);
+        assert_eq!(Verdict::of(&view).health, health);
     }
 }

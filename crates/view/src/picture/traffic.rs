@@ -1,22 +1,25 @@
 //! The messages in a picture. Each dot is a message that the simulation has sent.
 //!
-//! A message takes a few milliseconds, so its dot takes longer than it did, and an answer waits for
-//! the dot of its request. Messages that find their edge taken are left out.
-
-use std::rc::Rc;
+//! A message takes a few milliseconds, so its dot takes longer than it did, and waits for the dot
+//! that caused it: a write first travels from the application to the leader, and an answer follows
+//! its request. Messages that find their edge taken are left out.
 
 use sim::fault::Node;
 use sim::traffic::{Content, Message};
-use sim::{Cluster, Millis};
+use sim::{Cluster, Millis, StoreId};
 
 use super::columns::running;
-use super::{ColumnLink, PdActivity, Picture};
+use super::{Panel, PdActivity};
+use crate::scene::{Layer, Layers};
 use crate::state::links::LinkFault;
 
-/// The shortest time for which a dot moves, in the viewer's milliseconds. One with a label takes
-/// longer, so that it can be read.
-const FLIGHT_MS: f64 = 550.0;
+/// The viewer's milliseconds for which a dot moves at least. One with a label takes longer, so that
+/// it can be read.
+const FLIGHT_MS: f64 = 480.0;
 const LABELED_FLIGHT_MS: f64 = 900.0;
+
+/// The time that a write takes from the application to the leader.
+const APP_FLIGHT_MS: f64 = 300.0;
 
 /// How long after its arrival a message is still shown, in simulated milliseconds.
 const RECENT_MS: u64 = 1_000;
@@ -24,10 +27,10 @@ const RECENT_MS: u64 = 1_000;
 /// A message that takes this long moves with the simulated clock.
 const SLOW_MS: u64 = 100;
 
-/// The most dots outside the opened Region.
+/// The most dots at once.
 const MOST_DOTS: usize = 36;
 
-/// The most messages that wait for one edge of the opened Region: an election has four.
+/// The most messages on one edge of a close view: an election has four.
 const LONGEST_EXCHANGE: usize = 4;
 
 /// A message in the picture.
@@ -35,37 +38,44 @@ const LONGEST_EXCHANGE: usize = 4;
 pub struct Dot {
     /// Its way.
     pub route: Route,
-    /// What it says.
+    /// Its kind, and the index that it is about.
     pub content: Content,
     /// How far it is, from 0 to 1.
     pub progress: f64,
+    /// Whether a slow link holds it up.
+    pub is_slow: bool,
 }
 
 /// The way of a message, by columns.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Route {
+    /// From the application to the leader in a close view.
+    FromApp(usize),
     /// From a store to PD.
     ToPd(usize),
     /// From PD to a store.
     FromPd(usize),
-    /// From one store to another, along the row at this height.
-    Row(usize, usize, f64),
-    /// From one store to another, along an arc of the opened Region.
+    /// From one store to another, along the n-th row.
+    Row(usize, usize, usize),
+    /// From one store to another, along an arc of a close view.
     Arc(usize, usize),
 }
 
-/// The moving messages of one cluster.
+/// The moving messages of one panel.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
     seen: u64,
     at: Millis,
     flights: Vec<Flight>,
-    dots: Rc<[Dot]>,
+    /// The newest write that has left the application.
+    written: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Flight {
     message: Message,
+    /// Whether it is the application's request that led to `message`.
+    is_from_app: bool,
     /// The viewer's time since the dot set out; negative while it waits.
     age_ms: f64,
     duration_ms: f64,
@@ -73,7 +83,7 @@ struct Flight {
 
 impl Traffic {
     /// Moves the dots on by `wall_ms` of the viewer's time, and adds new messages.
-    pub fn advance(&mut self, cluster: &Cluster, wall_ms: f64, picture: &Picture) {
+    pub fn advance(&mut self, cluster: &Cluster, wall_ms: f64, panel: &Panel, layers: Layers) {
         let (log, now) = (cluster.traffic(), cluster.now());
         if now < self.at || log.total() < self.seen {
             *self = Traffic::default();
@@ -83,63 +93,117 @@ impl Traffic {
             flight.progress(now) < 1.0
         });
         for message in log.since(self.seen).filter(|message| is_recent(message, now)) {
-            if let Some(route) = route(message, picture) {
-                self.admit(message, matches!(route, Route::Arc(..)));
+            let Some(route) = route(message, panel, layers) else { continue };
+            let is_close = matches!(route, Route::Arc(..));
+            if is_close && self.is_new_write(message, cluster) {
+                let (message, duration_ms) = (*message, APP_FLIGHT_MS);
+                self.flights.push(Flight { message, is_from_app: true, age_ms: 0.0, duration_ms });
             }
+            self.admit(message, is_close, layers);
         }
         (self.seen, self.at) = (log.total(), now);
-        let moving = self.flights.iter().filter(|flight| 0.0 <= flight.age_ms);
-        let dots = moving.filter_map(|flight| {
-            let (route, content) = (route(&flight.message, picture)?, flight.message.content);
-            Some(Dot { route, content, progress: flight.progress(now) })
-        });
-        self.dots = dots.collect();
     }
 
-    /// The dots as of the last [`advance`](Traffic::advance).
-    pub fn dots(&self) -> Rc<[Dot]> {
-        self.dots.clone()
+    /// The dots that are under way in a panel.
+    pub fn dots(&self, panel: &Panel, layers: Layers) -> Vec<Dot> {
+        let dot = |flight: &Flight| {
+            let route = match route(&flight.message, panel, layers)? {
+                Route::Arc(leader, _) if flight.is_from_app => Route::FromApp(leader),
+                _ if flight.is_from_app => return None,
+                route => route,
+            };
+            let (content, is_slow) = (flight.message.content, flight.is_slow());
+            Some(Dot { route, content, progress: flight.progress(self.at), is_slow })
+        };
+        self.flights.iter().filter(|flight| flight.age_ms >= 0.0).filter_map(dot).collect()
     }
 
-    fn admit(&mut self, message: &Message, is_labeled: bool) {
-        let on_edge = |flight: &Flight| edge(&flight.message) == edge(message);
+    /// The log entries whose blocks have not landed, each with the store that it is bound for.
+    pub fn entries_in_flight(&self) -> Vec<(StoreId, u64)> {
+        let entry = |flight: &Flight| {
+            let Message { from, to, content, .. } = flight.message;
+            match (if flight.is_from_app { from } else { to }, content) {
+                (Node::Store(store), Content::Entries(index)) => Some((store, index)),
+                _ => None,
+            }
+        };
+        self.flights.iter().filter_map(entry).collect()
+    }
+
+    /// Whether a message is the first to carry a client's write, and the application is free.
+    fn is_new_write(&mut self, message: &Message, cluster: &Cluster) -> bool {
+        let (Content::Entries(index), Some(region)) = (message.content, message.region) else {
+            return false;
+        };
+        let is_write = cluster.leader_of(region).is_some_and(|leader| leader.is_write(index));
+        let is_newest = cluster.leader_of(region).is_some_and(|it| it.last_index() == index);
+        is_write
+            && is_newest
+            && std::mem::replace(&mut self.written, index) != index
+            && !self.flights.iter().any(|flight| flight.is_from_app)
+    }
+
+    fn admit(&mut self, message: &Message, is_close: bool, layers: Layers) {
+        let on_edge = |it: &Flight| !it.is_from_app && edge(&it.message) == edge(message);
         let importance = importance(message.content);
+        // A request takes the edge from less important messages.
         if !is_answer(message.content) {
-            self.flights.retain(|flight| {
-                !on_edge(flight) || importance <= self::importance(flight.message.content)
-            });
+            self.flights
+                .retain(|it| !on_edge(it) || importance <= self::importance(it.message.content));
         }
         let mut ahead = self.flights.iter().filter(|flight| on_edge(flight));
         let (count, last) = (ahead.clone().count(), ahead.next_back());
-        let is_next = |last: &Flight| {
-            let continues = is_labeled && 1 < importance && count < LONGEST_EXCHANGE;
+        let is_labeled = importance > 1 || layers.has(Layer::Raft) && is_close;
+        let duration_ms = if is_labeled { LABELED_FLIGHT_MS } else { FLIGHT_MS };
+        let mut flight = Flight { message: *message, is_from_app: false, age_ms: 0.0, duration_ms };
+        let remainder = |flight: &Flight| (flight.age_ms - flight.duration_ms).min(0.0);
+        let continues = |last: &Flight| {
+            let is_exchange = is_close && importance > 1 && count < LONGEST_EXCHANGE;
             last.message.to == message.from
-                && (is_answer(message.content) || continues)
+                && (is_answer(message.content) || is_exchange)
                 && self::importance(last.message.content) == importance
         };
-        let has_room = is_labeled || 1 < importance || self.flights.len() < MOST_DOTS;
-        let is_slow = SLOW_MS <= message.arrives_at.since(message.sent_at);
-        let age_ms = match last {
-            None if has_room && (is_slow || !is_answer(message.content)) => 0.0,
-            Some(last) if is_next(last) => (last.age_ms - last.duration_ms).min(0.0),
-            Some(_) | None => return,
-        };
-        let duration_ms = if is_labeled { LABELED_FLIGHT_MS } else { FLIGHT_MS };
-        self.flights.push(Flight { message: *message, age_ms, duration_ms });
+        match last {
+            // A slow link has several entries on it at once.
+            _ if flight.is_slow() && is_close && count < LONGEST_EXCHANGE => {}
+            Some(last) if continues(last) => flight.age_ms = remainder(last),
+            Some(_) => return,
+            None if is_answer(message.content) && !flight.is_slow() => return,
+            None if importance <= 1 && self.flights.len() >= MOST_DOTS => return,
+            None => {}
+        }
+        let request = self.flights.iter().find(|it| it.is_from_app);
+        if let Some(request) = request.filter(|it| it.message.content == message.content) {
+            flight.age_ms = remainder(request);
+        }
+        self.flights.push(flight);
     }
 }
 
 impl Flight {
+    fn is_slow(&self) -> bool {
+        !self.is_from_app && is_slow(&self.message)
+    }
+
     /// A dot never arrives before its message.
     fn progress(&self, now: Millis) -> f64 {
-        let Message { sent_at, arrives_at, .. } = self.message;
-        let simulated = match arrives_at.since(sent_at) {
-            _ if arrives_at <= now => 1.0,
-            ..SLOW_MS => 0.8,
-            takes => now.since(sent_at) as f64 / takes as f64,
+        let simulated = if self.is_from_app || self.message.arrives_at <= now {
+            1.0
+        } else if self.is_slow() {
+            simulated_progress(&self.message, now)
+        } else {
+            0.8
         };
         (self.age_ms / self.duration_ms).min(simulated)
     }
+}
+
+fn is_slow(message: &Message) -> bool {
+    message.arrives_at.since(message.sent_at) >= SLOW_MS
+}
+
+fn simulated_progress(message: &Message, now: Millis) -> f64 {
+    now.since(message.sent_at) as f64 / message.arrives_at.since(message.sent_at) as f64
 }
 
 fn edge(message: &Message) -> (Option<sim::RegionId>, Node, Node) {
@@ -174,50 +238,69 @@ fn importance(content: Content) -> u8 {
     }
 }
 
-/// The way of a message; `None` if it cannot arrive, or its Region does not stand for a row.
-fn route(message: &Message, picture: &Picture) -> Option<Route> {
-    let column = |node| running(&picture.columns, node);
-    let Some(region) = message.region else {
-        let route = column(message.from).map(Route::ToPd).or(column(message.to).map(Route::FromPd));
-        return route.filter(|_| picture.pd != PdActivity::Silent);
+/// The way of a message; `None` if it cannot arrive, or the scene does not show it.
+fn route(message: &Message, panel: &Panel, layers: Layers) -> Option<Route> {
+    let is_routine = importance(message.content) == 0 || matches!(message.content, Content::Has(_));
+    if !layers.has(Layer::Messages) || is_routine && !layers.has(Layer::Raft) {
+        return None;
+    }
+    let column = |store| running(&panel.columns, store);
+    let (from, to) = match (message.from, message.to) {
+        (Node::Store(from), Node::Store(to)) => (from, to),
+        _ if panel.pd == Some(PdActivity::Silent) => return None,
+        (Node::Store(from), Node::Pd) => return column(from).map(Route::ToPd),
+        (Node::Pd, Node::Store(to)) => return column(to).map(Route::FromPd),
+        (Node::Pd, Node::Pd) => return None,
     };
-    let row = picture.rows().find(|row| row.regions[0] == region)?;
-    let (from, to) = (column(message.from)?, column(message.to)?);
-    let cut = ColumnLink { fault: LinkFault::Cut, ends: (from.min(to), from.max(to)) };
-    let is_opened = picture.opened.as_ref().is_some_and(|opened| opened.row.regions[0] == region);
-    let route =
-        if is_opened { Route::Arc(from, to) } else { Route::Row(from, to, row.band.middle()) };
-    (from != to && !picture.links.contains(&cut)).then_some(route)
+    let (at, row) =
+        panel.rows().enumerate().find(|(_, row)| row.regions.first() == message.region.as_ref())?;
+    let is_cut =
+        |store| row.members.iter().any(|it| it.store == store && it.link == Some(LinkFault::Cut));
+    let (start, end) = (column(from)?, column(to)?);
+    if start == end || panel.columns[start].is_cut_from(&panel.columns[end]) {
+        return None;
+    }
+    let leads = |store| row.members.iter().any(|it| it.store == store && it.mark.leads());
+    if leads(from) && is_cut(to) || leads(to) && is_cut(from) {
+        return None;
+    }
+    Some(if panel.opened.is_some() { Route::Arc(start, end) } else { Route::Row(start, end, at) })
 }
 
-/// The most important recent request on each edge; of equal ones, the newest.
+/// The requests for a still picture: all entries on slow links, and on each other edge the most
+/// important recent one.
 pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
-    let mut latest = sim::sorted::SortedMap::new();
-    let recent = cluster.traffic().since(0).filter(|message| is_recent(message, cluster.now()));
-    // A snapshot is drawn as a replica that fills, which is wrong once it has arrived.
-    let is_over =
-        |one: &Message| one.content == Content::Snapshot && one.arrives_at <= cluster.now();
-    for message in recent.filter(|message| !is_answer(message.content) && !is_over(message)) {
-        let kept = latest.entry(edge(message)).or_insert(*message);
-        if importance(kept.content) <= importance(message.content) {
-            *kept = *message;
+    let (now, mut latest, mut slow) = (cluster.now(), sim::sorted::SortedMap::new(), Vec::new());
+    let recent = cluster.traffic().since(0).filter(|message| is_recent(message, now));
+    for message in recent.filter(|message| !is_answer(message.content)) {
+        let has_arrived = message.arrives_at <= now;
+        match message.content {
+            Content::Entries(_) if is_slow(message) && !has_arrived => slow.push(*message),
+            // These are on the replica's log by now.
+            Content::Snapshot | Content::Entries(_) if has_arrived => {}
+            _ => {
+                let kept = latest.entry(edge(message)).or_insert(*message);
+                if importance(kept.content) <= importance(message.content) {
+                    *kept = *message;
+                }
+            }
         }
     }
-    latest.into_values().collect()
+    latest.into_values().chain(slow).collect()
 }
 
-/// The messages as arrows. Outside the opened Region, heartbeats would only be clutter.
-pub(super) fn arrows(messages: &[Message], picture: &Picture) -> Vec<Dot> {
-    let arrow = |message: &Message| {
-        let (route, content) = (route(message, picture)?, message.content);
-        let progress = match route {
-            Route::Row(..) | Route::ToPd(_) if importance(content) == 0 => return None,
-            // Half a column before the receiver, where no mark is.
-            Route::Row(from, to, _) => 1.0 - 0.38 / from.abs_diff(to) as f64,
-            Route::Arc(..) => 0.5,
-            Route::ToPd(_) | Route::FromPd(_) => 0.7,
-        };
-        Some(Dot { route, content, progress })
-    };
-    messages.iter().filter_map(arrow).collect()
+/// The dots of a still picture. Only a close view has room for them.
+pub(super) fn still(messages: &[Message], now: Millis, panel: &Panel, layers: Layers) -> Vec<Dot> {
+    let mut dots: Vec<Dot> = Vec::new();
+    for message in messages {
+        let Some(route @ Route::Arc(..)) = route(message, panel, layers) else { continue };
+        if dots.iter().filter(|dot| dot.route == route).count() < LONGEST_EXCHANGE {
+            let is_slow = is_slow(message) && now < message.arrives_at;
+            // A dot at either end of its arc would cover a replica.
+            let progress =
+                if is_slow { 0.25 + 0.55 * simulated_progress(message, now) } else { 0.5 };
+            dots.push(Dot { route, content: message.content, progress, is_slow });
+        }
+    }
+    dots
 }

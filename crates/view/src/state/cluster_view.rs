@@ -93,6 +93,8 @@ pub struct Matrix {
     pub disk_percent: Rc<[u64]>,
     /// The Regions that accept no writes, each with the finding that says why.
     pub outages: Rc<SortedMap<RegionId, Code>>,
+    /// The number of TiKV replicas that each Region should have.
+    pub max_replicas: u64,
 }
 
 /// One store.
@@ -160,7 +162,7 @@ pub enum Process {
 }
 
 /// A store in PD's list.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
     /// PD has a record and calls it so.
     Known(StoreStatus),
@@ -377,8 +379,6 @@ pub struct PdPanel {
     pub operators: Rc<[OperatorView]>,
     /// Regions that do not fit their rules, and for which PD finds nothing it may do.
     pub blocked: Rc<[BlockedRepair]>,
-    /// `max-replicas`.
-    pub max_replicas: u64,
 }
 
 /// Unsafe recovery, as PD sees it.
@@ -517,6 +517,25 @@ impl Matrix {
     /// The row of a region.
     pub fn row(&self, region: RegionId) -> Option<&Rc<RegionRow>> {
         self.rows.iter().find(|row| row.region == region)
+    }
+
+    /// Whether a Region lists a member on a store.
+    pub fn has_member(&self, region: RegionId, store: StoreId) -> bool {
+        self.row(region).is_some_and(|row| self.members(row).any(|(_, lane)| lane.store == store))
+    }
+
+    /// The lookups that are a fault: those that repeat, and those given up for a store that is Up.
+    pub fn failing_lookups(&self) -> impl Iterator<Item = &FailedResolves> {
+        self.arcs.iter().filter(|arc| match arc.state {
+            AskState::Asking => true,
+            AskState::Blacklisted => self.lane(arc.to).is_some_and(Lane::is_up),
+            AskState::Over => false,
+        })
+    }
+
+    /// The failing lookup that picture and narrator speak of: the first store's last one.
+    pub fn failing_lookup(&self) -> Option<&FailedResolves> {
+        self.failing_lookups().max_by_key(|arc| (std::cmp::Reverse(arc.from), arc.to))
     }
 
     /// The zones from left to right, each with its number of lanes.

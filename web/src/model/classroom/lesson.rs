@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use course::Lesson;
-use scenario::story::{InputMode, Look, Subject};
+use scenario::story::InputMode;
 use scenario::{Request, Run, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
 use view::guide::{Allowed, Kind, written_region};
@@ -224,25 +224,6 @@ impl Model {
         matches!(self.stage(), Some(Stage::Playing(_)))
     }
 
-    /// The part of the picture that the step's result speaks of. Address caches need room, which
-    /// they get for the whole step.
-    pub(crate) fn lesson_look(&self) -> Option<&Look> {
-        let stage = self.stage()?;
-        let (Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) = stage else {
-            return None;
-        };
-        let look = self.run().scenario().steps[step].looks.first();
-        look.filter(|look| stage == Stage::After(step) || look.subject == Subject::Lookups)
-    }
-
-    /// Whether the picture leaves out the address caches: a lesson of the course has them only if
-    /// it speaks of them.
-    pub(crate) fn hides_caches(&self) -> bool {
-        let mut looks = self.run().scenario().steps.iter().flat_map(|step| &step.looks);
-        self.sitting().is_some_and(|sitting| sitting.is_built_in)
-            && looks.all(|look| look.subject != Subject::Lookups)
-    }
-
     pub(super) fn use_lesson(&mut self, msg: LessonMsg) -> Update {
         let Some(stage) = self.stage() else { return Update::nothing() };
         let scenario = self.runs.shown.scenario.clone();
@@ -313,9 +294,6 @@ impl Model {
             Stage::Before(at) => {
                 let step = &scenario.steps[at];
                 sitting.is_hurried = read.has(at) || at == 0 && is_set_up(step);
-                if let Some(look) = step.looks.first() {
-                    self.screen.open = look.open;
-                }
                 if read.has(at) || is_silent(step) {
                     effects.extend(self.play_step(at));
                 }
@@ -331,6 +309,7 @@ impl Model {
             self.classroom.progress.reach(&scenario.id, step);
             effects.push(Effect::KeepProgress);
         }
+        self.refresh_guide();
         self.playback.redraw();
         effects
     }
@@ -343,7 +322,6 @@ impl Model {
         self.change_run(|runs| runs.replace(session));
         let sitting = self.sitting_mut().expect("a lesson is open");
         (sitting.is_at_task, sitting.is_hurried) = (true, false);
-        self.screen.open = None;
         self.play_freely();
     }
 
@@ -403,10 +381,7 @@ impl Model {
                 self.console.begin_answer();
                 entries.into_iter().for_each(|entry| self.console.answer(entry));
             }
-            if let Some(region) = written {
-                self.open_region(region);
-                has_written = true;
-            }
+            has_written |= written.is_some();
         }
         has_written
     }

@@ -1,11 +1,11 @@
 //! From a click to commands: switches, the action bar, and actions of several commands.
 
-use figure::action_bar::SUGGESTION;
+use figure::action_bar::{DISTANCES, SUGGESTION};
 use scenario::{Outcome, Request, RunInput, Target as Worlds};
 use sim::StoreId;
 use text::text;
 use view::EntityRef;
-use view::guide::{Highlight, Kind, Suggestion, Write, switch, written_region};
+use view::guide::{Highlight, Kind, Suggestion, Write, restore_links, switch, written_region};
 use view::picture::Target;
 use view::state::cluster_view::AskState;
 use view::why::Question;
@@ -13,6 +13,7 @@ use view::why::Question;
 use crate::model::console::{Entry, EntryKind};
 use crate::model::inspect::{Asked, SideMsg};
 use crate::model::menu::{Note, Place};
+use crate::model::viewing::ViewMsg;
 use crate::model::{Effect, Model, Update};
 
 /// The action that is being carried out.
@@ -46,12 +47,17 @@ impl Model {
         self.wake();
         let place = Place { at, button: None, world };
         match target {
-            Target::Switch(store) if self.allowed.has(Kind::Switch) => {
-                if let Some(choice) = switch(self.world(world), store, self.lang) {
+            Target::Switch(stores) if self.allowed.has(Kind::Switch) => {
+                if let Some(choice) = switch(self.world(world), &stores, self.lang) {
                     return self.run_requests(choice.requests, None, place);
                 }
             }
-            Target::Switch(store) => self.open_menu(Some(EntityRef::Store(store)), place),
+            Target::Switch(stores) => match stores[..] {
+                [store] => self.open_menu(Some(EntityRef::Store(store)), place),
+                _ => self.open_group_menu(&stores, place),
+            },
+            Target::MoreRegions => return self.show_more_regions(),
+            Target::Link(store) => return self.explain_link(store, place),
             Target::Entity(entity) => self.open_menu(Some(entity), place),
             Target::Stores(stores) => self.open_group_menu(&stores, place),
             Target::Cache(from, to) => return self.explain_cache(from, to, place),
@@ -59,11 +65,22 @@ impl Model {
         Update::redraw()
     }
 
+    /// Says what a slow link does, and offers to restore it.
+    fn explain_link(&mut self, store: StoreId, place: Place) -> Update {
+        let mut choices = Vec::from_iter(restore_links(self.world(place.world), store, self.lang));
+        choices.retain(|choice| self.allowed.has(choice.kind));
+        let update = self.show_choices(self.lang.text("picture-link-slow"), choices, place);
+        if let Some(menu) = &mut self.overlays.menu {
+            menu.note = Some(Note::plain(self.lang.text("guide-slow-link")));
+        }
+        update
+    }
+
     fn explain_cache(&mut self, from: StoreId, to: StoreId, place: Place) -> Update {
         let mut arcs = self.world(place.world).matrix.arcs.iter();
         if arcs.any(|arc| (arc.from, arc.to) == (from, to) && arc.state != AskState::Over) {
             let asked = Asked { world: place.world, question: Question::Resolve(from, to) };
-            return self.use_side(SideMsg::RequestKind(asked, format!("world-{}", place.world)));
+            return self.use_side(SideMsg::RequestKind(asked, "worlds".into()));
         }
         let note = Note::plain(&text!(self.lang, "guide-cached", from, to));
         self.show_note(format!("{from} → {to}"), note, place)
@@ -77,21 +94,30 @@ impl Model {
             Worlds::One(world) => world,
         };
         let place = Place { at, button: Some(name.to_owned()), world };
-        if name == SUGGESTION {
-            return self.follow_suggestion(place);
+        match name {
+            SUGGESTION => return self.follow_suggestion(place),
+            _ if name == DISTANCES[0] => return self.use_view(ViewMsg::OneRegion),
+            _ if name == DISTANCES[1] => return self.use_view(ViewMsg::WholeCluster),
+            _ => {}
         }
-        let kind = name.strip_prefix("action:").and_then(Kind::from_name);
-        let Some(&button) = self.guide.bar.buttons.iter().find(|it| Some(it.kind) == kind) else {
+        let Some(&button) = self.guide.bar.buttons.iter().find(|it| it.name() == name) else {
             return Update::nothing();
         };
         match button.choices(self.world(world), self.opened_region(), self.allowed, self.lang) {
-            Err(reason) => self.show_note(button.label.to_owned(), Note::plain(reason), place),
-            Ok(choices) if button.has_menu => self.show_choices(button.label, choices, place),
+            Err(reason) => {
+                self.show_note(button.label(self.lang).to_owned(), Note::plain(reason), place)
+            }
+            Ok(choices) if button.has_menu() => {
+                self.show_choices(button.label(self.lang), choices, place)
+            }
             Ok(mut choices) => self.run_choice(choices.remove(0), place),
         }
     }
 
     fn follow_suggestion(&mut self, place: Place) -> Update {
+        if let Some(next) = self.next_on_tour() {
+            return self.go_on_tour(next);
+        }
         let update = match self.guide.bar.suggestion.clone() {
             Some(Suggestion::Do(it)) => return self.run_requests(it.requests, it.only, place),
             Some(Suggestion::StartOver) => self.restart(),
@@ -154,7 +180,7 @@ impl Model {
         };
         let events = run.worlds()[0].cluster.events().iter().rev();
         let mut caused = events.take_while(|event| event.at == run.now());
-        let is_highlight = caused.any(|event| Highlight::of(&event.kind).is_some());
+        let is_highlight = caused.any(|it| Highlight::of(&it.kind).is_some()) && !self.is_in_beat();
         self.guide.pace.begin_action((0..run.worlds().len()).map(written).collect(), is_highlight);
         self.playback.clock.align();
         let acting = &mut self.guide.acting;

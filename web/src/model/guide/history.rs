@@ -16,6 +16,8 @@ pub(crate) struct Taken {
     pub(crate) label: String,
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
+    /// For each cluster, the commands that earlier actions carried out at that same moment.
+    pub(crate) commands_before: Vec<usize>,
     /// The step that it is.
     pub(crate) step: Option<usize>,
 }
@@ -40,8 +42,18 @@ impl History {
             (None, None) => is_joined((a.at, &a.request), (b.at, &b.request)),
             (a, b) => a == b,
         });
-        self.taken = actions.filter_map(|all| taken(session, all, lang)).map(Rc::new).collect();
+        self.taken.clear();
+        let mut done = 0;
+        for action in actions {
+            self.taken.extend(taken(session, &issued[..done], action, lang).map(Rc::new));
+            done += action.len();
+        }
         true
+    }
+
+    /// The last step that had begun at a moment.
+    pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
+        self.taken.iter().rev().filter(|taken| taken.at <= moment).find_map(|taken| taken.step)
     }
 
     pub(super) fn last_at(&self, moment: Millis) -> Option<Rc<Taken>> {
@@ -49,14 +61,21 @@ impl History {
     }
 }
 
-fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
+fn taken(session: &Session, earlier: &[Issued], issued: &[Issued], lang: Lang) -> Option<Taken> {
     let done = issued.iter().filter(|issued| issued.outcomes.contains(&Some(Outcome::Done)));
     let lines = done.clone().map(|issued| issued.request.to_string()).collect();
     let scenario = session.run().scenario();
     if let Some(step) = issued[0].origin.step() {
         let label = scenario.steps[step].title.get(lang).to_owned();
-        let taken = Taken { at: issued[0].at, label, lines, step: Some(step) };
-        return scenario.warm_up().is_none().then_some(taken);
+        let (at, commands_before) = (issued[0].at, Vec::new());
+        let is_warm_up = step == 0 && scenario.warm_up().is_some();
+        return (!is_warm_up).then_some(Taken {
+            at,
+            label,
+            lines,
+            commands_before,
+            step: Some(step),
+        });
     }
     let at = done.clone().next()?.at;
     let commands = Vec::from_iter(done.filter_map(|issued| match &issued.request {
@@ -64,7 +83,13 @@ fn taken(session: &Session, issued: &[Issued], lang: Lang) -> Option<Taken> {
         Request::Query(_) | Request::Wait(_) => None,
     }));
     let label = action_label(&commands, &session.timeline().seek(at)?.worlds[0], lang)?;
-    Some(Taken { at, label, lines, step: None })
+    let before = |world: usize| {
+        let now = earlier.iter().rev().take_while(|it| it.at == at);
+        let done = now.filter(|it| it.outcomes[world] == Some(Outcome::Done));
+        done.filter(|it| matches!(it.request, Request::Command(_))).count()
+    };
+    let commands_before = (0..session.run().worlds().len()).map(before).collect();
+    Some(Taken { at, label, lines, commands_before, step: None })
 }
 
 fn is_joined((at, before): (Millis, &Request), (next_at, next): (Millis, &Request)) -> bool {

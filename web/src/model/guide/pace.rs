@@ -24,6 +24,11 @@ const SKIP_SPEED: f64 = 120.0;
 const DOUBLING_MS: f64 = 1_500.0;
 /// The speed of a step that is skipped, and the highest of any other.
 const HURRIED_SPEED: f64 = 4_000.0;
+/// A step of the tour or a story begins at this speed, which doubles after [`BEAT_DOUBLING_MS`].
+const BEAT_SPEED: f64 = 20.0;
+const BEAT_DOUBLING_MS: f64 = 450.0;
+/// Such a step stands still this long at a highlight: for its movement, and for PD's remark.
+const BEAT_HOLD_MS: f64 = 1_000.0;
 /// The speed while an exercise settles without the learner.
 const SETTLE_SPEED: f64 = 40.0;
 /// The speed during the first [`WRITE_MS`] of a write. A message takes one to three milliseconds.
@@ -55,6 +60,8 @@ pub(crate) struct Pace {
     seen: Vec<Highlight>,
     /// The last action's write in each cluster.
     writes: Vec<Option<Write>>,
+    /// Whether the step that plays is to end as soon as possible.
+    is_hurried: bool,
     hold_ms: f64,
     reading_ms: f64,
     idle_ms: f64,
@@ -81,7 +88,11 @@ impl Pace {
         self.awaited.is_some_and(|awaited| !awaited.is_long())
     }
 
-    pub(super) fn write(&self, world: usize, now: Millis) -> Option<Write> {
+    pub(crate) fn hurry(&mut self) {
+        (self.is_hurried, self.hold_ms) = (true, 0.0);
+    }
+
+    pub(crate) fn write(&self, world: usize, now: Millis) -> Option<Write> {
         (*self.writes.get(world)?).filter(|write| now < write.at.after(WRITE_SHOWN_MS))
     }
 
@@ -110,7 +121,7 @@ impl Pace {
 
     /// Whether the view has to follow every frame.
     pub(crate) fn is_urgent(&self) -> bool {
-        self.skip_to.is_some() || self.hold_ms == READING_MS
+        self.skip_to.is_some() || self.hold_ms == READING_MS || self.hold_ms == BEAT_HOLD_MS
     }
 
     /// Counts a frame of the viewer's time.
@@ -130,6 +141,11 @@ impl Model {
     /// Whether the events set the speed now. Steps of a scenario have their own.
     pub(crate) fn follows_events(&self) -> bool {
         self.playback.clock.speed == AUTO && self.playback.clock.playing == Playing::Freely
+    }
+
+    /// Whether a step of the tour or of a story around this frame is playing.
+    pub(crate) fn is_in_beat(&self) -> bool {
+        (self.is_story_player() || self.is_on_tour()) && !self.run().is_idle() && self.is_live()
     }
 
     /// Lets time pass again if it stopped because nobody did anything.
@@ -166,6 +182,14 @@ impl Model {
         let is_stepping = self.is_in_step() && self.is_live();
         if is_stepping && self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait() {
             return self.playback.clock.pass_at(ms, HURRIED_SPEED);
+        }
+        if self.is_in_beat() {
+            let speed = match pace.hold_ms {
+                _ if pace.is_hurried => HURRIED_SPEED,
+                ..=0.0 => BEAT_SPEED * (-pace.hold_ms / BEAT_DOUBLING_MS).exp2(),
+                _ => 0.0,
+            };
+            return self.playback.clock.pass_at(ms, speed.min(HURRIED_SPEED));
         }
         if let Some(end) = pace.skip_to.filter(|_| self.is_live()) {
             return match pace.skipped.and_then(Awaited::due) {
@@ -226,13 +250,17 @@ impl Model {
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
         let is_hurried = self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
-        if self.guide.pace.skip_to.is_some() || is_hurried || self.is_concealed() {
+        let is_in_beat = self.is_in_beat();
+        // Between two steps of the tour, nothing must take the eye from its words.
+        let is_calm = self.is_concealed() || self.is_on_tour() && !is_in_beat;
+        if self.guide.pace.skip_to.is_some() || self.guide.pace.is_hurried || is_hurried || is_calm
+        {
             return self.runs.shown.work(goal, playing);
         }
         let (now, worlds) = (self.run().now(), self.run().worlds());
         let read = Vec::from_iter(worlds.iter().map(|world| world.cluster.events().len()));
         let sent = Vec::from_iter(worlds.iter().map(|world| world.cluster.traffic().total()));
-        let election = self.watched_election();
+        let election = if is_in_beat { None } else { self.watched_election() };
         let due = worlds.iter().filter_map(|world| world.cluster.next_due()).min();
         let next = due.map_or(goal, |due| due.max(now.after(1)).min(goal));
         let is_unfinished = self.runs.shown.work(next, playing);
@@ -247,9 +275,10 @@ impl Model {
         }
         let events = read.iter().enumerate().flat_map(|(at, read)| &session.events(at)[*read..]);
         for highlight in events.filter_map(|event| Highlight::of(&event.kind)) {
-            if !pace.seen.contains(&highlight) {
+            if !pace.seen.contains(&highlight) && (!is_in_beat || highlight.is_movement()) {
                 pace.seen.push(highlight);
-                (pace.hold_ms, pace.reading_ms, pace.idle_ms) = (READING_MS, 0.0, 0.0);
+                let hold_ms = if is_in_beat { BEAT_HOLD_MS } else { READING_MS };
+                (pace.hold_ms, pace.reading_ms, pace.idle_ms) = (hold_ms, 0.0, 0.0);
                 self.playback.goal = next;
             }
         }

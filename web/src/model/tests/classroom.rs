@@ -116,8 +116,8 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
     let things = Vec::from_iter(things.chain(peers).chain([EntityRef::Pd]));
     let menus = things.iter().flat_map(|thing| fitting(view, Some(*thing), allowed, lang));
     let bar = model.guide.bar.buttons.iter();
-    let bar = bar.flat_map(|it| it.choices(view, model.screen.open, allowed, lang)).flatten();
-    let mut choices = stores().filter_map(|it| switch(view, it, lang)).chain(menus).chain(bar);
+    let bar = bar.flat_map(|it| it.choices(view, model.opened_region(), allowed, lang)).flatten();
+    let mut choices = stores().filter_map(|it| switch(view, &[it], lang)).chain(menus).chain(bar);
     let mut more = things.iter().flat_map(|thing| model.actions_on(Some(*thing)));
     choices.any(|choice| choice.requests.contains(request)) || more.any(|it| it.request == *request)
 }
@@ -163,7 +163,7 @@ fn other_clicks_than_the_steps_action_are_refused() {
         opened("", &Lesson::parse(&text).expect("it is a lesson").link().expect("it has a link"));
     lesson(&mut model, LessonMsg::Predict(1));
     for (store, stage) in [(2, Stage::Before(1)), (1, Stage::Playing(1))] {
-        send(&mut model, ScreenMsg::Touch(Part::Switch(sim::StoreId(store)), 0, None).into());
+        send(&mut model, ScreenMsg::Touch(Part::Switch(vec![sim::StoreId(store)]), 0, None).into());
         assert_eq!(model.stage(), Some(stage));
         assert_eq!(model.overlays.menu.take().is_some(), store == 2, "a note says why");
     }

@@ -30,14 +30,14 @@ fn touch(model: &mut Model, part: Part) {
     }
 }
 
-/// Watches until `done`. Returns the first cluster's sentence for each tenth of a second.
+/// Watches until `done`. Returns the narrator's sentence for each tenth of a second.
 pub(super) fn watch(model: &mut Model, done: impl Fn(&Model) -> bool) -> Vec<String> {
     let mut sentences = Vec::new();
     while !done(model) {
         send(model, Msg::Frame(100.0));
         while model.work() {}
         model.end_frame();
-        sentences.push(model.guide.sentences[0].text.clone());
+        sentences.push(model.guide.sentence.clone());
         assert!(sentences.len() < 2_000, "{}: {:?}", model.guide.headline, sentences.last());
     }
     sentences
@@ -51,13 +51,14 @@ fn follow(model: &mut Model) -> Vec<String> {
 #[test]
 fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     let mut model = playground();
-    assert!(model.guide.headline.contains("simulator"));
-    let seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
+    assert!(model.guide.headline.contains("simulated"));
+    let mut seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
+    seen.extend(watch(&mut model, |model| model.shown_worlds() == [0, 1]));
     assert!(seen.len() < 600, "{} tenths of a second", seen.len());
     for stage in ["as Tombstone", "destroys them", "forces the survivor", "take the vote"] {
         assert!(20 <= seen.iter().filter(|it| it.contains(stage)).count(), "{stage}");
     }
-    let headline = "Replicas set to 1: in 8.5.2, stock never gets its TiFlash replica.";
+    let headline = "In 8.5.2, stock never gets its TiFlash replica.";
     assert_eq!(model.guide.headline, headline);
 }
 
@@ -70,13 +71,14 @@ fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
         follow(&mut model);
         assert!(model.overlays.menu.is_none() && before.len() <= 7, "{:?}", model.overlays.menu);
     }
-    assert_eq!(model.guide.history.taken.len(), 7);
+    assert_eq!(model.guide.history.taken.len(), 5);
+    assert_eq!(model.guide.headline, "The cluster is healthy.");
     for inputs in before.into_iter().rev() {
         send(&mut model, Msg::Branch(BranchMsg::Undo));
         replay(&mut model);
         assert_eq!(model.run().record().inputs.len(), inputs);
     }
-    assert!(!model.can_undo() && model.guide.headline.contains("simulator"));
+    assert!(!model.can_undo() && model.guide.headline.contains("simulated"));
 }
 
 #[test]
@@ -92,14 +94,14 @@ fn an_idle_page_runs_in_real_time_and_rests_until_it_is_touched() {
 #[test]
 fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     let mut model = playground();
-    touch(&mut model, Part::Switch(StoreId(1)));
+    touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let seen = watch(&mut model, |model| model.guide.pace.awaited.is_some_and(Awaited::is_long));
-    assert!(20 <= seen.iter().filter(|it| it.contains("won the election")).count());
+    assert!(20 <= seen.iter().filter(|it| it.contains("asks for votes")).count());
     let due = model.guide.pace.awaited.and_then(Awaited::due);
     send(&mut model, Msg::Guide(GuideMsg::Skip));
     frame(&mut model);
     assert_eq!(Some(model.frame.at), due);
-    assert!(model.guide.sentences[0].text.starts_with("Store 1 is Down"));
+    assert!(model.guide.sentence.starts_with("Store 1 is Down"));
 }
 
 #[test]
@@ -108,7 +110,7 @@ fn each_vote_of_an_opened_region_has_time_to_fly() {
     // Without the slow link, the four messages of an election take a few milliseconds.
     type_line(&mut model, "heal");
     model.open_region(RegionId(60));
-    touch(&mut model, Part::Switch(StoreId(1)));
+    touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let has = |model: &Model, role| {
         let mut stores = model.run().worlds()[0].cluster.stores();
         stores.any(|store| store.peer(RegionId(60)).is_some_and(|peer| peer.raft_role() == role))
@@ -120,9 +122,10 @@ fn each_vote_of_an_opened_region_has_time_to_fly() {
 #[test]
 fn a_write_opens_its_region_in_slow_motion() {
     let mut model = playground();
-    press(&mut model, "action:write");
+    press(&mut model, "action:more");
+    send(&mut model, MenuMsg::Choose(None).into());
     assert_eq!(model.opened_region(), Some(RegionId(30)));
-    let seen = watch(&mut model, |model| model.guide.sentences[0].text.contains("committed"));
+    let seen = watch(&mut model, |model| model.guide.sentence.contains("committed"));
     assert!((20..60).contains(&seen.len()), "{}", seen.len());
 }
 
@@ -147,6 +150,6 @@ fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
     let labels = Vec::from_iter(menu.items.iter().map(|item| item.label()));
     assert_eq!(labels, ["Stop dc2", "TiKV 5", "TiFlash 503"]);
     model.allowed = Allowed::parse("write");
-    touch(&mut model, Part::Switch(StoreId(5)));
+    touch(&mut model, Part::Switch(vec![StoreId(5)]));
     assert!(!model.can_undo() && model.overlays.menu.is_some_and(|menu| menu.items.is_empty()));
 }

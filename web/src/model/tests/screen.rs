@@ -1,11 +1,12 @@
 //! The screen: its modes, one cluster or two, the cached pictures, early clicks and keys.
 
 use sim::StoreId;
-use view::picture::{Size, Target as Part};
+use view::picture::{Picture, Size, Target as Part};
+use view::scene::{Distance, Layer};
 
 use super::*;
 use crate::model::keys::{Keystroke, key_msg, next_point};
-use crate::model::screen::Room;
+use crate::model::viewing::ViewMsg;
 
 const REGION: RegionId = RegionId(60);
 
@@ -14,13 +15,12 @@ fn playground(mode: Mode) -> Model {
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
     model.mode = mode;
     replay(&mut model);
-    resize(&mut model, 1200);
+    resize(&mut model, 1200, 520);
     model
 }
 
-fn resize(model: &mut Model, width: u32) {
-    let room = Room { picture: Size { width: 600, height: 480 }, width };
-    send(model, ScreenMsg::Resized(room).into());
+fn resize(model: &mut Model, width: u32, height: u32) {
+    send(model, ScreenMsg::Resized(Size::new(width, height)).into());
 }
 
 fn run_for(model: &mut Model, line: &str, seconds: usize) {
@@ -32,9 +32,9 @@ fn touch_region(model: &mut Model) {
     send(model, ScreenMsg::Touch(Part::Entity(EntityRef::Region(REGION)), 0, None).into());
 }
 
-fn picture(model: &mut Model) -> Rc<view::picture::Picture> {
-    model.compose_pictures();
-    model.picture(0).expect("the box is measured").clone()
+fn picture(model: &mut Model) -> Picture {
+    model.draw_scene(0.0, false);
+    model.pictures.picture().expect("the box is measured").clone()
 }
 
 #[test]
@@ -42,20 +42,56 @@ fn one_cluster_is_shown_until_the_releases_differ() {
     let mut model = playground(Mode::Playground);
     run_for(&mut model, "stop store 1,2,502", 25);
     let before = model.shown_at();
-    assert_eq!((model.shown_worlds(), model.release_role(0)), (vec![0], None));
+    assert!(matches!(&picture(&mut model).panels[..], [only] if only.heading.is_none()));
     run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
-    assert_eq!(model.shown_worlds(), [0, 1]);
-    let roles = [0, 1].map(|world| model.release_role(world));
-    assert_eq!(roles, [Some("cluster-with-bug"), Some("cluster-fixed")]);
+    let panels = picture(&mut model).panels.into_iter();
+    let roles = Vec::from_iter(panels.filter_map(|panel| Some(panel.heading?.role)));
+    assert_eq!(roles, ["with the bug", "with the fix"]);
 
-    resize(&mut model, 366);
-    send(&mut model, ScreenMsg::Side(1).into());
-    assert_eq!(model.shown_worlds(), [1], "a phone shows one at a time");
+    resize(&mut model, 366, 560);
+    assert_eq!(model.shown_worlds(), [0, 1], "a phone shows both");
+    resize(&mut model, 366, 200);
+    send(&mut model, ViewMsg::Side(1).into());
+    assert_eq!(model.shown_worlds(), [1], "a tiny frame shows one at a time");
     send(&mut model, Msg::Seek(Seek::Moment(before)));
-    assert!(model.is_merged() && !model.has_switch());
+    assert!(model.shown_worlds() == [0] && !model.has_switch());
     send(&mut model, Msg::SetRelease(0, Release::V8_5_8));
     replay(&mut model);
-    assert!(model.is_merged(), "the same release twice never differs");
+    send(&mut model, Msg::Seek(Seek::Now));
+    assert!(model.shown_worlds() == [0] && !model.has_switch(), "one release never differs");
+}
+
+#[test]
+fn the_scene_follows_the_events_until_the_visitor_chooses() {
+    let mut model = playground(Mode::Playground);
+    let has_caches = |model: &Model| model.viewing.scene.layers.has(Layer::Caches);
+    run_for(&mut model, "stop store 1,2,502", 25);
+    run_for(&mut model, "pd-ctl unsafe remove-failed-stores 1,2,502", 120);
+    assert!(!has_caches(&model));
+    send(&mut model, ViewMsg::Pointing(true).into());
+    for line in ["pd-recover --from-old-member", "stop pd", "start pd", "restart store 5,503"] {
+        run_for(&mut model, line, 20);
+    }
+    assert!(!has_caches(&model), "the scene does not jump under the pointer");
+    send(&mut model, ViewMsg::Pointing(false).into());
+    assert!(has_caches(&model), "a lookup fails");
+    send(&mut model, ViewMsg::Layer(Layer::Caches).into());
+    run_for(&mut model, "stop store 503", 5);
+    assert!(!has_caches(&model), "the visitor's choice holds");
+}
+
+#[test]
+fn a_change_moves_unless_motion_is_reduced() {
+    for has_motion in [true, false] {
+        let mut model = playground(Mode::Playground);
+        let before = model.draw_scene(16.0, has_motion).drawing;
+        type_line(&mut model, "stop store 1");
+        let mut frames =
+            Vec::from_iter((0..60).map(|_| model.draw_scene(16.0, has_motion).drawing));
+        frames.dedup();
+        assert!(frames.last() != Some(&before) && !model.pictures.is_moving());
+        assert_eq!(frames.len() > 10, has_motion, "{} frames", frames.len());
+    }
 }
 
 #[test]
@@ -72,7 +108,7 @@ fn the_lab_keeps_run_and_picture_and_takes_its_filter_with_it() {
     let mut model = playground(Mode::Playground);
     let first = picture(&mut model);
     send(&mut model, ScreenMsg::ToggleLab.into());
-    assert!(model.mode == Mode::Lab && Rc::ptr_eq(&first, &picture(&mut model)));
+    assert!(model.mode == Mode::Lab && first == picture(&mut model));
     send(&mut model, Msg::Graph(GraphMsg::Filter("stock".into())));
     assert!(first != picture(&mut model));
     send(&mut model, Msg::Prefer(Preference::View(ViewForm::Table)));
@@ -97,15 +133,15 @@ fn an_open_region_shows_the_logs_of_an_earlier_moment() {
 #[test]
 fn messages_move_only_while_time_passes_and_most_frames_redraw_nothing_else() {
     let mut model = playground(Mode::Playground);
-    picture(&mut model);
-    assert!(model.move_dots(16.0).is_empty());
+    let still = model.draw_scene(16.0, true);
+    assert!(still == model.draw_scene(16.0, true));
     send(&mut model, ScreenMsg::Ready(String::new()).into());
     let (mut redraws, mut dots) = (0, 0);
     for _ in 0..200 {
         let begun = model.update(Msg::Frame(16.0));
         while model.work() {}
         redraws += usize::from(model.end_frame().redraw || begun.redraw);
-        dots += model.move_dots(16.0).iter().flatten().map(|dots| dots.len()).sum::<usize>();
+        dots += model.draw_scene(16.0, true).messages.len();
     }
     assert!(0 < dots && redraws < 60, "{dots} dots, {redraws} redraws");
     let runs = journal::split(&model.runs.journal(&[]));
@@ -121,7 +157,7 @@ fn early_clicks_are_performed_if_the_author_allows_them() {
         send(&mut model, ScreenMsg::Ready(clicks.into()).into());
         let mut lanes = model.world(0).matrix.lanes.iter();
         assert_eq!(lanes.any(|lane| lane.store == StoreId(2) && lane.is_stopped()), is_done);
-        assert_eq!(model.opened_region().is_some(), is_done);
+        assert!(model.opened_region().is_some(), "looking changes nothing, and is always allowed");
     }
 }
 
@@ -132,9 +168,10 @@ fn an_embedded_cluster_has_no_lab_and_escape_leaves_it_last() {
     assert_eq!(model.mode, Mode::Embed);
     touch_region(&mut model);
     assert_eq!(model.update(ScreenMsg::Escape.into()).effects, []);
-    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back")]);
-    (model.screen.open, model.screen.open_in_host) = (Some(REGION), Some(REGION));
-    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back")]);
+    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back".into())]);
+    model.viewing.choice.distance = Some(Distance::Region(REGION));
+    model.screen.open_in_host = Some(REGION);
+    assert_eq!(model.update(ScreenMsg::Escape.into()).effects, [Effect::TellParent("back".into())]);
     send(&mut model, ScreenMsg::InSight(false).into());
     assert!(model.is_suspended());
 }

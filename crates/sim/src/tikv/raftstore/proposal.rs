@@ -68,6 +68,12 @@ const WRITE: u8 = b'w';
 const COMPACT_LOG: u8 = b'c';
 const SPLIT: u8 = b's';
 
+/// Whether a log entry holds a client's write.
+pub(crate) fn is_write(entry: &raft::eraftpb::Entry) -> bool {
+    let is_normal = entry.get_entry_type() == raft::eraftpb::EntryType::EntryNormal;
+    is_normal && entry.data.first() == Some(&WRITE)
+}
+
 impl Proposal {
     /// Its bytes in the log.
     pub(crate) fn encode(&self) -> Vec<u8> {

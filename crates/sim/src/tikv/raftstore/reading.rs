@@ -116,6 +116,12 @@ impl PeerFsm {
         (self.node.raft.election_elapsed, self.node.raft.randomized_election_timeout())
     }
 
+    /// Whether the log has a client's write at this index, and not an entry of Raft or TiKV.
+    pub fn is_write(&self, index: u64) -> bool {
+        let entry = self.node.store().entries_from(index).next();
+        entry.is_some_and(|entry| entry.index == index && super::proposal::is_write(entry))
+    }
+
     /// Index of the last log entry.
     pub fn last_index(&self) -> u64 {
         self.node.raft.raft_log.last_index()

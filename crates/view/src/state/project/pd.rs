@@ -36,7 +36,6 @@ pub(super) fn panel(
         recovery: recovery(cluster, tally, last),
         operators: kept(last.map(|panel| &panel.operators), &operators),
         blocked: kept(last.map(|panel| &panel.blocked), &blocked),
-        max_replicas: pd.max_replicas(),
     };
     kept_one(last, new)
 }

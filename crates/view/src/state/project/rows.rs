@@ -35,7 +35,8 @@ pub(super) fn matrix(
         kept(last.map(|matrix| &matrix.disk_percent), &Vec::from_iter(lanes.iter().map(percent)));
     // They are judged again if anything else has changed.
     let outages = last.map_or_else(Rc::default, |matrix| matrix.outages.clone());
-    kept_one(last, Matrix { disk_percent, lanes, rows, arcs, links, outages })
+    let max_replicas = cluster.pd().max_replicas();
+    kept_one(last, Matrix { disk_percent, lanes, rows, arcs, links, outages, max_replicas })
 }
 
 /// Zone by zone, in the order of each zone's first store; TiKV before TiFlash.

@@ -1,0 +1,149 @@
+//! The words with which a `look` line selects a scene. Scenario files read them, and the picture
+//! draws them, so they live below both.
+
+/// The part of the cluster that a scene is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The replicas of these tables, each as `db.name`; of all tables if none is named.
+    Tables(Vec<String>),
+    /// The state of each store in PD's records.
+    States,
+    /// The members that PD's Region cache has wrong.
+    Routes,
+    /// The address caches, and the lookups that fill them.
+    Lookups,
+}
+
+impl Default for Subject {
+    fn default() -> Subject {
+        Subject::Tables(Vec::new())
+    }
+}
+
+/// An instrument that a scene can add to its subject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    /// Writes, votes and snapshots on their way.
+    Messages,
+    /// The last entries of each replica's Raft log.
+    Logs,
+    /// Terms, log indexes, acknowledgements and heartbeats.
+    Raft,
+    /// The addresses that each store has cached.
+    Caches,
+    /// The used share of each disk.
+    Disks,
+}
+
+impl Layer {
+    /// All layers, in the order of their menu.
+    pub const ALL: [Layer; 5] =
+        [Layer::Messages, Layer::Logs, Layer::Raft, Layer::Caches, Layer::Disks];
+
+    /// Its name after `with`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Layer::Messages => "messages",
+            Layer::Logs => "logs",
+            Layer::Raft => "raft",
+            Layer::Caches => "caches",
+            Layer::Disks => "disks",
+        }
+    }
+}
+
+/// A set of layers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Layers(u8);
+
+impl Layers {
+    /// The same set with a layer switched on or off.
+    #[must_use]
+    pub fn with(self, layer: Layer, is_on: bool) -> Layers {
+        let bit = 1 << layer as u8;
+        Layers(if is_on { self.0 | bit } else { self.0 & !bit })
+    }
+
+    /// Whether the layer is in the set.
+    pub fn has(self, layer: Layer) -> bool {
+        self.0 & 1 << layer as u8 != 0
+    }
+
+    /// The layers of the set, in the order of [`Layer::ALL`].
+    pub fn iter(self) -> impl Iterator<Item = Layer> {
+        Layer::ALL.into_iter().filter(move |layer| self.has(*layer))
+    }
+}
+
+/// The quantity that a contrast shows as each side's large value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Measure {
+    /// Whether unsafe recovery runs, has finished or has failed.
+    Recovery,
+    /// The number of Regions that accept no writes.
+    Unavailable,
+    /// Whether a change of TiFlash replicas was carried out or is held back.
+    Change,
+    /// The lowest TiFlash progress of the scene's tables.
+    Tiflash,
+    /// The number of stopped stores.
+    Stopped,
+    /// The number of members that will never answer.
+    Dead,
+    /// The number of acknowledged writes that are lost.
+    Lost,
+    /// PD's state of the scene's first store.
+    State,
+    /// The number of Regions that PD's cache has wrong.
+    Routes,
+    /// The number of running stores that another store has on its blacklist.
+    Blacklisted,
+    /// The number of failed address lookups.
+    Lookups,
+    /// The number of log lines that failed lookups have caused.
+    LogLines,
+    /// The working voters of the Region that has fewest.
+    Voters,
+    /// The verdict on the whole cluster.
+    Verdict,
+}
+
+impl Measure {
+    /// All measures. Of several in which two clusters differ, the first one is shown.
+    pub const ALL: [Measure; 14] = [
+        Measure::Recovery,
+        Measure::Unavailable,
+        Measure::Change,
+        Measure::Tiflash,
+        Measure::Stopped,
+        Measure::Dead,
+        Measure::Lost,
+        Measure::State,
+        Measure::Routes,
+        Measure::Blacklisted,
+        Measure::Lookups,
+        Measure::LogLines,
+        Measure::Voters,
+        Measure::Verdict,
+    ];
+
+    /// Its name after `by`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Measure::Recovery => "recovery",
+            Measure::Unavailable => "unavailable",
+            Measure::Change => "change",
+            Measure::Tiflash => "tiflash",
+            Measure::Stopped => "stopped",
+            Measure::Dead => "dead",
+            Measure::Lost => "lost",
+            Measure::State => "state",
+            Measure::Routes => "routes",
+            Measure::Blacklisted => "blacklisted",
+            Measure::Lookups => "lookups",
+            Measure::LogLines => "log-lines",
+            Measure::Voters => "voters",
+            Measure::Verdict => "verdict",
+        }
+    }
+}

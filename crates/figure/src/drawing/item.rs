@@ -1,0 +1,302 @@
+//! The few kinds of shapes that every drawing is made of.
+
+use view::picture::{Band, Mark, Span, Target};
+use view::scene::Grade;
+
+/// A point, from the left and from the top.
+pub(super) type Point = (f64, f64);
+
+/// A rectangle.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Area {
+    /// Its left and right edges.
+    pub span: Span,
+    /// Its upper and lower edges.
+    pub band: Band,
+}
+
+impl Area {
+    pub(super) fn new(span: Span, band: Band) -> Area {
+        Area { span, band }
+    }
+
+    pub(super) fn around((x, y): Point, width: f64, height: f64) -> Area {
+        let span = Span { left: x - width / 2.0, width };
+        Area { span, band: Band { top: y - height / 2.0, height } }
+    }
+
+    pub(super) fn center(self) -> Point {
+        (self.span.middle(), self.band.middle())
+    }
+
+    /// Whether two rectangles share more than an edge.
+    pub fn overlaps(self, other: Area) -> bool {
+        self.span.left < other.span.right()
+            && other.span.left < self.span.right()
+            && self.band.top < other.band.bottom()
+            && other.band.top < self.band.bottom()
+    }
+}
+
+/// One shape with its paint.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Item {
+    /// The same thing has the same key in every scene, so that it can move from one to the next.
+    pub(super) key: Key,
+    /// Its geometry.
+    pub shape: Shape,
+    pub(super) paint: Paint,
+    pub(super) depth: Depth,
+    /// From 0 for invisible to 1.
+    pub opacity: f64,
+    /// The movement by which it leaves.
+    pub(super) exit: Exit,
+    /// Whether it only remains from the drawing before, during a movement.
+    pub(super) is_leaving: bool,
+}
+
+/// The identity of an item: its panel, its kind, and up to two IDs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Key {
+    pub(super) side: usize,
+    pub(super) part: &'static str,
+    pub(super) ids: (u64, u64),
+}
+
+/// The order of painting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Depth {
+    Panel,
+    Zone,
+    Card,
+    Line,
+    Mark,
+    Label,
+}
+
+/// The ways in which an item leaves the picture.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Exit {
+    #[default]
+    Fade,
+    /// The oldest block of a log makes room for a new one.
+    Sink,
+    /// A write that is lost.
+    Fall,
+    /// An entry of PD's list.
+    StrikeOut,
+    /// A replica breaks if a dead one takes its place.
+    Break,
+}
+
+/// The geometry of an item.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Shape {
+    /// A rectangle, and the radius of its corners.
+    Box(Area, f64),
+    /// A symbol with its center and radius.
+    Glyph(Glyph, Point, f64),
+    /// A quadratic curve: start, control point and end.
+    Curve([Point; 3]),
+    /// A vertical zigzag that fills an area.
+    Tear(Area),
+    /// One line of text.
+    Text(Text),
+}
+
+/// The symbols of replicas.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Glyph {
+    Circle,
+    /// The left half of a circle.
+    HalfCircle,
+    Diamond,
+    Square,
+    /// A diagonal stroke.
+    Slash,
+    /// A share of a circle's outline, clockwise from the top.
+    Timer(f64),
+    /// The n-th quarter of a diamond that breaks.
+    Shard(usize),
+}
+
+/// A line of text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Text {
+    pub words: String,
+    /// The anchor, at half the height of the letters.
+    pub at: Point,
+    pub size: f64,
+    pub(super) anchor: Anchor,
+    pub(super) is_bold: bool,
+}
+
+impl Text {
+    /// The room that the text takes, by an estimate of common fonts.
+    pub fn area(&self) -> Area {
+        let width = super::pen::width_in_ems(&self.words, self.is_bold) * self.size;
+        let left = match self.anchor {
+            Anchor::Start => self.at.0,
+            Anchor::Middle => self.at.0 - width / 2.0,
+            Anchor::End => self.at.0 - width,
+        };
+        Area::around((left + width / 2.0, self.at.1), width, 0.8 * self.size)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Anchor {
+    Start,
+    Middle,
+    End,
+}
+
+/// The colours of `tokens.css`. Indigo is TiKV and violet is TiFlash. Green, amber and red mean
+/// only good, at risk and broken.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[expect(missing_docs, reason = "each is the token of its name")]
+pub enum Color {
+    Paper,
+    Sunk,
+    Line,
+    Dim,
+    Soft,
+    Ink,
+    Dark,
+    OnDark,
+    Kv,
+    KvTint,
+    Flash,
+    FlashTint,
+    Whole,
+    WholeTint,
+    Warn,
+    WarnTint,
+    Broken,
+    BrokenTint,
+}
+
+impl Color {
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Color::Paper => "paper",
+            Color::Sunk => "sunk",
+            Color::Line => "line",
+            Color::Dim => "dim",
+            Color::Soft => "soft",
+            Color::Ink => "ink",
+            Color::Dark => "dark",
+            Color::OnDark => "on-dark",
+            Color::Kv => "kv",
+            Color::KvTint => "kv-tint",
+            Color::Flash => "flash",
+            Color::FlashTint => "flash-tint",
+            Color::Whole => "whole",
+            Color::WholeTint => "whole-tint",
+            Color::Warn => "warn",
+            Color::WarnTint => "warn-tint",
+            Color::Broken => "broken",
+            Color::BrokenTint => "broken-tint",
+        }
+    }
+
+    /// The pale background on which this colour can be read.
+    pub(super) fn tint(self) -> Color {
+        match self {
+            Color::Kv | Color::KvTint => Color::KvTint,
+            Color::Flash | Color::FlashTint => Color::FlashTint,
+            Color::Whole | Color::WholeTint => Color::WholeTint,
+            Color::Warn | Color::WarnTint => Color::WarnTint,
+            Color::Broken | Color::BrokenTint => Color::BrokenTint,
+            Color::Dark | Color::OnDark => Color::Dark,
+            Color::Paper | Color::Sunk | Color::Line | Color::Dim | Color::Soft | Color::Ink => {
+                Color::Paper
+            }
+        }
+    }
+}
+
+impl From<Grade> for Color {
+    fn from(grade: Grade) -> Color {
+        match grade {
+            Grade::Good => Color::Whole,
+            Grade::AtRisk => Color::Warn,
+            Grade::Broken => Color::Broken,
+        }
+    }
+}
+
+/// The fill and outline of a shape.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Paint {
+    pub(super) fill: Option<Color>,
+    pub(super) stroke: Option<(Color, Stroke)>,
+}
+
+/// Kinds of lines. A dashed outline always stands for something that is not there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stroke {
+    Thin,
+    Thick,
+    Dashed,
+    Dotted,
+}
+
+impl Paint {
+    pub(super) fn fill(color: Color) -> Paint {
+        Paint { fill: Some(color), stroke: None }
+    }
+
+    pub(super) fn line(color: Color, stroke: Stroke) -> Paint {
+        Paint { fill: None, stroke: Some((color, stroke)) }
+    }
+
+    /// An outline around the colour's own tint.
+    pub(super) fn tinted(color: Color, stroke: Stroke) -> Paint {
+        Paint::line(color, stroke).over(color.tint())
+    }
+
+    pub(super) fn over(self, fill: Color) -> Paint {
+        Paint { fill: Some(fill), ..self }
+    }
+}
+
+impl Item {
+    /// The colours that the item is painted with.
+    pub fn colors(&self) -> impl Iterator<Item = Color> {
+        self.paint.fill.into_iter().chain(self.paint.stroke.map(|(color, _)| color))
+    }
+
+    /// The place of its panel in the picture.
+    pub fn side(&self) -> usize {
+        self.key.side
+    }
+}
+
+/// A part that can be clicked.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Control {
+    /// The cluster that a click acts on.
+    pub cluster: usize,
+    /// The meaning of a click.
+    pub target: Target,
+    /// Its kind for the keyboard and for screen readers.
+    pub role: Role,
+    /// Its name and tooltip.
+    pub label: String,
+    /// Its place.
+    pub area: Area,
+    /// Whether it is outlined.
+    pub is_selected: bool,
+}
+
+/// The kinds of controls.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// A button in the order of the Tab key.
+    Button,
+    /// A replica. Tab skips it, because there are too many; the arrow keys reach it.
+    Replica(Mark),
+    /// A switch, and whether it is on.
+    Switch(bool),
+}

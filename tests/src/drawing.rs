@@ -1,0 +1,39 @@
+//! The rules that every drawing keeps, whatever it shows.
+
+use figure::drawing::{Drawing, Shape};
+use view::picture::Size;
+
+/// The ways in which a drawing for a size is hard to read: text that is too small, leaves the
+/// picture or runs into other text, and controls that cannot be told apart.
+pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
+    let mut faults = Vec::new();
+    if drawing.width > f64::from(size.width) + 1.0 || drawing.height > f64::from(size.height) + 1.0
+    {
+        faults.push(format!("it needs {:.0}×{:.0} px", drawing.width, drawing.height));
+    }
+    let texts = drawing.items.iter().filter_map(|item| match &item.shape {
+        Shape::Text(text) => Some(text),
+        Shape::Box(..) | Shape::Glyph(..) | Shape::Curve(_) | Shape::Tear(_) => None,
+    });
+    let texts: Vec<_> = texts.collect();
+    for (at, text) in texts.iter().enumerate() {
+        let (words, area) = (&text.words, text.area());
+        if text.size < f64::from(size.font) {
+            faults.push(format!("“{words}” has {:.1} px", text.size));
+        }
+        let is_within = area.span.left > -2.0 && area.span.right() < drawing.width + 2.0;
+        if !is_within || area.band.top < 0.0 || area.band.bottom() > drawing.height {
+            faults.push(format!("“{words}” leaves the picture"));
+        }
+        for other in texts[..at].iter().filter(|other| other.area().overlaps(area)) {
+            faults.push(format!("“{words}” runs into “{}”", other.words));
+        }
+    }
+    for (at, control) in drawing.controls.iter().enumerate() {
+        let mut earlier = drawing.controls[..at].iter();
+        if earlier.any(|it| (it.cluster, &it.target) == (control.cluster, &control.target)) {
+            faults.push(format!("two controls are {}", control.target));
+        }
+    }
+    faults
+}

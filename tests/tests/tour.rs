@@ -1,0 +1,158 @@
+//! The tour's words are true of its runs, however long the visitor takes between two clicks, and
+//! its frames move from one scene to the next.
+
+use figure::Story;
+use figure::drawing::{Color, Drawing, Shape, svg_file};
+use scenario::{Outcome, Run, RunInput, Saved, library};
+use sim::ids::{MINUTE, SECOND};
+use view::picture::{Detail, Focus, Side, Size, compose};
+use view::{ClusterView, Lang, Projector};
+
+const SIZE: Size = Size::new(1_345, 579);
+
+/// Clicks through a file of the tour, with a pause before and after each click. Returns the
+/// drawing of each side after each click.
+fn clicked(id: &str, pause: u64) -> (Run, Vec<Vec<Drawing>>) {
+    let saved = Saved::opening(library::load(id).expect("it is in the library"));
+    let mut run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
+    let mut beats = vec![drawings(&run, 0)];
+    run.advance(run.now().after(pause));
+    while let Some(step) = run.next_step() {
+        run.perform(RunInput::StartStep(step));
+        run.finish_script();
+        run.advance(run.now().after(pause));
+        beats.push(drawings(&run, step));
+    }
+    let outcomes = run.issued().iter().flat_map(|issued| issued.outcomes.iter().flatten());
+    let failed = outcomes.filter(|it| matches!(it, Outcome::Refused(_) | Outcome::NotReached(_)));
+    assert_eq!(Vec::from_iter(failed), [&Outcome::Done; 0], "{id}, pause {pause}");
+    (run, beats)
+}
+
+fn views(run: &Run) -> Vec<ClusterView> {
+    run.worlds().iter().map(|world| Projector::default().project(&world.cluster)).collect()
+}
+
+/// A step's scene as a contrast, split into its sides.
+fn drawings(run: &Run, step: usize) -> Vec<Drawing> {
+    let scene =
+        figure::staging::scene_of(&run.scenario().steps[step].looks).expect("it has a look");
+    let (views, worlds) = (views(run), run.worlds());
+    let details = [0, 1].map(|at| Detail::of(&worlds[at].cluster, &views[at], &scene));
+    let sides = [0, 1].map(|at| Side {
+        cluster: at,
+        view: &views[at],
+        detail: &details[at],
+        heading: None,
+    });
+    let whole =
+        Drawing::of(&compose(&sides, &scene, &Focus::default(), Size::new(2_600, 700)), Lang::En);
+    let side = |side| {
+        let mut drawing = whole.clone();
+        drawing.items.retain(|item| item.side() == side);
+        drawing
+    };
+    vec![side(0), side(1)]
+}
+
+#[track_caller]
+fn assert_shows(drawing: &Drawing, words: &[&str], context: u64) {
+    let texts = drawing.texts().collect::<Vec<_>>().join(" ");
+    for words in words {
+        assert!(texts.contains(words), "pause {context}: no “{words}” in {texts}");
+    }
+}
+
+#[test]
+fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
+    for pause in [0, 333, 1_900, 7_050, 25_000, 2 * MINUTE, 11 * MINUTE] {
+        let (run, beats) = clicked("tour-replica", pause);
+        assert_eq!(beats.len(), 4);
+        assert_shows(&beats[0][0], &["Leader", "Follower", "Learner", "slow link"], pause);
+        assert_shows(&beats[1][0], &["is behind", "is ahead", "Writes fail"], pause);
+        assert_shows(&beats[2][0], &["Destroyed", "Still listed"], pause);
+        assert_shows(&beats[3][0], &["0%", "Destroyed", "Still listed"], pause);
+        assert_shows(&beats[3][1], &["100%", "New learner", "Not listed"], pause);
+        let lost = Vec::from_iter(views(&run).iter().map(|view| view.headline.lost));
+        assert_eq!(lost, [2, 2], "pause {pause}: both releases lost the last two writes");
+    }
+}
+
+#[test]
+fn the_second_act_counts_the_same_lookups_and_ends_them() {
+    for pause in [0, 40 * SECOND] {
+        let (run, beats) = clicked("tour-lookups", pause);
+        assert_shows(&beats[1][0], &["Where is store 502?", "Not found"], pause);
+        let arcs = Vec::from_iter(views(&run).iter().map(|view| view.matrix.arcs[0]));
+        assert_eq!(arcs[0].count, arcs[1].count, "8.5.8 asks just as often");
+        assert!(5 * arcs[1].logged < arcs[0].logged, "{arcs:?}");
+
+        let (run, beats) = clicked("tour-lookups-cure", pause);
+        assert_shows(&beats[0][0], &["Not found", "failed lookups"], pause);
+        assert_shows(&beats[0][1], &["1 failed lookup "], pause);
+        assert_eq!(views(&run)[0].matrix.failing_lookup(), None, "the restart ends the lookups");
+    }
+}
+
+#[test]
+fn the_third_act_holds_the_change_back_and_repairs_the_table() {
+    for pause in [0, 40 * SECOND] {
+        let (run, beats) = clicked("tour-check", pause);
+        assert_shows(&beats[0][0], &["Tombstone"], pause);
+        assert_shows(&beats[1][0], &["No record", "502 → ?"], pause);
+        assert_shows(&beats[2][0], &["Accepted", "Destroyed"], pause);
+        assert_shows(&beats[2][1], &["Held back"], pause);
+        let is_repaired =
+            |view: &ClusterView| view.tables[0].is_ready() && view.headline.dead_peers == 0;
+        assert!(views(&run).iter().all(is_repaired), "pause {pause}");
+    }
+}
+
+/// The drawings before and after unsafe recovery.
+fn around_the_recovery() -> [Drawing; 2] {
+    let story = Story::tell(&library::load("tour-replica").expect("it is in the library"));
+    [1, 2].map(|step| Drawing::of(&story.moments[step].picture(SIZE, Lang::En), Lang::En))
+}
+
+#[test]
+fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
+    let [before, after] = around_the_recovery();
+    assert_eq!(Drawing::between(&before, &after, 1.0), after);
+    assert!(before.moves_to(&after) && !after.moves_to(&after));
+    let visible = |drawing: &Drawing| {
+        let shapes = drawing.items.iter().filter(|item| item.opacity > 0.0);
+        let mut boxes = Vec::from_iter(
+            shapes
+                .filter(|item| matches!(item.shape, Shape::Box(..)))
+                .map(|it| format!("{:.1?}", it.shape)),
+        );
+        boxes.sort();
+        boxes
+    };
+    assert_eq!(visible(&Drawing::between(&before, &after, 0.0)), visible(&before));
+
+    // The learner breaks into four pieces, and the two writes that only it had fall.
+    let middle = Drawing::between(&before, &after, 0.5);
+    assert_eq!(middle, Drawing::between(&before, &after, 0.5));
+    let pieces = middle.items.iter().filter(|item| format!("{:?}", item.shape).contains("Shard"));
+    assert_eq!(pieces.count(), 4);
+    let lost_tops = |drawing: &Drawing| {
+        let blocks =
+            drawing.items.iter().filter(|it| it.colors().eq([Color::WarnTint, Color::Warn]));
+        Vec::from_iter(blocks.filter_map(|it| {
+            if let Shape::Box(area, _) = it.shape { Some(area.band.top) } else { None }
+        }))
+    };
+    let (was, is) = (lost_tops(&before), lost_tops(&middle));
+    assert!(was.len() == 2 && is.len() == 2 && was[0] < is[0], "{was:?} {is:?}");
+}
+
+#[test]
+fn a_frame_is_a_file_that_needs_nothing_else() {
+    let [before, after] = around_the_recovery();
+    let file = svg_file("<b>", "a & b", &Drawing::between(&before, &after, 0.5));
+    assert!(file.contains("&lt;b&gt;") && file.contains("a &amp; b") && file.contains("opacity="));
+    for outside in ["href", "url(", "var(", "<script", "<image", "NaN"] {
+        assert!(!file.contains(outside), "{outside}");
+    }
+}
