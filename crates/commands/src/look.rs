@@ -33,12 +33,14 @@ pub enum Layer {
     Caches,
     /// The used share of each disk.
     Disks,
+    /// The number of replicas and leaders on each store.
+    Counts,
 }
 
 impl Layer {
     /// All layers, in the order of their menu.
-    pub const ALL: [Layer; 5] =
-        [Layer::Messages, Layer::Logs, Layer::Raft, Layer::Caches, Layer::Disks];
+    pub const ALL: [Layer; 6] =
+        [Layer::Messages, Layer::Logs, Layer::Raft, Layer::Caches, Layer::Disks, Layer::Counts];
 
     /// Its name after `with`.
     pub fn name(self) -> &'static str {
@@ -48,6 +50,7 @@ impl Layer {
             Layer::Raft => "raft",
             Layer::Caches => "caches",
             Layer::Disks => "disks",
+            Layer::Counts => "counts",
         }
     }
 }

@@ -32,7 +32,7 @@ pub fn scene_of(looks: &[Look]) -> Option<Scene> {
     let first = looks.first()?;
     let open = looks.iter().find_map(|look| look.open);
     let mut scene = Scene::at(open.map_or(Distance::Cluster, Distance::Region));
-    scene.subject = first.subject.clone();
+    (scene.subject, scene.is_staged) = (first.subject.clone(), true);
     scene.measure = looks.iter().find_map(|look| look.measure);
     for look in looks {
         scene.stores.extend(&look.stores);

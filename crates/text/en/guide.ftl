@@ -310,6 +310,7 @@ layer-logs = Raft logs
 layer-raft = Terms and indexes
 layer-caches = Address caches
 layer-disks = Disks
+layer-counts = Replicas per store
 layer-both = Releases side by side
 
 ## The tour

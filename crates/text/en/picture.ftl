@@ -16,6 +16,7 @@ picture-would-help-short = Start
 picture-follower = Follower
 picture-follower-means = copies and votes
 picture-leaderless-means = has no leader
+picture-leads = leads { $count }
 picture-candidate = Candidate
 picture-candidate-means = asks for votes
 picture-learner = Learner
@@ -25,7 +26,7 @@ picture-tiflash-means = for analytics, no vote
 picture-joint = Joint
 picture-joint-means = changes its role
 picture-pending = Pending
-picture-pending-means = needs a snapshot
+picture-pending-means = is catching up
 picture-stray = Leftover
 picture-stray-means = is no member
 picture-down = Down
@@ -36,7 +37,7 @@ picture-dead = Dead
 picture-dead-means = but still a member
 picture-ahead = is ahead, cannot lead
 picture-ahead-short = is ahead
-picture-behind = may lead, is behind
+picture-behind = a voter, but behind
 picture-behind-short = is behind
 picture-term = term { $term }
 picture-asleep = { $term }, hibernating
@@ -99,6 +100,17 @@ picture-owes-report-short = No report
 picture-running = running
 picture-in-pd = { $state } in PD
 picture-disk = disk { $percent }%
+picture-replicas = { $count ->
+    [one] { $count } replica
+   *[other] { $count } replicas
+}
+picture-leaders = { $count ->
+    [one] { $count } leader
+   *[other] { $count } leaders
+}
+picture-slow-disk-short = slow
+picture-all-replicas = Replicas
+picture-all-leaders = Leaders
 picture-disk-lost = disk lost
 picture-disk-lost-short = lost
 picture-disk-full = disk full
@@ -150,6 +162,8 @@ picture-cache-retry = retry in { $seconds } s
 picture-cache-asking = asks PD
 picture-cache-blacklisted = blacklisted
 picture-cache-never = never
+picture-cache-stale = { $host }, outdated
+picture-cache-stale-short = old
 picture-cache-dialing = { $host }, no answer
 picture-where = Where is store { $store }?
 picture-not-found = Not found

@@ -246,6 +246,7 @@ layer-logs = Raft 日志
 layer-raft = 任期与日志索引
 layer-caches = 地址缓存
 layer-disks = 磁盘
+layer-counts = 各 store 的副本数
 layer-both = 并排显示各版本
 
 ## The tour

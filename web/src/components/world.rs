@@ -79,6 +79,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Raft => "layer-raft",
             Layer::Caches => "layer-caches",
             Layer::Disks => "layer-disks",
+            Layer::Counts => "layer-counts",
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
     };

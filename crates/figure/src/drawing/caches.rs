@@ -52,13 +52,17 @@ fn list(pen: &mut Pen<'_>, at: usize, card: Span) {
         (false, false) => Layout::LINE * em,
     };
     let most = (((band.bottom() - top) / pitch + 0.05) as usize).max(1);
-    for (line, entry) in column.cache.iter().take(most).enumerate() {
+    // The entry of the lookup that is spelled out comes first.
+    let asked = pen.panel.lookup.as_ref().map(|lookup| lookup.target);
+    let mut entries = Vec::from_iter(&column.cache);
+    entries.sort_by_key(|entry| Some(entry.target) != asked);
+    for (line, entry) in entries.into_iter().take(most).enumerate() {
         let center = (card.middle(), top + (line as f64 + 0.5) * pitch);
-        let is_about = pen.panel.lookup.as_ref().is_some_and(|it| it.target == entry.target);
+        let is_about = Some(entry.target) == asked;
         let color = match entry.state {
             CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
             CacheState::Blacklisted if entry.is_target_running => Color::Broken,
-            CacheState::Dialing => Color::Warn,
+            CacheState::Dialing | CacheState::Stale => Color::Warn,
             CacheState::Settled | CacheState::Blacklisted if is_about => Color::Ink,
             CacheState::Settled | CacheState::Blacklisted => Color::Soft,
         };

@@ -25,9 +25,12 @@ fn head(pen: &mut Pen<'_>, value: Value) {
     let color = Color::from(value.grade);
     let (width, height) = pen.picture.grid.panel;
     let ground = Area::new(Span { left: 0.0, width }, Band { top: 0.0, height });
-    // A whole panel in amber would outshine the red one.
-    let tint = if value.grade == Grade::AtRisk { Color::Sunk } else { color.tint() };
-    pen.rect(("panel", 0, 0), Depth::Panel, ground, 1.0, Paint::fill(tint));
+    // A whole panel in amber would outshine a red one.
+    let mut values = pen.picture.panels.iter().filter_map(|panel| panel.value);
+    let is_second = value.grade == Grade::AtRisk && values.any(|it| it.grade == Grade::Broken);
+    let tint = if is_second { Color::Sunk } else { color.tint() };
+    let panel = pen.rect(("panel", 0, 0), Depth::Panel, ground, 1.0, Paint::fill(tint));
+    panel.opacity = if tint == Color::WarnTint { 0.5 } else { 1.0 };
 
     let heading = pen.panel.heading.clone().unwrap_or_default();
     let is_roomy = band.height > 4.0 * em;

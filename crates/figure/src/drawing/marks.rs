@@ -64,7 +64,7 @@ pub(super) fn draw(
     };
     let store = member.store.0;
     let body = pen.glyph(("replica", region, store), glyph, at, radius, paint);
-    body.opacity = if member.mark == Mark::Stopped { 0.55 * opacity } else { opacity };
+    body.opacity = if member.mark == Mark::Stopped { 0.6 } else { opacity };
     if !member.mark.is_silent() {
         body.exit = Exit::Break;
     }

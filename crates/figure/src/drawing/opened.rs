@@ -3,7 +3,7 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Layout, Mark, Member, Opened, ReplicaLog, Span, Target};
+use view::picture::{Band, Column, Layout, Mark, Member, Opened, ReplicaLog, Span, Target};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
@@ -32,7 +32,7 @@ impl Body {
         // The side of a small contrast needs its room for the symbols.
         let has_logs = pen.picture.scene.layers.has(Layer::Logs)
             && (!pen.is_contrast() || body.height > 7.0 * em || has_remarks(pen));
-        let running = pen.cards().filter(|(_, it, _)| it.is_running && it.stores.len() == 1);
+        let running = pen.cards().filter(|(_, it, _)| it.is_running && !it.is_bystander);
         let narrowest = running.map(|(.., card)| card.width).fold(9.0 * em, f64::min);
         let share = if has_logs { 0.32 } else { 0.62 };
         let highest = if has_logs { 4.5 } else { 5.5 };
@@ -67,10 +67,11 @@ impl Body {
 
 /// Whether a replica on any side has a note about its state.
 fn has_remarks(pen: &Pen<'_>) -> bool {
-    let mut sides = pen.picture.panels.iter().filter_map(|panel| panel.opened.as_ref());
     let has_terms = pen.picture.scene.layers.has(Layer::Raft);
-    sides.any(|it| {
-        it.row.members.iter().any(|member| has_terms || Logs::of(it).lead(member).is_some())
+    pen.picture.panels.iter().any(|panel| {
+        let Some(opened) = &panel.opened else { return false };
+        let logs = Logs::of(opened, &panel.columns);
+        opened.row.members.iter().any(|member| has_terms || logs.lead(member).is_some())
     })
 }
 
@@ -80,8 +81,11 @@ pub(super) struct Logs {
     top: u64,
     /// The highest index that any replica knows to be committed.
     committed: u64,
-    /// The last index of the most advanced running voter, if no leader works.
-    best_voter: Option<u64>,
+    /// The last index of the voter that a learner is compared with: the best one that could lead
+    /// next, or under a working leader the slowest.
+    rival: Option<u64>,
+    /// Under a working leader, the column of the one learner that the scene is about.
+    singled_out: Option<usize>,
     term: u64,
 }
 
@@ -93,7 +97,7 @@ pub(super) enum Lead {
 }
 
 impl Logs {
-    pub(super) fn of(opened: &Opened) -> Logs {
+    pub(super) fn of(opened: &Opened, columns: &[Column]) -> Logs {
         let members = &opened.row.members;
         let all = || members.iter().filter_map(|member| Some((member, member.log?)));
         let live = || all().filter(|(member, _)| !member.mark.is_silent());
@@ -104,12 +108,31 @@ impl Logs {
         let highest =
             live().map(|(_, log)| log.landed).chain(stopped.map(|(_, log)| log.committed));
         let leader = members.iter().find(|member| member.mark == Mark::Leader);
-        let is_led = leader.is_some();
+        // Under a leader, a learner is ahead only in a scene that singles it out.
+        let named = Vec::from_iter(members.iter().filter(|it| !columns[it.column].is_dimmed));
+        let singled_out = match named[..] {
+            [only] if only.is_learner && leader.is_some() => Some(only.column),
+            _ => None,
+        };
+        let rival = match leader {
+            None => voters.max(),
+            Some(_) if singled_out.is_some() => voters.min(),
+            Some(_) => None,
+        };
         Logs {
             top: leader.and_then(|it| it.log).map_or(highest.max().unwrap_or(0), |it| it.landed),
             committed,
-            best_voter: if is_led { None } else { voters.max() },
+            rival,
+            singled_out,
             term: live().map(|(_, log)| log.term).max().unwrap_or(0),
+        }
+    }
+
+    fn rival_of(&self, member: &Member) -> Option<u64> {
+        if self.singled_out.is_none_or(|column| column == member.column) {
+            self.rival
+        } else {
+            None
         }
     }
 
@@ -117,7 +140,7 @@ impl Logs {
     /// a deposed leader has appended them alone.
     fn safe_up_to(&self, member: &Member, log: &ReplicaLog) -> u64 {
         if member.is_learner {
-            self.best_voter.unwrap_or(u64::MAX)
+            self.rival_of(member).unwrap_or(u64::MAX)
         } else if member.mark == Mark::StrandedLeader || log.term < self.term {
             log.committed
         } else {
@@ -125,12 +148,12 @@ impl Logs {
         }
     }
 
-    /// Whether a member is ahead or behind while the Region has no working leader.
+    /// Whether a member is ahead or behind in a way that the scene should remark on.
     pub(super) fn lead(&self, member: &Member) -> Option<Lead> {
-        let (log, best_voter) = (member.log?, self.best_voter?);
+        let (log, rival) = (member.log?, self.rival_of(member)?);
         if member.mark.is_silent() {
             None
-        } else if member.is_learner && log.last > best_voter {
+        } else if member.is_learner && log.last > rival {
             Some(Lead::Ahead)
         } else {
             (log.last < self.committed).then_some(Lead::Behind)
@@ -140,7 +163,7 @@ impl Logs {
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
     let Some(opened) = &pen.panel.opened else { return };
-    let (body, logs) = (Body::of(pen), Logs::of(opened));
+    let (body, logs) = (Body::of(pen), Logs::of(opened, &pen.panel.columns));
     // A fold shows its best member. A folded zone shows none.
     for members in opened.row.members.chunk_by(|a, b| a.column == b.column) {
         let member = &members[0];
@@ -192,7 +215,8 @@ fn replica(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs
         }
     }
     let has_terms = pen.picture.scene.layers.has(Layer::Raft);
-    let Some((is_remark, wordings)) = words::note(member, logs.lead(member), has_terms, lang)
+    let Some((is_remark, wordings)) =
+        words::note(&opened.row, member, logs.lead(member), has_terms, lang)
     else {
         return;
     };
@@ -239,13 +263,15 @@ fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: 
         } else if index > safe {
             (Paint::tinted(Color::Warn, Stroke::Thick), Exit::Fall)
         } else if index > logs.committed {
-            (Paint::line(color, Stroke::Thin), Exit::Fade)
+            (Paint::tinted(color, Stroke::Thin), Exit::Fade)
         } else {
             (Paint::fill(color.tint()), if index == first { Exit::Sink } else { Exit::Fade })
         };
         // Region and index in one ID: another Region's blocks must not take these places.
         let entry = opened.row.regions[0].0.wrapping_mul(1 << 32).wrapping_add(index);
-        pen.rect(("block", member.store.0, entry), Depth::Mark, area, 0.25, paint).exit = exit;
+        let block = pen.rect(("block", member.store.0, entry), Depth::Mark, area, 0.25, paint);
+        // A missing block is faint, so that the stack looks shorter.
+        (block.exit, block.opacity) = (exit, if index > log.last { 0.55 } else { 1.0 });
         if pen.picture.scene.layers.has(Layer::Raft) && index <= log.last {
             let name = ("index", member.store.0, entry);
             pen.write(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit = exit;
@@ -265,6 +291,8 @@ pub(super) fn way(layout: &Layout, body: Body, em: f64, from: usize, to: usize) 
     let y = body.mark_y - body.radius;
     let (lowest, highest) =
         (layout.body.top - 0.25 * em, layout.lane.top + 0.35 * layout.lane.height);
+    // Symbols in the middle of high cards keep their arcs low.
+    let (lowest, highest) = (lowest.max(y - 1.5 * em), highest.max(y - 3.6 * em));
     let share = (distance - 1) as f64 / (layout.cards.len().max(4) - 2) as f64;
     let apex = lowest + (highest - lowest) * share.min(1.0);
     [(start, y), (f64::midpoint(start, end), 2.0 * apex - y), (end, y)]
@@ -305,7 +333,10 @@ fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
     let area = pen.pill(
         ("link-name", member.store.0, 0),
         words,
-        (card.middle(), pen.layout.body.top - 0.7 * pen.em),
+        (
+            card.middle(),
+            (pen.layout.body.top - 0.7 * pen.em).max(body.mark_y - body.radius - 1.6 * pen.em),
+        ),
         font,
     );
     pen.control(Role::Button, Target::Link(member.store), wordings[0].clone(), area);
@@ -337,7 +368,7 @@ pub(super) fn way_from_app(app: Area, layout: &Layout, body: Body, leader: usize
         return straight(start, end);
     }
     // The way leads over the stores in between.
-    let apex = layout.lane.top + 0.4 * layout.lane.height;
+    let apex = (layout.lane.top + 0.4 * layout.lane.height).max(body.mark_y - 3.0 * body.radius);
     let (start, end) = ((app.span.middle(), app.band.top), (x, body.mark_y - body.radius));
     [start, (f64::midpoint(start.0, end.0), 2.0 * apex - end.1), end]
 }

@@ -108,6 +108,9 @@ fn members(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
             let width = (4.0 * em).min(0.7 * card).max(words + 0.9 * em).min(share - gap);
             (pen.x(listed.column), width)
         }
+        Entry::Quiet(column, _) if pen.panel.columns[*column].is_running => {
+            (pen.x(*column), 1.4 * em)
+        }
         Entry::Quiet(column, _) => (pen.layout.cards[*column].left, 1.4 * em),
     };
     let spans = spread(&entries.iter().map(wanted).collect::<Vec<_>>(), room, gap);
@@ -116,7 +119,12 @@ fn members(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
         match entry {
             Entry::Quiet(column, count) => {
                 let name = ("quiet", pen.panel.columns[*column].stores[0].0, 0);
-                pen.write(name, &format!("+{count}"), (span.middle(), y), Font::small(Color::Soft));
+                let (words, color) = if pen.panel.columns[*column].is_running {
+                    (format!("×{count}"), Color::Kv)
+                } else {
+                    (format!("+{count}"), Color::Soft)
+                };
+                pen.write(name, &words, (span.middle(), y), Font::small(color));
             }
             Entry::Member(listed) => {
                 member(
@@ -202,14 +210,25 @@ fn states(pen: &mut Pen<'_>, room: Span) {
     // A word may be wider than its cards, as long as all words fit into the bar.
     let font =
         |color| if is_subject { Font::normal(color).bold() } else { Font::small(color).bold() };
-    let share = room.width / chips.len().max(1) as f64 - 0.7 * em;
+    let needed =
+        chips.iter().map(|(.., color, words)| pen.width(&words[0], font(*color)) + 0.75 * em);
+    let do_all_fit = needed.sum::<f64>() <= room.width - 0.15 * em;
+    let share = (room.width - 0.15 * em) / chips.len().max(1) as f64 - 0.75 * em;
     let (mut texts, mut wanted) = (Vec::new(), Vec::new());
     for (_, cards, color, wordings) in &chips {
-        let fitting = pen.fitting(wordings, font(*color), cards.width.max(share));
+        let fitting =
+            pen.fitting(wordings, font(*color), if do_all_fit { f64::MAX } else { share });
         let shortest = || pen.clipped(&wordings[wordings.len() - 1], font(*color), share);
         let words = fitting.map_or_else(shortest, str::to_owned);
         let least = pen.width(&words, font(*color)) + 0.55 * em;
-        wanted.push((cards.middle(), least.max(cards.width.min(share + 0.5 * em) - 0.4 * em)));
+        wanted.push((
+            cards.middle(),
+            if do_all_fit && least > share {
+                least
+            } else {
+                least.max(cards.width.min(share + 0.5 * em) - 0.4 * em)
+            },
+        ));
         texts.push(words);
     }
     let (y, height) = (pen.layout.pd.middle(), (0.72 * pen.layout.pd.height).max(1.4 * em));

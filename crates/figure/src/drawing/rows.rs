@@ -1,5 +1,6 @@
 //! The whole cluster: each Region is a line that joins its members, under the status of its table.
 
+use text::text;
 use view::EntityRef;
 use view::picture::{Band, Block, Condition, Layout, Mark, Member, Panel, Row, Span, Target};
 use view::scene::{Grade, Layer};
@@ -55,7 +56,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let ids = panel.rows().map(|row| pen.width(&words::row_number(row), id_font));
     let id_width = ids.fold(0.0, f64::max) + 0.6 * pen.em;
     // A narrow gutter keeps its room for the names of the tables.
-    let has_room = pen.layout.gutter.width - id_width >= 4.0 * pen.em;
+    let has_room = pen.layout.gutter.width - id_width >= 3.6 * pen.em;
     let id_width = if has_room && !pen.picture.is_of_files { id_width } else { 0.0 };
     let mut labeled = Vec::new();
     for (at, (block, (band, rows))) in panel.blocks.iter().zip(bands(panel, pen.em)).enumerate() {
@@ -180,6 +181,7 @@ fn members(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool, labeled: &m
     for in_card in row.members.chunk_by(|a, b| a.column == b.column) {
         let (column, card) = (in_card[0].column, pen.layout.cards[in_card[0].column]);
         // A fold shows as many members as fit, and among them the one that harms.
+        let radius = radius.min((card.width / (2.2 * in_card.len() as f64)).max(0.42 * em));
         let most = ((card.width / (2.1 * radius)) as usize).max(1);
         let mut shown: Vec<&Member> = in_card.iter().collect();
         if shown.len() > most {
@@ -245,10 +247,14 @@ fn label(
     let wordings = if is_plain && pen.picture.is_of_files && !member.is_learner {
         // Files do not tell which voter leads now.
         vec![pen.lang.text("picture-voter").to_owned()]
+    } else if member.mark == Mark::Follower && member.leads > 0 {
+        vec![text!(pen.lang, "picture-leads", count = member.leads)]
     } else {
         words::role(member, false, pen.lang)
     };
-    if labeled.contains(&wordings[0]) || is_plain && pen.is_contrast() {
+    // Numbers differ from card to card, but one label explains the symbol.
+    let kind = wordings[0].replace(char::is_numeric, "");
+    if labeled.contains(&kind) || is_plain && pen.is_contrast() {
         return;
     }
     let color = marks::color(pen, member);
@@ -282,7 +288,7 @@ fn label(
     {
         return;
     }
-    labeled.push(wordings[0].clone());
+    labeled.push(kind);
 }
 
 /// The last four entries of a replica's log, beside its symbol.

@@ -2,7 +2,7 @@
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Column, NameLayout, Sign, Span, Target};
+use view::picture::{Band, Column, Layout, NameLayout, Sign, Span, Target};
 use view::scene::Layer;
 use view::state::cluster_view::Space;
 
@@ -24,6 +24,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
         } else {
             name(pen, at, span);
             disk(pen, at, span);
+            counts(pen, at, span);
         }
         sign(pen, at, span);
     }
@@ -198,7 +199,8 @@ fn sign(pen: &mut Pen<'_>, at: usize, span: Span) {
     let font = Font::small(color).bold();
     let mut wordings = words::sign(*worst, pen.lang);
     if column.signs.len() > 1 {
-        wordings = wordings.iter().map(|it| format!("{it} +{}", column.signs.len() - 1)).collect();
+        let counted = wordings.iter().map(|it| format!("{it} +{}", column.signs.len() - 1));
+        wordings = counted.chain(wordings.last().cloned()).collect();
     }
     let room = span.width - 0.35 * pen.em;
     let words = pen.fitting(&wordings, font, room).unwrap_or("!");
@@ -232,6 +234,52 @@ fn disk(pen: &mut Pen<'_>, at: usize, span: Span) {
         if column.space == Space::Enough { Font::small(color) } else { Font::small(color).bold() };
     let y = f64::midpoint(track.band.bottom(), band.bottom());
     pen.write_fitting(("disk", key, 2), &wordings, (span.middle(), y), font, span.width + 0.2 * em);
+}
+
+/// The replicas and the leaders of a card. Narrow cards have the numbers alone, and the gutter
+/// names them.
+fn counts(pen: &mut Pen<'_>, at: usize, span: Span) {
+    let (layout, lang, column) = (pen.layout, pen.lang, &pen.panel.columns[at]);
+    if layout.counts.height == 0.0 {
+        return;
+    }
+    let has_words = layout.cards.iter().all(|card| card.width > 6.2 * pen.em);
+    let lines = [
+        (
+            column.replicas,
+            text!(lang, "picture-replicas", count = column.replicas),
+            "picture-all-replicas",
+        ),
+        (
+            column.leaders,
+            text!(lang, "picture-leaders", count = column.leaders),
+            "picture-all-leaders",
+        ),
+    ];
+    let font =
+        Font::small(pen.on_card(at, if column.is_dimmed { Color::Soft } else { Color::Ink }));
+    for (line, (count, words, name)) in lines.into_iter().enumerate() {
+        let y = layout.counts.middle() + (line as f64 - 0.5) * Layout::LINE * pen.em;
+        let wordings = [words, count.to_string(), format!("{}k", count / 1_000)];
+        let wordings = &wordings[usize::from(!has_words)..];
+        pen.write_fitting(
+            ("count", id(column), line as u64),
+            wordings,
+            (span.middle(), y),
+            font,
+            span.width,
+        );
+        if !has_words && pen.panel.columns[..at].iter().all(|column| column.is_lost_zone) {
+            let (gutter, font) = (layout.gutter, Font::small(Color::Soft).at_start());
+            pen.write_fitting(
+                ("counts", 0, line as u64),
+                &[lang.text(name)],
+                (gutter.left, y),
+                font,
+                gutter.width,
+            );
+        }
+    }
 }
 
 /// A zigzag in each gap between stores that cannot talk to each other.

@@ -222,8 +222,12 @@ pub(super) fn record(
             return Some((Color::Warn, vec![text!(lang, "picture-still-up"), "Up?".to_owned()]));
         }
         Standing::Known(StoreStatus::Disconnected | StoreStatus::Offline) => Color::Warn,
+        // A removed store is a fault only while something still depends on it.
+        Standing::Known(StoreStatus::Tombstone) if column.replicas == 0 => Color::Soft,
         Standing::Known(StoreStatus::Tombstone) if !column.is_running => Color::Soft,
-        Standing::Unknown if !column.is_running && !is_subject => Color::Soft,
+        Standing::Unknown if !column.is_running && (!is_subject || column.replicas == 0) => {
+            Color::Soft
+        }
         Standing::Known(StoreStatus::Down | StoreStatus::Tombstone) | Standing::Unknown => {
             Color::Broken
         }
@@ -257,7 +261,8 @@ pub(super) fn sign(sign: Sign, lang: Lang) -> Vec<String> {
             vec![text!(lang, "picture-in-pd", state), state.to_owned()]
         }
         Sign::Machine(mark @ StoreMark::SlowDisk(_)) => {
-            vec![store_mark(mark, lang), text!(lang, "store-mark-slow-disk")]
+            let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
+            [vec![store_mark(mark, lang)], short].concat()
         }
         Sign::Machine(mark) => vec![store_mark(mark, lang)],
         Sign::Unreliable => link(LinkFault::Unreliable, lang),
@@ -304,6 +309,7 @@ pub(super) fn role(member: &Member, is_renewed: bool, lang: Lang) -> Vec<String>
 
 /// The line below a role in a close view, and whether it remarks on a state instead of explaining.
 pub(super) fn note(
+    row: &Row,
     member: &Member,
     lead: Option<Lead>,
     has_terms: bool,
@@ -316,14 +322,19 @@ pub(super) fn note(
         return Some((false, if log.is_asleep { vec![asleep, term] } else { vec![term] }));
     }
     let keys: &[&'static str] = match (lead, member.mark) {
+        (Some(Lead::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(Lead::Ahead), _) => &["picture-ahead", "picture-ahead-short"],
         (Some(Lead::Behind), _) if member.is_learner => &["picture-behind-short"],
         (Some(Lead::Behind), _) => &["picture-behind", "picture-behind-short"],
+        (None, Mark::Leader) if !row.accepts_writes => return None,
         (None, Mark::Leader) => &["picture-leader-means"],
         (None, Mark::StrandedLeader) => &["picture-stranded-means"],
         (None, Mark::ForceLeader) => &["picture-force-leader-means"],
         (None, Mark::Follower | Mark::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
+        }
+        (None, Mark::Follower) if member.link == Some(LinkFault::Cut) => {
+            &["picture-leaderless-means"]
         }
         (None, Mark::Follower) => &["picture-follower-means"],
         (None, Mark::Leaderless) => &["picture-leaderless-means"],
@@ -444,6 +455,10 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
         }
         CacheState::Dialing => {
             (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
+        }
+        CacheState::Stale => {
+            let long = text!(lang, "picture-cache-stale", host);
+            (vec![long, host.to_owned()], lang.text("picture-cache-stale-short"))
         }
         CacheState::Settled => (vec![host.to_owned()], "✓"),
     };

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
+use sim::StoreId;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::store::StoreStatus;
-use sim::{Millis, StoreId};
 
 use super::Column;
 use super::columns::running;
@@ -42,6 +42,8 @@ pub enum CacheState {
     Blacklisted,
     /// Nobody answers at the cached address.
     Dialing,
+    /// The other store has a new address by now, or is gone.
+    Stale,
     /// The connection stands, or none is needed. An expired address is not looked up then.
     Settled,
 }
@@ -51,8 +53,7 @@ impl CacheEntry {
     pub(super) fn all(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
         let mut entries: Vec<CacheEntry> = Vec::new();
         for panel in view.resolvers.iter().filter(|panel| stores.contains(&panel.store)) {
-            let is_shown =
-                |line: &&ResolverLine| stores.len() == 1 || state(line, view.at).rank() < 3;
+            let is_shown = |line: &&ResolverLine| stores.len() == 1 || state(line, view).rank() < 3;
             for line in panel.lines.iter().filter(is_shown) {
                 if entries.iter().all(|entry| entry.target != line.target) {
                     entries.push(CacheEntry::of(panel.store, line, view));
@@ -70,7 +71,7 @@ impl CacheEntry {
             target: line.target,
             address: line.entry.as_ref().map(|(address, _)| address.clone()).unwrap_or_default(),
             is_target_running: view.matrix.lane(line.target).is_some_and(|it| !it.is_stopped()),
-            state: state(line, view.at),
+            state: state(line, view),
         }
     }
 }
@@ -81,13 +82,18 @@ impl CacheState {
         match self {
             CacheState::Retrying(_) | CacheState::Asking => 0,
             CacheState::Blacklisted => 1,
-            CacheState::Dialing => 2,
+            CacheState::Dialing | CacheState::Stale => 2,
             CacheState::Settled => 3,
         }
     }
 }
 
-fn state(line: &ResolverLine, now: Millis) -> CacheState {
+fn state(line: &ResolverLine, view: &ClusterView) -> CacheState {
+    let now = view.at;
+    let cached = line.entry.as_ref().map(|(address, _)| address);
+    let is_stale = cached
+        .zip(view.matrix.lane(line.target))
+        .is_some_and(|(it, lane)| *it != lane.address || lane.is_gone() && lane.is_stopped());
     match line.link {
         Link::BackingOff { until, error: Some(_), .. } => {
             CacheState::Retrying(until.0.saturating_sub(now.0).div_ceil(SECOND))
@@ -95,6 +101,7 @@ fn state(line: &ResolverLine, now: Millis) -> CacheState {
         Link::Resolving => CacheState::Asking,
         Link::Blacklisted => CacheState::Blacklisted,
         Link::BackingOff { .. } | Link::Connecting => CacheState::Dialing,
+        Link::Idle | Link::Established if is_stale => CacheState::Stale,
         Link::Idle | Link::Established => CacheState::Settled,
     }
 }
@@ -154,6 +161,10 @@ impl Lookup {
         });
         let (store, target, (address, at)) = answers.max_by_key(|(.., (_, at))| *at)?;
         let column = running(columns, store)?;
+        // A success would distract from another entry that is wrong.
+        if columns[column].cache.iter().any(|it| it.state.rank() == 2 && it.target != target) {
+            return None;
+        }
         let answer = Ok(address.clone());
         let lookup = Lookup { column, target, answer, failures: 0, is_given_up: false };
         (view.at.since(*at) < ANSWER_SHOWN_MS).then_some(lookup)

@@ -5,7 +5,7 @@ use sim::fault::Node;
 use sim::store::Engine;
 
 use super::signs::{self, Sign};
-use super::{CacheEntry, Focus, Grid, Size};
+use super::{CacheEntry, Focus, Grid, Mark, Size};
 use crate::scene::{Scene, Subject};
 use crate::state::cluster_view::{Lane, PlanProgress, Space, Standing};
 use crate::state::links::LinkFault;
@@ -50,6 +50,12 @@ pub struct Column {
     pub cache: Vec<CacheEntry>,
     /// Whether the scene is about other stores.
     pub is_dimmed: bool,
+    /// Whether a close view has neither a replica nor an interest here.
+    pub is_bystander: bool,
+    /// The number of members on these stores.
+    pub replicas: usize,
+    /// The number of Regions that they lead.
+    pub leaders: usize,
 }
 
 impl Column {
@@ -88,6 +94,8 @@ impl Column {
         match scene.subject {
             _ if self.is_lost_zone => 0.45,
             Subject::Lookups if self.is_dimmed || !self.is_running => 0.35,
+            _ if scene.is_staged && self.is_bystander => 0.25,
+            _ if scene.region().is_some() && self.is_dimmed => 0.6,
             Subject::States if self.is_dimmed => 0.6,
             Subject::Tables(_) | Subject::States | Subject::Routes | Subject::Lookups => 1.0,
         }
@@ -131,8 +139,8 @@ pub(super) fn fit(
     let is_contrast = views.len() > 1;
     let folders: Vec<Folder<'_>> =
         views.iter().map(|view| Folder::new(view, scene, focus, is_contrast)).collect();
-    // A contrast that names its stores has no room for a card for each of the others.
-    let least = if is_contrast && !scene.stores.is_empty() {
+    // A contrast or a close view that names its stores needs no card for each of the others.
+    let least = if (is_contrast || scene.region().is_some()) && !scene.stores.is_empty() {
         Folding::AlikeBystanders
     } else {
         Folding::Nothing
@@ -155,6 +163,8 @@ struct Folder<'a> {
     signs: Vec<(Vec<Sign>, usize)>,
     /// Whether each lane is no bystander.
     is_subject: Vec<bool>,
+    /// The number of members and of leaders on each lane.
+    counts: Vec<(usize, usize)>,
     /// The zones whose stores are all stopped, each with the step from which it is folded.
     lost_zones: Vec<(&'a str, Folding)>,
 }
@@ -184,13 +194,22 @@ impl<'a> Folder<'a> {
                 Folding::BystandersByZone
             } else if is_contrast || is_past {
                 Folding::Nothing
+            } else if scene.region().is_some() {
+                // A close view shows the zone going dark, as long as there is room for it.
+                Folding::BystandersByZone
             } else {
                 Folding::LostZones
             };
             lost_zones.push((zone[0].zone.as_str(), from));
         }
+        let mut counts = vec![(0, 0); matrix.lanes.len()];
+        for (lane, mark) in matrix.rows.iter().flat_map(|row| Mark::all(row, matrix)) {
+            counts[lane].0 += usize::from(mark != Mark::Stray);
+            counts[lane].1 += usize::from(mark == Mark::Leader);
+        }
         Folder {
             view,
+            counts,
             scene,
             signs: signs::of_lanes(view, scene),
             is_subject: matrix.lanes.iter().enumerate().map(is_subject).collect(),
@@ -316,6 +335,10 @@ impl<'a> Folder<'a> {
             owes_report: is_overdue && reports.any(|one| one.progress != PlanProgress::Reported),
             cache: CacheEntry::all(view, &stores),
             is_dimmed: !named.is_empty() && !stores.iter().any(|store| named.contains(store)),
+            is_bystander: self.scene.region().is_some()
+                && !card.iter().any(|at| self.is_subject[*at]),
+            replicas: card.iter().map(|at| self.counts[*at].0).sum(),
+            leaders: card.iter().map(|at| self.counts[*at].1).sum(),
             stores,
         }
     }

@@ -97,6 +97,9 @@ fn column(card: &FileStores) -> Column {
         owes_report: false,
         cache: Vec::new(),
         is_dimmed: false,
+        is_bystander: false,
+        replicas: 0,
+        leaders: 0,
     }
 }
 

@@ -98,9 +98,10 @@ impl Grid {
         let width = self.panel.0 / self.em;
         let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
         let ems = match width {
-            40.0.. if has_rows => 9.4,
+            40.0.. if has_rows || scene.region().is_none() && !self.is_contrast() => 9.4,
             40.0.. if !self.is_contrast() => 8.2,
             24.0.. if has_rows => 6.6,
+            _ if has_rows && !self.is_contrast() => 6.4,
             _ if has_rows => 5.2,
             _ => 0.0,
         };
@@ -206,6 +207,8 @@ pub struct Layout {
     pub caches: Band,
     /// The gauges of the disks.
     pub disks: Band,
+    /// The numbers of replicas and leaders.
+    pub counts: Band,
     /// The stores' faults.
     pub signs: Band,
     /// The stores' names and switches.
@@ -265,9 +268,10 @@ impl Layout {
         let mut columns = panels.iter().flat_map(|columns| columns.iter());
         let signs = if_needed(columns.any(|column| !column.signs.is_empty()), 1.45);
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
+        let counts = if_needed(scene.layers.has(Layer::Counts), 2.0 * Layout::LINE + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
         let footer = if_needed(gutter.width < 8.0 * em, 1.35);
-        let free = height - (head + pd + lane + disks + signs + names + zones + footer);
+        let free = height - (head + pd + lane + disks + counts + signs + names + zones + footer);
         let caches = if scene.subject == Subject::Lookups {
             free
         } else {
@@ -281,7 +285,8 @@ impl Layout {
         let body = lane.then((free - caches).max(0.0) * em);
         let caches = body.then(caches * em);
         let disks = caches.then(disks * em);
-        let signs = disks.then(signs * em);
+        let counts = disks.then(counts * em);
+        let signs = counts.then(signs * em);
         let names = signs.then(names * em);
         let zones = names.then(zones * em);
         let footer = zones.then(footer * em);
@@ -297,6 +302,7 @@ impl Layout {
             body,
             caches,
             disks,
+            counts,
             signs,
             names,
             zones,

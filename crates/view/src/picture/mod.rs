@@ -47,6 +47,9 @@ const MOST_REGIONS_WITH_LOGS: usize = 64;
 /// The least height of the replicas, in ems.
 const LOWEST_BODY: f64 = 2.4;
 
+/// The layers that a low panel leaves out, in this order.
+const SPARE_LAYERS: [Layer; 3] = [Layer::Counts, Layer::Caches, Layer::Disks];
+
 /// A scene at one moment, laid out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
@@ -193,7 +196,7 @@ pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> 
         lookups.fill(None);
         layouts = Layout::all(&grid, &scene, &lists, false);
     }
-    let spare = [Layer::Caches, Layer::Disks].into_iter().find(|layer| scene.layers.has(*layer));
+    let spare = SPARE_LAYERS.into_iter().find(|layer| scene.layers.has(*layer));
     if let Some(layer) = spare
         && is_too_low(&layouts)
     {
@@ -218,7 +221,7 @@ pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> 
             value: values.get(at).copied(),
             health: opened.is_none().then_some(view.findings.health),
             layout,
-            pd: PdActivity::of(view, opened.as_ref()),
+            pd: PdActivity::of(view, &scene, opened.as_ref()),
             columns: folded[at].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),

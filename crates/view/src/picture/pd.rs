@@ -6,6 +6,7 @@ use sim::store::Engine;
 
 use super::{Mark, Opened};
 use crate::ClusterView;
+use crate::scene::{Scene, Subject};
 use crate::state::cluster_view::RegionRow;
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
@@ -30,14 +31,22 @@ pub enum PdActivity {
 }
 
 impl PdActivity {
-    /// The remark on a cluster; in a close view, on that Region alone.
-    pub(super) fn of(view: &ClusterView, opened: Option<&Opened>) -> Option<PdActivity> {
+    /// The remark on the Regions that a scene is about.
+    pub(super) fn of(
+        view: &ClusterView,
+        scene: &Scene,
+        opened: Option<&Opened>,
+    ) -> Option<PdActivity> {
         let pd = &view.pd;
-        let is_shown = |region| opened.is_none_or(|opened| opened.row.regions.contains(&region));
-        let operators: Vec<_> = pd.operators.iter().filter(|it| is_shown(it.region)).collect();
+        let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
+        // Without a leader, nobody carries an operator out.
+        let is_led = |region| view.matrix.row(region).is_some_and(|row| row.leader.is_some());
+        let operators = pd.operators.iter().filter(|it| is_shown(it.region) && is_led(it.region));
+        let operators: Vec<_> = operators.collect();
         let is_troubled =
             view.headline.leaderless > 0 || view.headline.dead_peers > 0 && operators.is_empty();
-        let mut rows = view.matrix.rows.iter().filter(|row| is_shown(row.region));
+        let mut rows = view.matrix.rows.iter().filter(|row| scene.is_about(row));
+        let is_about_tables = matches!(scene.subject, Subject::Tables(_));
         Some(if !pd.is_serving {
             PdActivity::Silent
         } else if view.is_recovering() {
@@ -46,7 +55,9 @@ impl PdActivity {
             PdActivity::RecoveryFailed
         } else if view.tables.iter().any(|table| table.held.is_some()) {
             PdActivity::ChangeHeld
-        } else if let Some(store) = rows.find_map(|row| learner_in_the_way(row, view)) {
+        } else if is_about_tables
+            && let Some(store) = rows.find_map(|row| learner_in_the_way(row, view))
+        {
             PdActivity::LearnerInTheWay(store)
         } else if let Some(store) = opened.and_then(|opened| opened.replaced) {
             PdActivity::LearnerAdded(store)

@@ -67,7 +67,7 @@ pub(super) fn of_lanes(view: &ClusterView, scene: &Scene) -> Vec<(Vec<Sign>, usi
     let matrix = &view.matrix;
     let partitions = partitions(matrix);
     let own = |(lane, partition): (&Lane, &usize)| {
-        let mut signs = of_machine(lane, matrix, scene);
+        let mut signs = of_machine(lane, view, scene);
         if *partition != 0 {
             signs.push(Sign::CutOff);
         }
@@ -120,9 +120,10 @@ pub(super) fn of_lanes(view: &ClusterView, scene: &Scene) -> Vec<(Vec<Sign>, usi
     all
 }
 
-fn of_machine(lane: &Lane, matrix: &Matrix, scene: &Scene) -> Vec<Sign> {
+fn of_machine(lane: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
     let mut signs = Vec::new();
-    if lane.has_lost_disk {
+    // The data of a store that PD has removed is no loss any more.
+    if lane.has_lost_disk && !lane.is_gone() {
         signs.push(Sign::DiskLost);
     }
     // Faults of links are found from the links themselves.
@@ -139,11 +140,12 @@ fn of_machine(lane: &Lane, matrix: &Matrix, scene: &Scene) -> Vec<Sign> {
         }
     }
     // In a close view, PD's bar lists members instead of states.
-    if scene.region().is_some() && !lane.is_up() {
+    if scene.region().is_some() && view.pd.is_serving && !lane.is_up() {
         signs.push(Sign::Record(lane.standing));
     }
-    if !scene.layers.has(Layer::Caches) {
-        let failing = matrix.failing_lookups().filter(|arc| arc.from == lane.store);
+    // Failing lookups are a subject of their own, which an author shows in another step.
+    if !scene.layers.has(Layer::Caches) && !scene.is_staged {
+        let failing = view.matrix.failing_lookups().filter(|arc| arc.from == lane.store);
         signs.extend(failing.last().map(|arc| Sign::NoAddress(arc.to)));
     }
     signs

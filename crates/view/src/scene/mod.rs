@@ -13,6 +13,9 @@ use crate::picture::{Condition, condition};
 use crate::state::cluster_view::{RegionRow, Space, differing_rows};
 pub use value::{Amount, Grade, Value, differing_measure};
 
+/// With more Regions than this, the rows are groups, and do not tell a store's load.
+const MANY_REGIONS: usize = 60;
+
 /// The selection that a picture draws. The default is the whole cluster with its messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
@@ -26,6 +29,8 @@ pub struct Scene {
     pub layers: Layers,
     /// The large value of a contrast. Without one, it is the first in which the clusters differ.
     pub measure: Option<Measure>,
+    /// Whether an author has chosen it. It then leaves out more of what it is not about.
+    pub is_staged: bool,
 }
 
 /// How close the viewer stands.
@@ -49,7 +54,14 @@ impl Scene {
         let layers = Layers::default()
             .with(Layer::Messages, true)
             .with(Layer::Logs, distance != Distance::Cluster);
-        Scene { subject: Subject::default(), stores: Vec::new(), distance, layers, measure: None }
+        Scene {
+            subject: Subject::default(),
+            stores: Vec::new(),
+            distance,
+            layers,
+            measure: None,
+            is_staged: false,
+        }
     }
 
     /// The scene of free play: an instrument appears while it explains a fault. A close view moves
@@ -64,9 +76,13 @@ impl Scene {
         let has_failing_lookup = views.iter().any(|view| view.matrix.failing_lookup().is_some());
         let mut lanes = views.iter().flat_map(|view| view.matrix.lanes.iter());
         let has_full_disk = lanes.any(|lane| lane.space != Space::Enough && !lane.is_stopped());
+        let has_groups = views.iter().any(|view| view.matrix.rows.len() > MANY_REGIONS);
         let mut scene = Scene::at(distance);
-        scene.layers =
-            scene.layers.with(Layer::Caches, has_failing_lookup).with(Layer::Disks, has_full_disk);
+        scene.layers = scene
+            .layers
+            .with(Layer::Caches, has_failing_lookup)
+            .with(Layer::Disks, has_full_disk)
+            .with(Layer::Counts, has_groups && distance == Distance::Cluster);
         scene
     }
 
@@ -75,6 +91,14 @@ impl Scene {
         match self.distance {
             Distance::Region(region) => Some(region),
             Distance::Cluster => None,
+        }
+    }
+
+    /// Whether a Region is the one of a close view, or else belongs to the scene's tables.
+    pub fn is_about(&self, row: &RegionRow) -> bool {
+        match self.region() {
+            Some(region) => row.region == region,
+            None => self.tables().is_empty() || self.names_table(row.table.as_deref()),
         }
     }
 
@@ -116,6 +140,7 @@ impl Choice {
             if distance == Distance::Cluster {
                 // The whole cluster includes the tables that the step leaves out.
                 (scene.subject, scene.stores) = (Subject::default(), Vec::new());
+                scene.is_staged = false;
             } else if scene.subject == Subject::Lookups {
                 scene.subject = Subject::default();
                 scene.layers = scene.layers.with(Layer::Caches, true);

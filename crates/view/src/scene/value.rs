@@ -160,7 +160,7 @@ fn read(measure: Measure, view: &ClusterView, scene: &Scene, store: StoreId) -> 
             let stopped = matrix.lanes.iter().filter(|lane| lane.is_stopped() && !lane.is_gone());
             faults(stopped.count())
         }
-        Measure::Dead => faults(rows().filter(|row| is_meant(row, scene)).map(|it| it.dead).sum()),
+        Measure::Dead => faults(rows().filter(|row| scene.is_about(row)).map(|it| it.dead).sum()),
         Measure::Lost => faults(view.headline.lost as usize),
         Measure::State => (Amount::State(store, standing(view, store)), state_grade(view, store)),
         Measure::Routes => {
@@ -212,13 +212,6 @@ fn state_grade(view: &ClusterView, store: StoreId) -> Grade {
         }
         Standing::Known(StoreStatus::Offline | StoreStatus::Disconnected) => Grade::AtRisk,
         Standing::Known(StoreStatus::Down) => Grade::Broken,
-    }
-}
-
-fn is_meant(row: &RegionRow, scene: &Scene) -> bool {
-    match scene.region() {
-        Some(region) => row.region == region,
-        None => scene.tables().is_empty() || scene.names_table(row.table.as_deref()),
     }
 }
 
