@@ -23,6 +23,7 @@ mod knobs;
 mod library;
 mod limits;
 mod links;
+mod manual_pictures;
 mod revisions;
 mod merges;
 mod no_panic;
