@@ -7,10 +7,8 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::page::text_of;
-use tests::playground::{self, FIXED_STOCK, SUGGESTION, SUGGESTIONS};
-
-/// How many times faster than on the page the waits pass.
-const TIME_LAPSE: u32 = 3;
+use tests::playground::{self, SUGGESTION};
+use view::Lang;
 
 /// The recording fails if the page has not shown the bug by then.
 const MOST_SECONDS: u32 = 60;
@@ -41,22 +39,22 @@ struct Recording {
 }
 
 impl Recording {
-    fn frame(&mut self, speed: u32) -> Result<()> {
-        for _ in 0..speed {
-            self.browser.execute("return advance(arguments[0])", &[json!(1000 / self.rate)])?;
-        }
+    fn frame(&mut self) -> Result<()> {
+        self.browser.execute("return advance(arguments[0])", &[json!(1000 / self.rate)])?;
         self.frames += 1;
         self.browser.screenshot(&format!("animation/{:04}", self.frames)).map(drop)
     }
 
     fn watch(&mut self, seconds: u32) -> Result<()> {
-        (0..seconds * self.rate).try_for_each(|_| self.frame(1))
+        (0..seconds * self.rate).try_for_each(|_| self.frame())
     }
 
-    fn hurry_until(&mut self, selector: &str, words: &str) -> Result<()> {
-        while !text_of(&self.browser, selector)?.contains(words) {
-            ensure!(self.frames < MOST_SECONDS * self.rate, "no {words:?} in {selector}");
-            self.frame(TIME_LAPSE)?;
+    /// Records a step of the tour until it holds.
+    fn play_step(&mut self) -> Result<()> {
+        self.frame()?;
+        while text_of(&self.browser, SUGGESTION)? == Lang::En.text("tour-skip") {
+            ensure!(self.frames < MOST_SECONDS * self.rate, "the step does not end");
+            self.frame()?;
         }
         Ok(())
     }
@@ -65,7 +63,7 @@ impl Recording {
         let at = self.browser.center(selector)?;
         for radius in [44, 36, 28, 21, 15, 10, 0] {
             self.browser.execute(RING, &[json!(at), json!(radius)])?;
-            self.frame(1)?;
+            self.frame()?;
         }
         self.browser.mouse(at, true)
     }
@@ -78,12 +76,10 @@ fn main() -> Result<()> {
     playground::open(&browser)?;
     browser.execute(CLOCK, &[])?;
     let mut recording = Recording { browser, rate, frames: 0 };
-    for words in SUGGESTIONS {
-        recording.hurry_until(SUGGESTION, words)?;
-        recording.watch(2)?;
+    for _ in 0..3 {
+        recording.watch(3)?;
         recording.click(SUGGESTION)?;
+        recording.play_step()?;
     }
-    recording.hurry_until("[data-testid=headline]", "never gets")?;
-    recording.hurry_until(FIXED_STOCK, "100%")?;
-    recording.watch(5)
+    recording.watch(6)
 }

@@ -23,25 +23,50 @@ const TIMING: &str = "const painted = () => new Promise(done => {
     const percentile = (times, share) =>
         times.sort((a, b) => a - b)[Math.floor(times.length * share)];";
 
+/// The layers of the picture, whose changes make a frame count.
+const MESSAGES_FLY: &str = ".p-messages";
+const SHAPES_MOVE: &str = ".p-shapes";
+
+/// The button of the distance that is not shown.
+const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
+
 fn main() -> Result<()> {
     let browser = Browser::blank("bench")?;
     playground::open(&browser)?;
-    browser.click_at("[data-testid=show-both]")?;
-    println!("frame\t{}", frames(&browser, 2)?);
+    show_both(&browser)?;
+    println!("frame\t{}", frames(&browser, MESSAGES_FLY)?);
+    println!("movement\t{}", movements(&browser)?);
     clicks(&browser)?;
     drop(browser);
 
     let browser = Browser::open("bench")?;
     wasm(&browser)?;
-    browser.click_at("[data-testid=show-both]")?;
+    show_both(&browser)?;
     browser.test_id("skip-quiet")?.click()?;
     browser.test_id("play-all")?.click()?;
-    println!("frame-lab\t{}", frames(&browser, 2)?);
+    println!("frame-lab\t{}", frames(&browser, MESSAGES_FLY)?);
+    println!("movement-lab\t{}", movements(&browser)?);
     scrubbing(&browser)?;
     branching(&browser)?;
     memory(&browser)?;
     large(&browser)?;
     figures(&browser)
+}
+
+fn show_both(browser: &Browser) -> Result<()> {
+    browser.execute("document.querySelector('[data-testid=show-both]').click()", &[])?;
+    browser.find("[data-world='1']").map(drop)
+}
+
+/// Zooms in and out for as long as [`frames`] watches. That is the largest movement: every shape
+/// takes part.
+fn movements(browser: &Browser) -> Result<String> {
+    let zoom = "const [button] = arguments;
+        window.zooming = setInterval(() => document.querySelector(button).click(), 700);";
+    browser.execute(zoom, &[json!(OTHER_DISTANCE)])?;
+    let measured = frames(browser, SHAPES_MOVE);
+    browser.execute("clearInterval(window.zooming)", &[])?;
+    measured
 }
 
 /// Runs a script that uses [`TIMING`] and returns `N` numbers.
@@ -71,12 +96,14 @@ fn wasm(browser: &Browser) -> Result<()> {
 }
 
 /// Watches ten seconds of a running page. The work of a frame lasts from the page's callback until
-/// the frame is painted, and counts only if the frame shows moving messages.
-fn frames(browser: &Browser, clusters: u64) -> Result<String> {
+/// the frame is painted, and counts only if the frame changes this layer of the picture.
+fn frames(browser: &Browser, layer: &str) -> Result<String> {
     let script = "const work = [], begun = performance.now();
         const clock = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
         const ask = window.requestAnimationFrame.bind(window), before = clock();
-        let frames = 0, last;
+        let frames = 0, last, hasChanged;
+        const changes = new MutationObserver(() => { hasChanged = true; });
+        changes.observe(layer, { subtree: true, childList: true, attributes: true });
         window.requestAnimationFrame = callback => ask(now => {
             const start = performance.now();
             callback(now);
@@ -84,21 +111,23 @@ fn frames(browser: &Browser, clusters: u64) -> Result<String> {
             [frames, last] = [frames + 1, now];
             painted().then(() => {
                 const ms = performance.now() - start;
-                if (document.querySelector('svg.picture .p-dot')) work.push(ms);
+                if (hasChanged) work.push(ms);
+                hasChanged = false;
             });
         });
         return new Promise(done => setTimeout(() => {
             window.requestAnimationFrame = ask;
+            changes.disconnect();
             const ms = performance.now() - begun;
             done([percentile(work, 0.95), frames * 1000 / ms, (clock() - before) / ms]);
         }, 10000));";
-    browser.wait_for_count(".screen svg.picture", clusters)?;
-    let [work, rate, speed] = measure(browser, script).context("no message moves")?;
+    let script = format!("const layer = document.querySelector('.screen {layer}'); {script}");
+    let [work, rate, speed] = measure(browser, &script).context("nothing moves")?;
     Ok(format!("{work:.1} ms, {rate:.0} fps, at {speed:.1} x real time"))
 }
 
 /// The time from the release of the mouse button until its effect is painted, in two running
-/// clusters: for a Region, a menu and a switch, four times each.
+/// clusters: for the distance, a menu and a switch, four times each.
 fn clicks(browser: &Browser) -> Result<()> {
     let watch = "const [effect] = arguments, isShown = () => !!document.querySelector(effect);
         const before = isShown();
@@ -108,14 +137,14 @@ fn clicks(browser: &Browser) -> Result<()> {
             done([performance.now() - timeStamp]);
         }, { capture: true, once: true }));";
     let effects = [
-        ("region:60", ".p-opened"),
-        ("store:5", "[role=menu]"),
-        ("switch:1", "[role=switch][aria-checked=false]"),
+        (OTHER_DISTANCE.to_owned(), "[data-touch='distance:cluster'][aria-pressed=true]"),
+        (part(0, "store:5"), "[role=menu]"),
+        (part(0, "switch:1"), "[role=switch][aria-checked=false]"),
     ];
     let mut times = Vec::new();
-    for (target, effect) in effects.repeat(4) {
+    for (target, effect) in effects.iter().cycle().take(12) {
         browser.execute(&format!("{TIMING} {watch}"), &[json!(effect)])?;
-        browser.click_at(&part(0, target))?;
+        browser.click_at(target)?;
         times.extend(measure::<1>(browser, "return window.clicked")?);
         browser.press(ESCAPE)?;
         browser.settle()?;
@@ -210,7 +239,7 @@ fn large(browser: &Browser) -> Result<()> {
     if let Some(play) = browser.find_all("[data-testid=play][aria-label=Play]")?.first() {
         play.click()?;
     }
-    println!("large-page\t{}", frames(browser, 1)?);
+    println!("large-page\t{}", frames(browser, MESSAGES_FLY)?);
     Ok(())
 }
 

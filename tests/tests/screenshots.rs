@@ -20,7 +20,7 @@ const LOOKS: [(&str, &str); 4] =
 const TWO_LOOKS: &[(&str, &str)] = LOOKS.split_at(2).1;
 
 /// The story that is shown step by step, and its number of steps.
-const STORY: (&str, u32) = ("tikv-18440", 8);
+const STORY: (&str, u32) = ("tikv-18440", 9);
 
 const INSPECTORS: [&str; 9] =
     ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log", "story"];
@@ -40,9 +40,9 @@ const LAB_VIEWS: [(&str, &str); 11] = [
     ("four-clusters", "copy-world-1"),
 ];
 
-/// Leaves only the name, the headline, the clusters and the actions, for the preview of a link.
-const CARD: &str = "const controls = `.site-header nav, .site-controls, .screen-legend,
-        .screen-time, .screen-link`;
+/// Leaves only the name, the narrator and the scene, for the preview of a link.
+const CARD: &str = "const controls = `.site-header nav, .site-controls, .screen-view,
+        .screen-tour, .screen-row, .screen-time, .tour-ending`;
     for (const part of document.querySelectorAll(controls)) part.style.display = 'none';";
 
 /// The page's sign in so many pixels, as a PNG.
@@ -77,11 +77,9 @@ fn take_playground(browser: &Browser) -> Result<()> {
     playground::skip_to_contrast(browser)?;
     playground::pause(browser)?;
     take(browser, "playground-contrast", &LOOKS, "body")?;
-    for (view, opener) in [
-        ("region", part(0, "region:60")),
-        ("menu", part(0, "store:5")),
-        ("why", "#why-sentence-0".to_owned()),
-    ] {
+    browser.click_at("[data-touch='distance:cluster']")?;
+    take(browser, "playground-cluster", &LOOKS, "body")?;
+    for (view, opener) in [("menu", part(0, "store:5")), ("why", "#why-sentence".to_owned())] {
         browser.click_at(&opener)?;
         take(browser, &format!("playground-{view}"), &LOOKS, "body")?;
         browser.press(ESCAPE)?;
@@ -90,6 +88,7 @@ fn take_playground(browser: &Browser) -> Result<()> {
 }
 
 fn take_card(browser: &Browser) -> Result<()> {
+    browser.click_at("[data-touch='distance:region']")?;
     browser.resize(1200, 630)?;
     browser.mouse((0.0, 0.0), false)?;
     browser.execute(CARD, &[])?;

@@ -26,7 +26,7 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 19] = [
+const BUDGETS: [Budget; 21] = [
     Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
     Budget {
@@ -37,6 +37,8 @@ const BUDGETS: [Budget; 19] = [
     Budget { row: "wasm", what: "wasm against native, same run", limit: "2.0 x" },
     Budget { row: "frame", what: "a frame with messages, two clusters, p95", limit: "16 ms" },
     Budget { row: "frame-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
+    Budget { row: "movement", what: "a frame of a movement, two clusters, p95", limit: "16 ms" },
+    Budget { row: "movement-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
     Budget { row: "click", what: "from a click to its effect, slowest of 12", limit: "100 ms" },
     Budget { row: "scrub", what: "scrubbing a 10-minute run, p95", limit: "16 ms" },
     Budget { row: "branch-seen", what: "branching: something to see", limit: "16 ms" },
