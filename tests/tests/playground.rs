@@ -256,6 +256,18 @@ fn the_headline_names_an_action_only_if_it_caused_the_state() {
 }
 
 #[test]
+fn a_region_without_its_first_leader_offers_no_empty_why() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    visit.enter("pd-ctl operator add split-region 60 --policy=scan");
+    let mut sentences = Vec::new();
+    for _ in 0..2_000 {
+        visit.wait(1);
+        sentences.push(visit.sentence(0));
+    }
+    assert!(sentences.iter().any(|it| it.contains("has no working leader")), "{:?}", sentences[0]);
+}
+
+#[test]
 fn a_recovery_without_any_store_is_called_hopeless() {
     let mut visit = Visit::of(library::PLAYGROUND);
     for line in ["stop store 1,2,502,5,503", "wait 30s"] {

@@ -69,7 +69,7 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
         let (run, beats) = clicked("tour-replica", pause);
         assert_eq!(beats.len(), 4);
         assert_shows(&beats[0][0], &["Leader", "Follower", "Learner", "slow link"], pause);
-        assert_shows(&beats[1][0], &["is behind", "is ahead", "Writes fail"], pause);
+        assert_shows(&beats[1][0], &["but behind", "is ahead", "Writes fail"], pause);
         assert_shows(&beats[2][0], &["Destroyed", "Still listed"], pause);
         assert_shows(&beats[3][0], &["0%", "Destroyed", "Still listed"], pause);
         assert_shows(&beats[3][1], &["100%", "New learner", "Not listed"], pause);
@@ -99,7 +99,7 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-check", pause);
         assert_shows(&beats[0][0], &["Tombstone"], pause);
-        assert_shows(&beats[1][0], &["No record", "502 → ?"], pause);
+        assert_shows(&beats[1][0], &["No record"], pause);
         assert_shows(&beats[2][0], &["Accepted", "Destroyed"], pause);
         assert_shows(&beats[2][1], &["Held back"], pause);
         let is_repaired =

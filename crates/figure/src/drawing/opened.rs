@@ -263,7 +263,7 @@ fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: 
         } else if index > safe {
             (Paint::tinted(Color::Warn, Stroke::Thick), Exit::Fall)
         } else if index > logs.committed {
-            (Paint::tinted(color, Stroke::Thin), Exit::Fade)
+            (Paint::line(color, Stroke::Thin), Exit::Fade)
         } else {
             (Paint::fill(color.tint()), if index == first { Exit::Sink } else { Exit::Fade })
         };
@@ -330,15 +330,12 @@ fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
     let font = Font::small(Color::Warn).bold();
     let wordings = words::link(fault, pen.lang);
     let words = pen.fitting(&wordings[1..], font, card.width + 0.6 * pen.em).unwrap_or("!");
-    let area = pen.pill(
-        ("link-name", member.store.0, 0),
-        words,
-        (
-            card.middle(),
-            (pen.layout.body.top - 0.7 * pen.em).max(body.mark_y - body.radius - 1.6 * pen.em),
-        ),
-        font,
-    );
+    let y = (pen.layout.body.top - 0.7 * pen.em).max(body.mark_y - body.radius - 1.6 * pen.em);
+    // A low lane has room for PD's remark alone. The arc still shows the fault.
+    if pen.panel.pd.is_some() && y < super::pd::remark_y(pen) + 1.3 * pen.em {
+        return;
+    }
+    let area = pen.pill(("link-name", member.store.0, 0), words, (card.middle(), y), font);
     pen.control(Role::Button, Target::Link(member.store), wordings[0].clone(), area);
 }
 

@@ -258,16 +258,22 @@ fn states(pen: &mut Pen<'_>, room: Span) {
     }
 }
 
+/// The middle of the line in which PD's remark stands.
+pub(super) fn remark_y(pen: &Pen<'_>) -> f64 {
+    let lane = pen.layout.lane;
+    lane.top + (0.5 * lane.height).min(1.25 * pen.em)
+}
+
 /// PD's one remark, in the lane below its bar.
 fn remark(pen: &mut Pen<'_>) {
-    let (em, lane, content) = (pen.em, pen.layout.lane, pen.layout.content);
+    let (em, content) = (pen.em, pen.layout.content);
     let Some(activity) = pen.panel.pd else { return };
     if pen.panel.lookup.is_some() {
         return;
     }
     let (color, wordings) = words::activity(activity, pen.lang);
     let font = Font::small(color).bold();
-    let y = lane.top + (0.5 * lane.height).min(1.25 * em);
+    let y = remark_y(pen);
     let left = pen.layout.gutter.right();
 
     // A remark on one replica stands beside the line that points at it.

@@ -113,7 +113,9 @@ fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) 
         }
         Finding::NoMajority { region, .. } => no_majority(view, *region, events, lang),
         Finding::NoLeader { region, .. } => {
-            asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
+            // A Region that has just been split off has had no leader to lose.
+            let why = Some(Question::Leader(*region)).filter(|why| why.answer(events).is_some());
+            Sentence { text: text!(lang, "now-no-leader", region), why }
         }
         Finding::NoSpace { .. } => plain(text!(lang, "now-no-space")),
         Finding::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),

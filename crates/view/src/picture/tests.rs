@@ -256,3 +256,12 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
         assert_eq!(Verdict::of(&view).health, health);
     }
 }
+
+#[test]
+fn cards_count_their_replicas_and_leaders_even_when_folded() {
+    let cluster = started(&large());
+    let columns = panel(&cluster, &Scene::default(), FRAME).columns;
+    assert!(columns.len() < 40, "the stores are folded");
+    assert_eq!(columns.iter().map(|column| column.replicas).sum::<usize>(), 900);
+    assert_eq!(columns.iter().map(|column| column.leaders).sum::<usize>(), 300);
+}
