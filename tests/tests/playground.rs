@@ -259,12 +259,14 @@ fn the_headline_names_an_action_only_if_it_caused_the_state() {
 fn a_region_without_its_first_leader_offers_no_empty_why() {
     let mut visit = Visit::of(library::PLAYGROUND);
     visit.enter("pd-ctl operator add split-region 60 --policy=scan");
-    let mut sentences = Vec::new();
+    let mut moments = 0;
     for _ in 0..2_000 {
         visit.wait(1);
-        sentences.push(visit.sentence(0));
+        // This fails if the sentence has a question without an answer.
+        visit.sentence(0);
+        moments += usize::from(Verdict::of(&visit.views[0]).health == Health::Unavailable);
     }
-    assert!(sentences.iter().any(|it| it.contains("has no working leader")), "{:?}", sentences[0]);
+    assert!(moments > 0, "the new Region never lacked a leader");
 }
 
 #[test]

@@ -72,7 +72,7 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
         assert_shows(&beats[1][0], &["but behind", "is ahead", "Writes fail"], pause);
         assert_shows(&beats[2][0], &["Destroyed", "Still listed"], pause);
         assert_shows(&beats[3][0], &["0%", "Destroyed", "Still listed"], pause);
-        assert_shows(&beats[3][1], &["100%", "New learner", "Not listed"], pause);
+        assert_shows(&beats[3][1], &["100%", "New learner", "Old one unlisted"], pause);
         let lost = Vec::from_iter(views(&run).iter().map(|view| view.headline.lost));
         assert_eq!(lost, [2, 2], "pause {pause}: both releases lost the last two writes");
     }
@@ -89,7 +89,9 @@ fn the_second_act_counts_the_same_lookups_and_ends_them() {
 
         let (run, beats) = clicked("tour-lookups-cure", pause);
         assert_shows(&beats[0][0], &["Not found", "failed lookups"], pause);
-        assert_shows(&beats[0][1], &["1 failed lookup "], pause);
+        assert_shows(&beats[0][1], &["1 failed lookup ", "It stops asking"], pause);
+        let mut texts = beats.iter().flatten().flat_map(Drawing::texts);
+        assert_eq!(texts.find(|text| text.contains("outdated")), None, "no address has changed");
         assert_eq!(views(&run)[0].matrix.failing_lookup(), None, "the restart ends the lookups");
     }
 }
@@ -99,7 +101,7 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-check", pause);
         assert_shows(&beats[0][0], &["Tombstone"], pause);
-        assert_shows(&beats[1][0], &["No record"], pause);
+        assert_shows(&beats[1][0], &["No record in PD", "502 → "], pause);
         assert_shows(&beats[2][0], &["Accepted", "Destroyed"], pause);
         assert_shows(&beats[2][1], &["Held back"], pause);
         let is_repaired =

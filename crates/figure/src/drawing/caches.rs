@@ -63,8 +63,10 @@ fn list(pen: &mut Pen<'_>, at: usize, card: Span) {
             CacheState::Retrying(_) | CacheState::Asking => Color::Broken,
             CacheState::Blacklisted if entry.is_target_running => Color::Broken,
             CacheState::Dialing | CacheState::Stale => Color::Warn,
-            CacheState::Settled | CacheState::Blacklisted if is_about => Color::Ink,
-            CacheState::Settled | CacheState::Blacklisted => Color::Soft,
+            CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp if is_about => {
+                Color::Ink
+            }
+            CacheState::Settled | CacheState::Blacklisted | CacheState::GivenUp => Color::Soft,
         };
         let font =
             if color == Color::Soft { Font::small(color) } else { Font::small(color).bold() };

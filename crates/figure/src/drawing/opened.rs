@@ -418,7 +418,9 @@ fn application(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
             lines.push((Font::small(status.grade.into()).bold(), status.wordings));
         }
     }
-    let floor = pen.layout.names.top - 0.8 * em;
+    // The address caches have their name in the gutter too.
+    let below = if pen.layout.caches.height > 0.0 { pen.layout.caches } else { pen.layout.names };
+    let floor = below.top - 0.8 * em;
     for (at, (font, wordings)) in lines.iter().enumerate() {
         let y = area.band.bottom() + (0.85 + at as f64 * Layout::LINE) * em;
         if y < floor {
@@ -452,7 +454,7 @@ fn explain_blocks(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
     let what = if log.writes > shown { "picture-block-write" } else { "picture-block-entry" };
     let (font, right) = (Font::small(Color::Soft).at_end(), layout.gutter.right() - 0.8 * em);
     let y = body.logs.bottom() - 0.1 * em - (shown.min(3) as f64 - 0.5) * pitch;
-    let y = y.min(layout.names.top - 1.6 * em);
+    let y = y.min(layout.body.bottom() - 1.2 * em);
     pen.write(
         ("block-note", 0, 0),
         &text!(pen.lang, "picture-block"),

@@ -106,6 +106,13 @@ fn members(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
             let words = pen.width(&listed.store.to_string(), bold);
             let card = pen.layout.cards[listed.column].width;
             let width = (4.0 * em).min(0.7 * card).max(words + 0.9 * em).min(share - gap);
+            // A struck-out entry makes way for its successor.
+            let is_replaced =
+                listed.listing == Listing::StruckOut && opened.replaced == Some(listed.store);
+            if is_replaced {
+                let narrow = width.min(words + 0.9 * em);
+                return (pen.x(listed.column) - f64::midpoint(width, narrow) - gap, narrow);
+            }
             (pen.x(listed.column), width)
         }
         Entry::Quiet(column, _) if pen.panel.columns[*column].is_running => {
@@ -152,10 +159,11 @@ fn member(pen: &mut Pen<'_>, opened: &Opened, listed: &Listed, area: Area, mut f
         Listing::StruckOut => (Paint::line(Color::Dim, Stroke::Thin), Color::Soft),
     };
     font.color = color;
-    pen.rect(("listed", store, 0), Depth::Mark, area, 0.4, paint).exit = Exit::StrikeOut;
+    let part = if listed.listing == Listing::StruckOut { "unlisted" } else { "listed" };
+    pen.rect((part, store, 0), Depth::Mark, area, 0.4, paint).exit = Exit::StrikeOut;
     let words =
         if listed.listing == Listing::Unlisted { format!("{store}?") } else { store.to_string() };
-    pen.write(("listed", store, 1), &words, area.center(), font).exit = Exit::StrikeOut;
+    pen.write((part, store, 1), &words, area.center(), font).exit = Exit::StrikeOut;
     let (x, y) = area.center();
     if listed.listing == Listing::StruckOut {
         let half = pen.width(&words, font) / 2.0 + 0.25 * pen.em;
@@ -166,7 +174,7 @@ fn member(pen: &mut Pen<'_>, opened: &Opened, listed: &Listed, area: Area, mut f
     // A stale entry points at the empty place, and a renewed one at the new replica.
     let pointer = if listed.listing == Listing::Stale && column.is_running {
         Paint::line(Color::Broken, Stroke::Dotted)
-    } else if opened.replaced == Some(listed.store) {
+    } else if listed.listing == Listing::Right && opened.replaced == Some(listed.store) {
         Paint::line(Color::Whole, Stroke::Thick)
     } else {
         return;
@@ -291,8 +299,9 @@ fn remark(pen: &mut Pen<'_>) {
     if let Some(column) = about.filter(|it| pen.panel.opened.is_some() && *it > 0) {
         let x = pen.x(column) - 0.6 * em;
         let large = font.sized(1.0).at_end();
-        let has_arcs = pen.panel.columns.iter().filter(|it| it.is_running).count() > 2;
-        if !has_arcs && pen.write_fitting(("remark", 1, 0), &wordings, (x, y), large, x - left) {
+        // Arcs or a dark zone behind the words call for a ground of their own.
+        let is_clear = pen.panel.columns.iter().filter(|it| !it.is_lost_zone).count() <= 2;
+        if is_clear && pen.write_fitting(("remark", 1, 0), &wordings, (x, y), large, x - left) {
             return;
         }
     }

@@ -54,9 +54,9 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let has_loud_row = all_rows.any(|row| !row.is_quiet);
     let id_font = Font::small(Color::Soft).bold();
     let ids = panel.rows().map(|row| pen.width(&words::row_number(row), id_font));
-    let id_width = ids.fold(0.0, f64::max) + 0.6 * pen.em;
+    let id_width = ids.fold(0.0, f64::max) + 0.5 * pen.em;
     // A narrow gutter keeps its room for the names of the tables.
-    let has_room = pen.layout.gutter.width - id_width >= 3.6 * pen.em;
+    let has_room = pen.layout.gutter.width - id_width >= 4.15 * pen.em;
     let id_width = if has_room && !pen.picture.is_of_files { id_width } else { 0.0 };
     let mut labeled = Vec::new();
     for (at, (block, (band, rows))) in panel.blocks.iter().zip(bands(panel, pen.em)).enumerate() {

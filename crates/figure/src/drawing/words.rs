@@ -446,13 +446,14 @@ pub(super) fn cache_name(column: &Column, lang: Lang) -> String {
 
 /// An entry as `502 → address`.
 pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
-    let host = entry.address.rsplit_once(':').map_or(&*entry.address, |(host, _)| host);
+    let host = entry.host.as_str();
     let (long, short) = match entry.state {
         CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
         CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),
         CacheState::Blacklisted => {
             (texts(&["picture-cache-blacklisted", "picture-cache-never"], lang), "✕")
         }
+        CacheState::GivenUp => (texts(&["picture-cache-given-up"], lang), "✕"),
         CacheState::Dialing => {
             (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
         }

@@ -48,7 +48,12 @@ impl Sentence {
         } else {
             recent.find_map(|(_, event)| lookup(view, event, lang))
         };
-        told.unwrap_or_else(|| explain(view, finding, events, lang))
+        let mut sentence = told.unwrap_or_else(|| explain(view, finding, events, lang));
+        // A Region that has just been split off has had no leader to lose.
+        sentence
+            .why
+            .take_if(|why| matches!(why, Question::Leader(_)) && why.answer(events).is_none());
+        sentence
     }
 }
 
@@ -113,9 +118,7 @@ fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) 
         }
         Finding::NoMajority { region, .. } => no_majority(view, *region, events, lang),
         Finding::NoLeader { region, .. } => {
-            // A Region that has just been split off has had no leader to lose.
-            let why = Some(Question::Leader(*region)).filter(|why| why.answer(events).is_some());
-            Sentence { text: text!(lang, "now-no-leader", region), why }
+            asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
         }
         Finding::NoSpace { .. } => plain(text!(lang, "now-no-space")),
         Finding::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),

@@ -11,7 +11,7 @@ use super::Column;
 use super::columns::running;
 use crate::ClusterView;
 use crate::scene::{Layer, Scene, Subject};
-use crate::state::cluster_view::{AskState, Link, ResolverLine, Standing};
+use crate::state::cluster_view::{AskState, FailedResolves, Link, ResolverLine, Standing};
 
 /// A successful lookup is spelled out for this many simulated milliseconds.
 const ANSWER_SHOWN_MS: u64 = 45 * SECOND;
@@ -23,8 +23,8 @@ pub struct CacheEntry {
     pub owner: StoreId,
     /// The other store.
     pub target: StoreId,
-    /// PD's last answer; empty if there was none.
-    pub address: String,
+    /// The host of PD's last answer; empty if there was none.
+    pub host: String,
     /// Whether the other store runs. To give up on one that does is a fault.
     pub is_target_running: bool,
     /// What the store does about it.
@@ -40,6 +40,8 @@ pub enum CacheState {
     Asking,
     /// The store does not connect again until it restarts.
     Blacklisted,
+    /// The store has learned that the other is gone, and has closed the connection.
+    GivenUp,
     /// Nobody answers at the cached address.
     Dialing,
     /// The other store has a new address by now, or is gone.
@@ -53,7 +55,9 @@ impl CacheEntry {
     pub(super) fn all(view: &ClusterView, stores: &[StoreId]) -> Vec<CacheEntry> {
         let mut entries: Vec<CacheEntry> = Vec::new();
         for panel in view.resolvers.iter().filter(|panel| stores.contains(&panel.store)) {
-            let is_shown = |line: &&ResolverLine| stores.len() == 1 || state(line, view).rank() < 3;
+            let is_shown = |line: &&ResolverLine| {
+                stores.len() == 1 || state(panel.store, line, view).rank() < 3
+            };
             for line in panel.lines.iter().filter(is_shown) {
                 if entries.iter().all(|entry| entry.target != line.target) {
                     entries.push(CacheEntry::of(panel.store, line, view));
@@ -69,9 +73,9 @@ impl CacheEntry {
         CacheEntry {
             owner,
             target: line.target,
-            address: line.entry.as_ref().map(|(address, _)| address.clone()).unwrap_or_default(),
+            host: line.entry.as_ref().map_or("", |(address, _)| host(address)).to_owned(),
             is_target_running: view.matrix.lane(line.target).is_some_and(|it| !it.is_stopped()),
-            state: state(line, view),
+            state: state(owner, line, view),
         }
     }
 }
@@ -81,19 +85,27 @@ impl CacheState {
     fn rank(self) -> u8 {
         match self {
             CacheState::Retrying(_) | CacheState::Asking => 0,
-            CacheState::Blacklisted => 1,
+            CacheState::Blacklisted | CacheState::GivenUp => 1,
             CacheState::Dialing | CacheState::Stale => 2,
             CacheState::Settled => 3,
         }
     }
 }
 
-fn state(line: &ResolverLine, view: &ClusterView) -> CacheState {
-    let now = view.at;
-    let cached = line.entry.as_ref().map(|(address, _)| address);
-    let is_stale = cached
-        .zip(view.matrix.lane(line.target))
-        .is_some_and(|(it, lane)| *it != lane.address || lane.is_gone() && lane.is_stopped());
+/// An address without its port.
+fn host(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(host, _)| host)
+}
+
+fn state(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheState {
+    let (now, target) = (view.at, view.matrix.lane(line.target));
+    let is_gone = target.is_some_and(|lane| lane.is_gone() && lane.is_stopped());
+    // A TiFlash store has one port for its peers, and another in PD's list.
+    let has_moved = match (&line.entry, target) {
+        (Some((cached, _)), Some(lane)) => host(cached) != host(&lane.address),
+        _ => false,
+    };
+    let has_asked = view.matrix.arcs.iter().any(|arc| (arc.from, arc.to) == (owner, line.target));
     match line.link {
         Link::BackingOff { until, error: Some(_), .. } => {
             CacheState::Retrying(until.0.saturating_sub(now.0).div_ceil(SECOND))
@@ -101,7 +113,8 @@ fn state(line: &ResolverLine, view: &ClusterView) -> CacheState {
         Link::Resolving => CacheState::Asking,
         Link::Blacklisted => CacheState::Blacklisted,
         Link::BackingOff { .. } | Link::Connecting => CacheState::Dialing,
-        Link::Idle | Link::Established if is_stale => CacheState::Stale,
+        Link::Idle if is_gone && has_asked => CacheState::GivenUp,
+        Link::Idle | Link::Established if is_gone || has_moved => CacheState::Stale,
         Link::Idle | Link::Established => CacheState::Settled,
     }
 }
@@ -117,7 +130,7 @@ pub struct Lookup {
     pub answer: Result<String, GetStoreError>,
     /// How often the lookup has failed.
     pub failures: u64,
-    /// Whether the store has put the other on its blacklist, and asks no more.
+    /// Whether the store asks no more.
     pub is_given_up: bool,
 }
 
@@ -131,7 +144,16 @@ impl Lookup {
         let (matrix, is_subject) = (&view.matrix, scene.subject == Subject::Lookups);
         let is_named = |store: StoreId| scene.stores.contains(&store);
         let is_listed = |arc: &&_| is_subject || matrix.failing_lookups().any(|it| it == *arc);
-        let failed = matrix.arcs.iter().filter(|arc| arc.state != AskState::Over).filter(is_listed);
+        let is_given_up = |arc: &FailedResolves| {
+            let mut cache = columns.iter().flat_map(|column| &column.cache);
+            arc.state == AskState::Blacklisted
+                || cache.any(|it| {
+                    (it.owner, it.target, it.state) == (arc.from, arc.to, CacheState::GivenUp)
+                })
+        };
+        let failed =
+            matrix.arcs.iter().filter(|arc| arc.state == AskState::Asking || is_given_up(arc));
+        let failed = failed.filter(is_listed);
         let failed = failed.max_by_key(|arc| {
             (arc.state == AskState::Asking, is_named(arc.from), Reverse(arc.from), arc.to)
         });
@@ -148,7 +170,7 @@ impl Lookup {
                 target: arc.to,
                 answer: Err(last_error(view, arc.from, arc.to).unwrap_or(error)),
                 failures: arc.count,
-                is_given_up: arc.state == AskState::Blacklisted,
+                is_given_up: is_given_up(arc),
             });
         }
 

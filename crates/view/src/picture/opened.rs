@@ -84,21 +84,31 @@ impl Opened {
     ) -> Option<Opened> {
         let matrix = &source.view.matrix;
         let row = matrix.row(region)?;
-        let is_stale_elsewhere = |store: StoreId| {
-            sides.iter().any(|view| {
-                let Some(row) = view.matrix.row(region) else { return false };
-                let mut cells = row.cells.iter().zip(view.matrix.lanes.iter());
-                cells.any(|(cell, it)| {
+        let stale_elsewhere = |store: StoreId| {
+            sides.iter().find_map(|view| {
+                let mut cells = view.matrix.row(region)?.cells.iter().zip(view.matrix.lanes.iter());
+                let is_stale = |cell, it: &Lane| {
                     it.store == store && listing(cell, it) == Some(Listing::Stale)
-                })
+                };
+                cells.find(|(cell, it)| is_stale(cell, it)).map(|(cell, _)| cell)
             })
         };
         let (mut list, mut replaced) = (Vec::new(), None);
         for (at, (cell, lane)) in row.cells.iter().zip(matrix.lanes.iter()).enumerate() {
             let own = listing(cell, lane);
-            let is_cured = own != Some(Listing::Stale) && is_stale_elsewhere(lane.store);
-            if is_cured && own == Some(Listing::Right) && !lane.is_stopped() {
+            let is_cured = own != Some(Listing::Stale) && stale_elsewhere(lane.store).is_some();
+            let is_new_peer =
+                stale_elsewhere(lane.store).is_some_and(|old| old.member != cell.member);
+            if is_cured && is_new_peer && own == Some(Listing::Right) && !lane.is_stopped() {
                 replaced = Some(lane.store);
+                // The old entry stands beside the new one, or the fix would leave no trace.
+                let (column, store) = (source.columns.of_lane[at], lane.store);
+                list.push(Listed {
+                    column,
+                    store,
+                    engine: lane.engine,
+                    listing: Listing::StruckOut,
+                });
             }
             if let Some(listing) = own.or(is_cured.then_some(Listing::StruckOut)) {
                 let (column, store) = (source.columns.of_lane[at], lane.store);

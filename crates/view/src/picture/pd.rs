@@ -58,6 +58,9 @@ impl PdActivity {
         } else if is_about_tables
             && let Some(store) = rows.find_map(|row| learner_in_the_way(row, view))
         {
+            if !scene.stores.is_empty() && !scene.stores.contains(&store) {
+                return None;
+            }
             PdActivity::LearnerInTheWay(store)
         } else if let Some(store) = opened.and_then(|opened| opened.replaced) {
             PdActivity::LearnerAdded(store)

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use petgraph::unionfind::UnionFind;
 use sim::StoreId;
 use sim::fault::Node;
+use sim::store::StoreStatus;
 
 use crate::ClusterView;
 use crate::scene::{Grade, Layer, Scene};
@@ -27,7 +28,7 @@ pub enum Sign {
     NoLink(StoreId),
     /// The link to PD is cut.
     NoPd,
-    /// It runs, but PD has this state for it.
+    /// PD has this state for it, which its bar does not show.
     Record(Standing),
     /// It gets no address for this store.
     NoAddress(StoreId),
@@ -51,6 +52,7 @@ impl Sign {
             | Sign::Machine(StoreMark::Paused | StoreMark::WaitsForPd)
             | Sign::NoLink(_)
             | Sign::NoPd
+            | Sign::Record(Standing::Unknown)
             | Sign::NoAddress(_) => Grade::Broken,
             Sign::Machine(_)
             | Sign::Record(_)
@@ -129,6 +131,13 @@ fn of_machine(lane: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
     // Faults of links are found from the links themselves.
     let marks = lane.marks.iter().filter(|it| !matches!(it, StoreMark::Cut | StoreMark::Disturbed));
     signs.extend(marks.copied().map(Sign::Machine));
+    // In a close view, PD's bar lists members instead of states. That of a stopped store goes
+    // without saying, unless the scene is about this store.
+    let is_plain = lane.is_stopped() && !scene.stores.contains(&lane.store);
+    let is_up = lane.standing == Standing::Known(StoreStatus::Up);
+    if scene.region().is_some() && view.pd.is_serving && !is_up && !is_plain {
+        signs.push(Sign::Record(lane.standing));
+    }
     if lane.is_stopped() {
         return signs;
     }
@@ -138,10 +147,6 @@ fn of_machine(lane: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
             Space::Low => signs.push(Sign::LowSpace),
             Space::Full => signs.push(Sign::DiskFull),
         }
-    }
-    // In a close view, PD's bar lists members instead of states.
-    if scene.region().is_some() && view.pd.is_serving && !lane.is_up() {
-        signs.push(Sign::Record(lane.standing));
     }
     // Failing lookups are a subject of their own, which an author shows in another step.
     if !scene.layers.has(Layer::Caches) && !scene.is_staged {
