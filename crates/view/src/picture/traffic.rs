@@ -107,11 +107,11 @@ impl Traffic {
     /// The dots that are under way in a panel.
     pub fn dots(&self, panel: &Panel, layers: Layers) -> Vec<Dot> {
         let dot = |flight: &Flight| {
-            let route = match route(&flight.message, panel, layers)? {
-                Route::Arc(leader, _) if flight.is_from_app => Route::FromApp(leader),
-                _ if flight.is_from_app => return None,
-                route => route,
-            };
+            let mut route = route(&flight.message, panel, layers)?;
+            if flight.is_from_app {
+                let Route::Arc(leader, _) = route else { return None };
+                route = Route::FromApp(leader);
+            }
             let (content, is_slow) = (flight.message.content, flight.is_slow());
             Some(Dot { route, content, progress: flight.progress(self.at), is_slow })
         };
@@ -274,16 +274,18 @@ pub(super) fn latest(cluster: &Cluster) -> Vec<Message> {
     let recent = cluster.traffic().since(0).filter(|message| is_recent(message, now));
     for message in recent.filter(|message| !is_answer(message.content)) {
         let has_arrived = message.arrives_at <= now;
-        match message.content {
-            Content::Entries(_) if is_slow(message) && !has_arrived => slow.push(*message),
+        let is_entries = matches!(message.content, Content::Entries(_));
+        if has_arrived && (is_entries || message.content == Content::Snapshot) {
             // These are on the replica's log by now.
-            Content::Snapshot | Content::Entries(_) if has_arrived => {}
-            _ => {
-                let kept = latest.entry(edge(message)).or_insert(*message);
-                if importance(kept.content) <= importance(message.content) {
-                    *kept = *message;
-                }
-            }
+            continue;
+        }
+        if is_entries && is_slow(message) {
+            slow.push(*message);
+            continue;
+        }
+        let kept = latest.entry(edge(message)).or_insert(*message);
+        if importance(kept.content) <= importance(message.content) {
+            *kept = *message;
         }
     }
     latest.into_values().chain(slow).collect()
