@@ -105,7 +105,7 @@ impl Component for App {
             _gestures: gestures,
             _fragment: listen_to_fragment(ctx),
             _return: has_overview.then(|| listen_to_return(ctx)).flatten(),
-            _story: screen::on_parent_line(ctx.link().callback(|it| ScreenMsg::FromStory(it))),
+            _story: screen::on_parent_line(ctx.link().callback(ScreenMsg::FromStory)),
             line: None,
             feed: Rc::default(),
             is_ready: false,

@@ -11,7 +11,6 @@ use scenario::{Run, Saved, library};
 use text::Lang;
 use view::guide::{Allowed, Bar, Sentence, Suggestion, Verdict};
 use view::picture::{Detail, Focus, Side, Size, compose};
-use view::scene::Scene;
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
 
@@ -95,7 +94,7 @@ impl Poster {
         let (lang, view, cluster) = (place.lang, &self.view, &self.run.worlds()[0].cluster);
         let scenario = self.run.scenario();
         let first_step = &scenario.steps[0];
-        let scene = staging::scene_of(&first_step.looks).unwrap_or_else(Scene::default);
+        let scene = staging::scene_of(&first_step.looks).unwrap_or_default();
         let detail = Detail::of(cluster, view, &scene);
         let sized = |(name, size): (&'static str, Size)| {
             let side = Side { cluster: 0, view, detail: &detail, heading: None };

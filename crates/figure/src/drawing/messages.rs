@@ -97,15 +97,17 @@ pub(super) fn draw(items: &mut Vec<Item>, ways: &Ways, dots: &[Dot], lang: Lang)
         let Some(curve) = ways.curve(dot.route) else { continue };
         let at = along(curve, dot.progress);
         let is_close = matches!(dot.route, Route::Arc(..) | Route::FromApp(_));
-        let color = match dot.content {
-            Content::NoAddress | Content::Rejected => Color::Broken,
-            _ if dot.is_slow => Color::Warn,
-            _ => Color::Kv,
+        let color = if matches!(dot.content, Content::NoAddress | Content::Rejected) {
+            Color::Broken
+        } else if dot.is_slow {
+            Color::Warn
+        } else {
+            Color::Kv
         };
         let ground =
             if dot.is_slow { Paint::tinted(color, Stroke::Thick) } else { Paint::fill(color) };
         let label = words::message(dot.content, ways.has_indexes && is_close, lang);
-        if let Some(label) = label.filter(|it| words_left > 0 && !it.is_empty()) {
+        if let (Some(label), 1..) = (label, words_left) {
             words_left -= 1;
             let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
             let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
