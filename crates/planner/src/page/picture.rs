@@ -35,9 +35,15 @@ impl Page<'_> {
         };
         let scene = |(class, width, font)| {
             let drawing = Rc::new(self.drawing(width, font));
-            // Text keeps its size: a picture that is wider than its box scrolls.
-            let style = format!("min-width: {:.0}px", drawing.width * 13.0 / f64::from(font));
-            html! { <div {class}><div {style}><SceneView {drawing} interactive=true /></div></div> }
+            // Text keeps its size, so a picture that is wider than its box scrolls. An empty image
+            // holds that width, because the page's content policy allows no inline style.
+            let least = format!("{:.0}", drawing.width * 13.0 / f64::from(font));
+            html! {
+                <div {class}><div>
+                    <SceneView {drawing} interactive=true />
+                    <svg width={least} height="0" aria-hidden="true" />
+                </div></div>
+            }
         };
         html! {
             <figure class="members">
