@@ -57,14 +57,14 @@ const downloadAsset = async (path, cache) => {
 };
 
 /**
- * Downloads a page past the HTTP cache, and checks that it is complete and of this build.
+ * Downloads a page or a card's picture past the HTTP cache, and checks that it is complete and of this build.
  * @param {string} path
  * @returns {Promise<Response>}
  */
 const downloadPage = async (path) => {
   const content = await download(path, "reload");
   const text = await content.text();
-  if (!text.includes("</html>")) throw new Error(`${path} is cut off`);
+  if (!text.includes(path.endsWith(".svg") ? "</svg>" : "</html>")) throw new Error(`${path} is cut off`);
   for (const [, asset] of text.matchAll(/"(?:\.\.\/)*(assets\/[\w.-]+)"/g)) {
     if (!BUILD.pages[path].includes(asset)) throw new Error(`${path} is of another build`);
   }

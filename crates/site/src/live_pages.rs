@@ -108,6 +108,7 @@ impl LivePage<'_> {
                 if let Some(address) = place.address.filter(|_| name == PLAYGROUND) {
                     <link rel="canonical" href={format!("{address}{}", folder(lang))} />
                 }
+                if mode == Mode::Playground { { cards(place) } }
                 if mode == Mode::Embed {
                     <meta name="robots" content="noindex" />
                 }
@@ -116,6 +117,16 @@ impl LivePage<'_> {
             </>
         }
     }
+}
+
+/// Names the pictures of the tour's ending, so that they are there in time and are kept offline.
+fn cards(place: Place<'_>) -> Html {
+    let acts = library::tour().filter_map(library::load).filter(|part| !part.causes.is_empty());
+    let card = |act: scenario::Scenario| {
+        let href = place.to(place.lang, &format!("pictures/{}-card.svg", act.id));
+        html! { <link rel="prefetch" {href} /> }
+    };
+    acts.map(card).collect()
 }
 
 /// The place and the words for `live-page.js` to report wrong parameters.

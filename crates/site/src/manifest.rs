@@ -18,7 +18,9 @@ const FORMAT: u32 = 1;
 pub(crate) fn add(files: &mut Files, assets: &Assets) {
     let mut pages = BTreeMap::new();
     let mut digests = String::new();
-    for (path, content) in files.iter().filter(|(path, _)| path.ends_with(".html")) {
+    // The pictures on cards belong to the pages that show them, and are kept like pages.
+    let is_kept = |path: &str| path.ends_with(".html") || path.ends_with("-card.svg");
+    for (path, content) in files.iter().filter(|(path, _)| is_kept(path)) {
         pages.insert(path, needs(&String::from_utf8_lossy(content), assets));
         digests.push_str(&digest(content));
     }
