@@ -44,8 +44,9 @@ if (allowed) {
     suggestion.textContent = start?.textContent ?? "";
     (start ?? suggestion).remove();
   }
+  const offered = allowed.map((name) => `action:${["write", "scale"].includes(name) ? "more" : name}`);
   for (const control of document.querySelectorAll(".poster [data-touch^='action:']")) {
-    if (!allowed.some((name) => control.getAttribute("data-touch") === `action:${name}`)) control.remove();
+    if (!offered.includes(control.getAttribute("data-touch") ?? "")) control.remove();
   }
 }
 
