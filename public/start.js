@@ -5,18 +5,12 @@ import * as crashGuard from "./crash.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
 
-// What lies unfolded over the page is folded up by a click elsewhere, and by Escape, which gives the
-// focus back.
-for (const kind of ["click", "keydown"]) {
-  addEventListener(kind, ({ key, target }) => {
-    for (const panel of document.querySelectorAll(".knobs[open], .layers[open], .ran[open]")) {
-      const inside = panel.contains(target);
-      if (key ? key !== "Escape" : inside) continue;
-      panel.open = false;
-      if (inside) panel.firstElementChild.focus();
-    }
-  });
-}
+// A click elsewhere closes a panel that lies over the page. The app does the same for Escape.
+addEventListener("click", ({ target }) => {
+  for (const panel of document.querySelectorAll(".knobs[open], .layers[open], .ran[open]")) {
+    if (!panel.contains(target)) panel.open = false;
+  }
+});
 
 // A frame named "stage" lies over a story. A presentation remote leads back, also from a menu or the
 // console.
@@ -52,6 +46,7 @@ window.regionscope = page;
 if (dataset.mode !== "embed") {
   const playground = `${document.documentElement.lang === "en" ? "" : "zh/"}playground.html`;
   const pages = ["lab", "index.html", playground, location.href];
+  for (const card of document.querySelectorAll("link[rel=prefetch]")) pages.push(card.href);
   if (dataset.mode === "course") pages.push("course", "zh/course");
   setTimeout(() => keepOffline(pages).catch(() => {}), 2000);
 }

@@ -161,7 +161,7 @@ fn document_has(selector: &str) -> bool {
 /// Closes what was unfolded over the page or beside it. Its summary gets the focus that was in it.
 /// Returns whether anything was open.
 fn fold_up() -> bool {
-    let open = "details:is(.knobs, .whole-legend, .turn .to-try)[open]";
+    let open = "details:is(.knobs, .layers, .ran, .turn .to-try)[open]";
     let first = || gloo_document()?.query_selector(open).ok()?;
     let was_open = first().is_some();
     while let Some(details) = first() {
