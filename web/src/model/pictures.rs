@@ -125,8 +125,11 @@ impl Model {
         let drawing = self.pictures.advance(if was_moving { wall_ms } else { 0.0 });
 
         let Some(picture) = self.pictures.picture() else { return Shown::default() };
+        let is_playing = self.playback.clock.is_playing();
         let dots_of = |(at, panel)| match self.pictures.traffic.get(at) {
             Some(traffic) => Traffic::dots(traffic, panel, picture.scene.layers),
+            // The messages of one still picture after another would be a movement too.
+            None if is_playing && !has_motion => Vec::new(),
             None => panel.messages.clone(),
         };
         let dots: Vec<Vec<Dot>> = picture.panels.iter().enumerate().map(dots_of).collect();
