@@ -44,6 +44,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, is_lab) = (model.lang, model.mode == Mode::Lab);
     html! {
         <aside class="instruments" aria-label={lang.text("instruments")} data-testid="instruments">
+            <h2 class="unseen">{ lang.text("instruments") }</h2>
             <div class="instrument-list">
                 { why(model, send) }
                 if has_exercise(model) { { exercise(model, send) } }
