@@ -15,7 +15,7 @@ const TWO_HOURS_MS: &str = "7200000";
 const FASTEST: &str = "7";
 
 /// The switches of the first cluster, one for each store.
-pub const STORES: &str = "#world-0 [role=switch]";
+pub const STORES: &str = "[data-testid=live] [data-world='0'] [role=switch]";
 
 /// The Enter key, as a text for `send_keys`.
 pub const ENTER: &str = "\u{e007}";
@@ -67,15 +67,15 @@ pub fn open_incident(browser: &Browser, id: &str) -> Result<()> {
     browser.type_all("incident", id)
 }
 
-/// The fingerprints of both clusters, and the verdict that is shown first.
+/// The fingerprints of both clusters, and the verdicts that are announced.
 pub fn state(browser: &Browser) -> Result<Vec<Value>> {
-    let parts = ["fingerprint-0", "fingerprint-1", "headline-0"];
+    let parts = ["fingerprint-0", "fingerprint-1", "outcome"];
     parts.iter().map(|part| browser.test_id(part)?.property("textContent")).collect()
 }
 
 /// The selector of a part of a cluster's picture, such as `switch:5` or `region:30`.
 pub fn part(cluster: usize, target: &str) -> String {
-    format!("#world-{cluster} [data-target='{target}']")
+    format!("[data-testid=live] [data-world='{cluster}'] [data-target='{target}']")
 }
 
 /// Waits until the first cluster's switch of a store is on or off.
@@ -84,11 +84,35 @@ pub fn wait_for_switch(browser: &Browser, store: u64, is_on: bool) -> Result<()>
     browser.find(&format!("{switch}[aria-checked={is_on}]")).map(drop)
 }
 
-/// The number of Regions in the rows of a cluster's picture.
+/// The number of Regions that have a row in a cluster's picture. The name of a group's row begins
+/// with their number.
 pub fn regions(browser: &Browser, cluster: usize) -> Result<u64> {
-    let script = "return [...document.querySelectorAll(`#world-${arguments[0]} [data-regions]`)]
-        .reduce((sum, row) => sum + Number(row.dataset.regions), 0)";
+    let script = "const rows = `[data-world='${arguments[0]}'] [data-target^='region:']`;
+        return [...document.querySelectorAll(rows)]
+            .reduce((sum, row) => sum + (parseInt(row.textContent) || 1), 0)";
     browser.execute(script, &[json!(cluster)])?.as_u64().context("a number of Regions")
+}
+
+/// The words that are drawn in the live scene.
+pub const DRAWN: &str = "[data-testid=live] .p-shapes";
+
+/// Chooses the whole cluster, with all releases side by side.
+pub fn show_whole_clusters(browser: &Browser) -> Result<()> {
+    browser.find("[data-testid=live] svg.picture")?;
+    let choose = "document.querySelector(\"[data-touch='distance:cluster']\").click();
+        document.querySelector('[data-testid=show-both]:not(:checked)')?.click();";
+    browser.execute(choose, &[])?;
+    browser.find("[data-world='1']")?;
+    wait_for_rest(browser)
+}
+
+/// Waits until no shape of the scene is on its way any more.
+pub fn wait_for_rest(browser: &Browser) -> Result<()> {
+    let script = "const shapes = () => document.querySelector(arguments[0])?.innerHTML;
+        const frame = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+        return frame().then(shapes)
+            .then(before => frame().then(frame).then(() => before === shapes()));";
+    browser.wait_until("a scene at rest", || Ok(browser.execute(script, &[json!(DRAWN)])? == true))
 }
 
 /// Errors if the page has logged an error.

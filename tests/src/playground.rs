@@ -2,9 +2,10 @@
 
 use anyhow::Result;
 use serde_json::json;
+use view::Lang;
 
 use crate::browser::Browser;
-use crate::page::wait_for_text;
+use crate::page::{text_of, wait_for_rest, wait_for_text};
 
 /// The screens that the layout is made for: a desktop, a projector, a frame and a phone.
 pub const SIZES: [(u32, u32); 4] = [(1440, 900), (1280, 720), (700, 420), (390, 844)];
@@ -14,9 +15,6 @@ pub const SUGGESTION: &str = "[data-testid=live] #suggestion";
 
 /// Words of the three suggestions that lead to the bug.
 pub const SUGGESTIONS: [&str; 3] = ["Fail zone dc1", "unsafe recovery", "TiFlash replica"];
-
-/// The table `stock` in the fixed release.
-pub const FIXED_STOCK: &str = "#world-1 [data-target='table:106']";
 
 /// Opens the front page, and waits until its cluster is live.
 pub fn open(browser: &Browser) -> Result<()> {
@@ -30,22 +28,26 @@ pub fn pause(browser: &Browser) -> Result<()> {
     browser.find("[data-testid=play][aria-label=Play]").map(drop)
 }
 
-/// Follows the suggestions and skips each wait, until both releases show their outcome.
+/// Clicks the suggestion with these words, and skips to the end of the step that it begins.
+pub fn take_step(browser: &Browser, words: &str) -> Result<()> {
+    wait_for_text(browser, SUGGESTION, words)?;
+    browser.click_at(SUGGESTION)?;
+    // The button is read and clicked in one script, because the step may end in between.
+    let skip = "const button = document.querySelector(arguments[0]);
+        if (button.textContent === arguments[1]) button.click();";
+    let label = Lang::En.text("tour-skip");
+    browser.wait_until(format!("the end of the step {words:?}"), || {
+        browser.execute(skip, &[json!(SUGGESTION), json!(label)])?;
+        let next = text_of(browser, SUGGESTION)?;
+        Ok(next != label && !next.contains(words))
+    })
+}
+
+/// Takes the three steps of the first act, until both releases show their outcome.
 pub fn skip_to_contrast(browser: &Browser) -> Result<()> {
-    let skip = "const [selector, words] = arguments;
-        if (document.querySelector(selector)?.textContent.includes(words)) return true;
-        document.querySelector('[data-testid=skip]')?.click();";
-    let skip_until = |selector: &str, words: &str| {
-        browser.wait_until(format!("{words:?} in {selector}"), || {
-            Ok(browser.execute(skip, &[json!(selector), json!(words)])? == true)
-        })
-    };
     for words in SUGGESTIONS {
-        skip_until(SUGGESTION, words)?;
-        browser.click_at(SUGGESTION)?;
-        browser.settle()?;
+        take_step(browser, words)?;
     }
-    skip_until("[data-testid=headline]", "never gets")?;
-    skip_until(FIXED_STOCK, "100%")?;
-    wait_for_text(browser, "[data-testid=headline-0]", "dead learners")
+    browser.find("[data-world='1']")?;
+    wait_for_rest(browser)
 }

@@ -4,7 +4,7 @@ use std::fs;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::page::{elapsed, reload};
+use tests::page::{elapsed, reload, text_of};
 use tests::{browser::Browser, engine::Engine, project};
 
 #[test]
@@ -31,7 +31,7 @@ fn places_of_the_former_front_page_lead_to_the_story() -> Result<()> {
         ("zh/index.html#step-2", ".now #step-2:lang(zh)"),
         ("?step=3&theme=dark&lang=zh", "[data-theme=dark] .now #step-3:lang(zh)"),
         ("?notes#step-4", ".notes .now #step-4"),
-        ("?release=8.5.6", ".story[data-second]"),
+        ("?release=8.5.6", ".story[data-side='1']"),
         ("#causes", "#causes:target"),
         ("#cures", "#cures:target"),
         ("#exercise", "#exercise:target"),
@@ -79,7 +79,12 @@ fn open(browser: &Browser, address: &str) -> Result<()> {
         browser.find(&format!(".live .now #step-{step}"))?;
     }
     if let Some(id) = value("incident=") {
-        browser.wait_until(id, || Ok(browser.test_id("incident")?.property("value")? == id))?;
+        // An earlier revision is listed under the title that it had.
+        let earlier = scenario::revision::load(id, 1).map(|earlier| earlier.title.en);
+        browser.wait_until(id, || {
+            let chosen = text_of(browser, "[data-testid=incident] option:checked")?;
+            Ok(browser.test_id("incident")?.property("value")? == id || Some(chosen) == earlier)
+        })?;
     }
     // A cure plays on from its moment.
     if let Some(at) = value("at=").filter(|_| value("cure=").is_none()) {

@@ -8,7 +8,7 @@ use serde_json::json;
 use tests::keys::{DOWN, ENTER, TAB, UP};
 use tests::page::{
     STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
-    regions, set_language, state,
+    set_language, show_whole_clusters, state,
 };
 use tests::{browser::Browser, engine::Engine, project};
 
@@ -160,20 +160,20 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
 fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
     both("divergence", |page| {
         open_story_end(&page.browser)?;
-        let all = regions(&page.browser, 0)?;
         page.press(".mark-label.divergence")?;
         page.wait_for("[data-testid='chip-differs']:not(.none)")?;
         page.press_id("to-now")?;
         page.wait_for_time(STORY_END_MS)?;
-        let now = state(&page.browser)?;
+        show_whole_clusters(&page.browser)?;
+        let replicas = || page.browser.count("[data-target^='peer:']");
+        let (now, all) = (state(&page.browser)?, replicas()?);
         for chip in ["chip-differs", "chip-dead", "chip-missing", "chip-learner"] {
             page.press_id(chip)?;
             page.wait_for(&format!("[data-testid='{chip}'][aria-pressed=true]"))?;
-            let found = regions(&page.browser, 0)?;
-            let beside = regions(&page.browser, 1)?;
-            ensure!(0 < found && found < all && found == beside, "{chip}: {found} of {all}");
+            let (found, said) = (replicas()?, page.browser.test_id("filter-said")?.text()?);
+            ensure!(0 < found && said.contains("30"), "{chip}: {found} replicas, {said}");
             page.press_id(chip)?;
-            let shown = || Ok(regions(&page.browser, 0)? == all);
+            let shown = || Ok(replicas()? == all);
             page.browser.wait_until(format!("all rows after {chip}"), shown)?;
         }
         // What the first inspector tells can be gone to and asked about.
@@ -202,9 +202,9 @@ fn a_world_is_given_another_behaviour_and_another_release() -> Result<()> {
         page.browser
             .wait_until("another release", || Ok(release()?.as_deref() == Some("8.5.7")))?;
         page.press_id("copy-world-0")?;
-        page.wait_for("#world-2")?;
+        page.wait_for("[data-testid=release-2]")?;
         page.press_id("remove-world-2")?;
-        page.browser.wait_until("two worlds", || Ok(page.browser.count(".world")? == 2))
+        page.browser.wait_for_count(".release-choice", 2)
     })
 }
 
@@ -223,8 +223,8 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
         }
         page.press_id("pin")?;
         page.wait_for("[data-testid=pin][aria-pressed=true]")?;
-        page.press("[data-testid=whole-legend] summary")?;
-        page.wait_for("[data-testid=whole-legend][open]")
+        page.press_id("layers")?;
+        page.wait_for(".layers[open]")
     })
 }
 
@@ -355,20 +355,21 @@ fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()>
     };
     let parts = [
         "skip",
-        "open-share",
         "open-settings",
-        "release-0",
-        "release-1",
+        "layers",
         "pd",
         "switch:1",
-        "toggle-lab",
         "next-step",
         "action:fail",
+        "open-share",
+        "toggle-lab",
         "play",
         "scrubber",
         "speed",
         "bookmark",
         "history",
+        "release-0",
+        "release-1",
         "incident",
         "tools",
         "open-build",

@@ -102,7 +102,7 @@ fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
 
     browser.visit("../course/?drill=1")?;
     browser.test_id("alarm")?;
-    ensure!(browser.count(".picture, .verdict, .time-labels")? == 0, "the drill shows its cluster");
+    ensure!(browser.count(".picture, .time-labels")? == 0, "the drill shows its cluster");
     axe.look(&browser, "drill")?;
     browser.tap(&id("finish-drill"))?;
     browser.test_id("debrief")?;

@@ -78,7 +78,7 @@ fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Resu
     browser.go(&documentation.address())?;
     browser.within("iframe", || {
         let offers_only_writes = || {
-            browser.find("[data-touch='action:write']")?;
+            browser.find("[data-touch='action:more']")?;
             ensure!(browser.count(".action-others button")? == 1, "other actions are offered");
             Ok(())
         };

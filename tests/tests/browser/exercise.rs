@@ -116,7 +116,7 @@ fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_see
     browser.find(".to-try summary")?.click()?;
     browser.wait_until("what there is to try", || Ok(browser.count(".to-try[open]")? == 1))?;
     let covers = |a: &str, b: &str| browser.execute(COVERS, &[a.into(), b.into()]);
-    ensure!(covers(".to-try", ".worlds")? == false, "it covers the clusters");
+    ensure!(covers(".to-try", ".picture-box")? == false, "it covers the clusters");
     browser.press(ESCAPE)?;
     browser.wait_until("its end", || Ok(browser.count(".to-try[open]")? == 0))?;
     browser.visit("")?;

@@ -79,7 +79,7 @@ fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
 const LONG: Duration = Duration::from_secs(60);
 
 /// How many rows of the first world's table belong to the table of this name.
-const REGIONS_OF: &str = "return [...document.querySelectorAll('#world-0 .twin tbody tr')]
+const REGIONS_OF: &str = "return [...document.querySelectorAll('[data-testid=world-0] tbody tr')]
     .filter(row => row.cells[1].textContent === arguments[0]).length";
 
 /// Opens the forms, gives what is to be given, and submits the form of this name by keyboard.
@@ -101,7 +101,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     let browser = Browser::open("build tables")?;
     open_incident(&browser, "own-cluster")?;
     browser.test_id("form-table")?.click()?;
-    browser.find("#world-0 .twin")?;
+    browser.find("[data-testid=world-0] .twin")?;
     let regions = || browser.execute(REGIONS_OF, &[json!("test.t1")]);
     let answered = |words: &str| {
         browser.wait_until(format!("an answer with {words}"), || {

@@ -1,18 +1,18 @@
-//! On each screen nothing overlaps, and the cluster fills at least half of the playground.
+//! On each screen nothing overlaps or is too small to read, and the scene has the most room.
 
 use anyhow::{Result, ensure};
-use tests::page::{enter, part, set_language, wait_for_text};
+use tests::page::{enter, set_language, wait_for_rest, wait_for_text};
 use tests::playground::{self, SIZES};
 use tests::{browser::Browser, engine::Engine};
 
 /// Left, top, right and bottom, in CSS pixels of the window.
 type Area = [f64; 4];
 
-/// The visible part of each line of text, mark and switch. Messages travel over them by design.
+/// The visible part of each line of text. Messages travel over them by design.
 /// A line's box is taller than its letters, so a fifth is taken off at the top and the bottom.
 const INK: &str = "const app = document.querySelector('[data-testid=live]'), found = [];
     const add = (name, element, { left, top, right, bottom, height }) => {
-        if (element.closest('.p-inert[aria-hidden], .skip, option')) return;
+        if (element.closest('.p-messages, .skip, .unseen, option, title')) return;
         if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return;
         [top, bottom] = [top + height / 5, bottom - height / 5];
         for (let outer = element; outer !== app; outer = outer.parentElement) {
@@ -34,19 +34,29 @@ const INK: &str = "const app = document.querySelector('[data-testid=live]'), fou
         const lines = new Map([...range.getClientRects()].map(line => [line.top, line]));
         for (const line of lines.values()) add(text.data, text.parentElement, line);
     }
-    for (const shape of app.querySelectorAll('[data-mark], .p-switch'))
-        add(`<${shape.dataset.mark ?? 'switch'}>`, shape, shape.getBoundingClientRect());
     return found;";
 
+/// The size in pixels of the smallest visible text in an element, with the scale of its picture.
+pub(crate) const SMALLEST_TEXT: &str = "const sizes = [];
+    const root = document.querySelector(arguments[0]);
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    for (let text; text = texts.nextNode();) {
+        const element = text.parentElement;
+        if (!text.data.trim() || element.closest('.unseen, title')) continue;
+        if (!element.checkVisibility({ visibilityProperty: true })) continue;
+        const scale = element.getScreenCTM?.().a ?? 1;
+        sizes.push(Math.round(10 * scale * parseFloat(getComputedStyle(element).fontSize)) / 10);
+    }
+    return Math.min(...sizes);";
+
 /// The boxes that must keep clear of each other, whatever they contain.
-const BLOCKS: &str = ".site-header, .screen svg.picture, .world .verdict, .happening, \
+const BLOCKS: &str = ".site-header, .screen svg.picture, .screen h1, .screen-view, \
     .action-bar, .screen-links, .time-bar, .instrument-list, .console";
 
-/// The areas of the matching elements. That of a picture is what it draws, without its margins.
+/// The areas of the matching elements.
 fn areas(browser: &Browser, selector: &str) -> Result<Vec<(String, Area)>> {
     let script = "return [...document.querySelectorAll(arguments[0])].map(element => {
-        const drawn = element.matches('svg') ? element.querySelector('g') : element;
-        const { left, top, right, bottom } = drawn.getBoundingClientRect();
+        const { left, top, right, bottom } = element.getBoundingClientRect();
         return [`.${element.classList[0]}`, [left, top, right, bottom]];
     })";
     Ok(serde_json::from_value(browser.execute(script, &[selector.into()])?)?)
@@ -73,16 +83,20 @@ fn overlaps(parts: &[(String, Area)]) -> Vec<String> {
 fn faults(browser: &Browser, (width, height): (u32, u32)) -> Result<Vec<String>> {
     let window = [0.0, 0.0, f64::from(width), f64::from(height)];
     let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
-    ensure!(30 < ink.len(), "the screen is nearly empty: {ink:?}");
+    ensure!(20 < ink.len(), "the screen is nearly empty: {ink:?}");
     let mut faults = [overlaps(&ink), overlaps(&areas(browser, BLOCKS)?)].concat();
     let outside = ink.iter().filter(|(_, area)| area[0] < -1.0 || window[2] + 1.0 < area[2]);
     faults.extend(outside.map(|(name, _)| format!("{name:?} leaves the window")));
+    let smallest = browser.execute(SMALLEST_TEXT, &["[data-testid=picture]".into()])?;
+    if smallest.as_f64() < Some(13.0) {
+        faults.push(format!("a label has {smallest} px"));
+    }
     // In a small window, the lab's instruments take their room from the picture.
     if 1280.0 <= window[2] || browser.count("[data-testid=instruments]")? == 0 {
         let size = |area| shared(area, window).iter().product::<f64>();
-        let pictures = areas(browser, ".screen svg.picture")?;
+        let pictures = areas(browser, ".picture-box")?;
         let share = pictures.iter().map(|(_, area)| size(*area)).sum::<f64>() / size(window);
-        if share < 0.5 {
+        if share < 0.45 {
             faults.push(format!("the cluster fills {:.1} %", 100.0 * share));
         }
         let controls = areas(browser, ".action-bar, .time-bar")?;
@@ -100,7 +114,7 @@ fn faults_on_all_screens(browser: &Browser, view: &str) -> Result<Vec<String>> {
         for (width, height) in SIZES.into_iter().rev() {
             browser.resize(width, height)?;
             browser.execute("scrollTo({ top: 0, behavior: 'instant' })", &[])?;
-            browser.settle()?;
+            wait_for_rest(browser)?;
             let faults = faults(browser, (width, height))?;
             if !faults.is_empty() {
                 let name = format!("layout-{view}-{width}-{lang}");
@@ -113,7 +127,7 @@ fn faults_on_all_screens(browser: &Browser, view: &str) -> Result<Vec<String>> {
 }
 
 #[test]
-fn nothing_overlaps_and_the_cluster_fills_half_of_each_screen() -> Result<()> {
+fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
     let browser = Browser::blank("layout")?;
     if browser.engine() != Engine::Chromium {
         eprintln!("left out: only Chromium's window takes each size exactly");
@@ -121,14 +135,19 @@ fn nothing_overlaps_and_the_cluster_fills_half_of_each_screen() -> Result<()> {
     }
     playground::open(&browser)?;
     playground::pause(&browser)?;
+    let ink: Vec<(String, Area)> = serde_json::from_value(browser.execute(INK, &[])?)?;
+    let mut texts = Vec::from_iter(ink.iter().map(|(text, _)| text.as_str()));
+    // A text has an area for each of its lines. Short labels do repeat.
+    texts.dedup_by(|a, b| a == b && a.len() > 30);
+    let is_word = |word: &&str| word.contains(char::is_alphabetic);
+    let words = texts.iter().flat_map(|text| text.split_whitespace()).filter(is_word).count();
+    ensure!(words <= 115, "the first screen has {words} words: {texts:?}");
     let mut faults = faults_on_all_screens(&browser, "start")?;
     playground::skip_to_contrast(&browser)?;
     playground::pause(&browser)?;
     faults.extend(faults_on_all_screens(&browser, "contrast")?);
-    browser.click_at(&part(0, "region:60"))?;
-    browser.find(".p-opened")?;
-    faults.extend(faults_on_all_screens(&browser, "region")?);
-    browser.press(tests::keys::ESCAPE)?;
+    browser.click_at("[data-touch='distance:cluster']")?;
+    faults.extend(faults_on_all_screens(&browser, "cluster")?);
     browser.click_at("[data-testid=toggle-lab]")?;
     enter(&browser, "pd-ctl store")?;
     wait_for_text(&browser, "[data-testid=last-answer]", "state_name")?;

@@ -165,10 +165,30 @@ fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()
             ensure!(waited.as_f64() < Some(LONG.as_secs_f64() * 1e3), "it waited for the host");
         }
         disconnect(browser, site)?;
+        browser.go(&format!("{root}zh/incidents/"))?;
+        wait_for_cards(browser, ".incidents img")?;
         browser.go(&format!("{root}plan.html"))?;
         plan_the_example(browser)?;
         browser.go(&format!("{root}lab/"))?;
         use_jq(browser)
+    })
+}
+
+/// Waits until the first of some images is drawn.
+fn wait_for_cards(browser: &Browser, images: &str) -> Result<()> {
+    let is_drawn = "return document.querySelector(arguments[0])?.naturalWidth > 0";
+    browser.wait_until(images, || Ok(browser.execute(is_drawn, &[json!(images)])? == true))
+}
+
+#[test]
+fn tour_has_its_ending_without_a_network() -> Result<()> {
+    with_host("offline-tour", |browser, site, root| {
+        browser.go(root)?;
+        wait_until_kept(browser, "pictures/tour-replica-card.svg", 1)?;
+        disconnect(browser, site)?;
+        browser.execute("location.reload()", &[])?;
+        tests::playground::skip_to_contrast(browser)?;
+        wait_for_cards(browser, ".tour-ending img")
     })
 }
 

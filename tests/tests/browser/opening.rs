@@ -2,7 +2,9 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use tests::page::{elapsed, ensure_no_errors, open_incident, part, play_to_the_end, wait_for_text};
+use tests::page::{
+    elapsed, ensure_no_errors, open_incident, play_to_the_end, show_whole_clusters, wait_for_text,
+};
 use tests::{browser::Browser, playground};
 
 #[test]
@@ -42,10 +44,11 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
             .map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`).sort()";
     let missing = browser.execute(missing, &[])?;
     ensure!(missing == json!(["tpcc.order_line A", "tpcc.stock A"]), "not available: {missing}");
-    wait_for_text(&browser, "#world-0 .verdict", "block TiFlash for stock, order_line")?;
-    for table in 104..=107 {
-        wait_for_text(&browser, &part(1, &format!("table:{table}")), "TiFlash 100%")?;
-    }
+    wait_for_text(&browser, "[data-testid=outcome]", "block TiFlash for stock, order_line")?;
+    show_whole_clusters(&browser)?;
+    browser.find("[data-world='0'] [data-mark=dead]")?;
+    let dead = browser.count("[data-world='1'] [data-target$=':503'][data-mark=dead]")?;
+    ensure!(dead == 0, "the fixed release has {dead} dead learners");
     browser.screenshot("incident")?;
     ensure_no_errors(&browser)
 }

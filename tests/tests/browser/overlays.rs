@@ -179,9 +179,8 @@ fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>)
     setting.dress(browser)?;
     look_at("the bug beside its fix");
     for (view, opener, opened) in [
-        ("an opened Region", part(0, "region:60"), ".p-opened"),
         ("the menu of a store", part(0, "store:5"), "[role=menu]"),
-        ("the causes", "#why-sentence-0".to_owned(), "[data-testid=why] ol"),
+        ("the causes", "#why-sentence".to_owned(), "[data-testid=why-summary]"),
     ] {
         browser.click_at(&opener)?;
         browser.find(opened)?;
@@ -189,6 +188,9 @@ fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>)
         browser.press(ESCAPE)?;
         browser.wait_for_count(opened, 0)?;
     }
+    browser.click_at("[data-touch='distance:cluster']")?;
+    browser.click_at("[data-testid=layers]")?;
+    look_at("the whole cluster, and the layers");
     Ok(())
 }
 

@@ -3,13 +3,16 @@
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
 use tests::keys::{ENTER, ESCAPE, RIGHT};
-use tests::page::{part, regions, reload, wait_for_text};
+use tests::page::{DRAWN, part, regions, reload, show_whole_clusters, wait_for_text};
+
+/// The button of the close distance, while that is shown.
+const CLOSE_BY: &str = "[data-touch='distance:region'][aria-pressed=true]";
 
 #[test]
 fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
     let browser = Browser::blank("selection")?;
     browser.visit("")?;
-    browser.click_at("[data-testid=show-both]")?;
+    show_whole_clusters(&browser)?;
     for (target, command) in
         [("store:502", "restart store 502"), ("peer:60:502", "remove-peer 60 502")]
     {
@@ -20,40 +23,39 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
         browser.wait_for_count("[data-testid=menu]", 0)?;
     }
     browser.click_at(&part(0, "region:60"))?;
-    browser.wait_for_count(".p-opened", 2)?;
-    wait_for_text(&browser, ".p-opened", "Raft log")?;
+    browser.find(CLOSE_BY)?;
+    wait_for_text(&browser, DRAWN, "Region 60")?;
     browser.press(ESCAPE)?;
-    browser.wait_for_count(".p-opened, .p-selected", 0)?;
+    browser.wait_for_count(&format!("{CLOSE_BY}, .p-selected"), 0)?;
 
-    // The row is drawn elsewhere while it is open, and the focus has to follow it.
+    // The Region is drawn elsewhere from close by, and the focus has to stay in the picture.
     let region = part(0, "region:60");
     browser.focus(&region)?;
-    for is_open in [true, false] {
-        browser.press(ENTER)?;
-        browser.find(&format!("{region}[aria-expanded={is_open}]:focus"))?;
-    }
-    Ok(())
+    browser.press(ENTER)?;
+    browser.find(CLOSE_BY)?;
+    browser.find("svg.picture [data-target]:focus").map(drop)
 }
 
 #[test]
 fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
     let browser = Browser::open("filter")?;
-    let all = regions(&browser, 0)?;
+    let (all, drawn) = (30, regions(&browser, 0)?);
     browser.press('/')?;
     for key in "stock".chars() {
         browser.press(key)?;
     }
     let said = || browser.test_id("filter-said")?.text();
     browser.wait_until("a count", || Ok(said()?.contains(&format!("of {all}"))))?;
+    browser.wait_until("fewer rows", || Ok(regions(&browser, 0)? < drawn))?;
     let found = regions(&browser, 0)?;
-    ensure!(0 < found && found < all, "{found} of {all}");
+    ensure!(0 < found, "no row is left");
     ensure!(said()?.starts_with(&format!("{found} ")), "{}", said()?);
     for key in " deda".chars() {
         browser.press(key)?;
     }
     browser.wait_until("what would be right", || Ok(said()?.contains("Try dead")))?;
     browser.press(ESCAPE)?;
-    browser.wait_until("all rows again", || Ok(regions(&browser, 0)? == all))
+    browser.wait_until("all rows again", || Ok(regions(&browser, 0)? == drawn))
 }
 
 #[test]

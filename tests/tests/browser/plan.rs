@@ -38,13 +38,6 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
         axe.look(&browser, &format!("the plan, {width} px"))?;
     }
     browser.resize(1280, 800)?;
-    browser.find(".summary summary")?.click()?;
-    let tops = "return [...document.querySelectorAll('.summary')].map((half) =>
-        [...half.querySelectorAll('tbody tr')].map((row) => row.getBoundingClientRect().top))";
-    browser.wait_until("rows side by side", || {
-        let tops = browser.execute(tops, &[])?;
-        Ok(tops[0] == tops[1])
-    })?;
     browser
         .execute("navigator.clipboard.writeText = async (text) => (window.copied = text)", &[])?;
     for (button, text) in
@@ -60,8 +53,11 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
             Ok(said.as_str().is_some_and(|said| said.starts_with("Copied") && said.contains(text)))
         })?;
     }
-    browser.execute("document.getElementById('failed-4').click()", &[])?;
+    let switch = ".for-desk [data-target='switch:4']";
+    browser.focus(switch)?;
+    browser.press(' ')?;
     wait_for(&browser, "With store 4 back: Every Region has its majority")?;
+    browser.find(&format!("{switch}[aria-checked=true]:focus"))?;
     let text = browser.execute("return document.querySelector('.result').textContent", &[])?;
     let gives_up = text.as_str().is_some_and(|text| text.contains("remove-failed-stores 8"));
     ensure!(!gives_up, "no command is advised that nobody needs");
@@ -92,7 +88,7 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
     })?;
     browser.execute("sessionStorage.setItem('regionscope.open', window.given)", &[])?;
     browser.visit("")?;
-    let head = "return /bug|fix/.test(document.querySelector('.world-head h2')?.innerText)";
+    let head = "return /bug|fix/.test(document.querySelector('.p-shapes')?.textContent ?? 'bug')";
     browser.wait_longer(Duration::from_secs(60), "the cluster in the lab", || {
         let text = browser.execute("return document.body.innerText", &[])?;
         let is_shown = text.as_str().is_some_and(|text| text.contains("Your cluster"));

@@ -4,11 +4,12 @@ use std::time::Duration;
 
 use anyhow::{Result, bail, ensure};
 use serde_json::json;
-use tests::keys::{ENTER, TAB};
+use tests::keys::{ENTER, ESCAPE, TAB};
 use tests::page::{
-    STORES, choose, elapsed, ensure_no_errors, part, state, text_of, wait_for_switch, wait_for_text,
+    DRAWN, STORES, choose, elapsed, ensure_no_errors, part, state, text_of, wait_for_switch,
+    wait_for_text,
 };
-use tests::playground::{self, FIXED_STOCK, SUGGESTION, SUGGESTIONS};
+use tests::playground::{self, SUGGESTION, SUGGESTIONS};
 use tests::{browser::Browser, engine::Engine};
 
 /// How long one action may take at the page's own pace; no claim about speed.
@@ -17,8 +18,7 @@ const LONG: Duration = Duration::from_secs(90);
 /// The live region from which screen readers announce the verdicts.
 const ANNOUNCEMENT: &str = "[role=status][data-testid=outcome]";
 
-/// The shortcut for 32 times real time.
-const FASTER: char = '6';
+const HEADLINE: &str = "[data-testid=headline]";
 
 fn watch_until(browser: &Browser, selector: &str, words: &str) -> Result<()> {
     browser.wait_longer(LONG, format!("{words:?} in {selector}"), || {
@@ -26,53 +26,35 @@ fn watch_until(browser: &Browser, selector: &str, words: &str) -> Result<()> {
     })
 }
 
-/// Waits until both Regions with rows of `stock` have this mark on the surviving TiFlash store.
-fn wait_for_learners(browser: &Browser, cluster: usize, mark: &str) -> Result<()> {
-    let script = "return [...document.querySelectorAll(arguments[0])]
-        .reduce((sum, mark) => sum + Number(mark.closest('[data-regions]').dataset.regions), 0)";
-    let peers = ["peer:60:503", "peer:70:503"].map(|peer| part(cluster, peer)).join(", ");
-    let marks = format!(":is({peers}) [data-mark={mark}]");
-    browser.wait_until(&marks, || Ok(browser.execute(script, &[json!(marks)])? == 2))
-}
-
-/// On a phone, the pressed side of the switch is the cluster's heading.
-fn wait_for_heading(browser: &Browser, cluster: usize, release: &str, role: &str) -> Result<()> {
-    let heading = format!("#world-{cluster} h2, [data-testid=side-{cluster}][aria-pressed=true]");
-    wait_for_text(browser, &heading, role)?;
-    wait_for_text(browser, &format!(":is({heading}) :is(.release-choice > span, b)"), release)
-}
-
-fn shows_the_bug(browser: &Browser) -> Result<()> {
-    watch_until(browser, "[data-testid=headline]", "in 8.5.2, stock never gets its TiFlash")?;
-    wait_for_heading(browser, 0, "8.5.2", "with the bug")?;
-    wait_for_text(browser, "#world-0 .verdict", "dead learners block TiFlash for stock")?;
-    wait_for_learners(browser, 0, "dead")
-}
-
-fn shows_the_fix(browser: &Browser) -> Result<()> {
-    watch_until(browser, FIXED_STOCK, "100%")?;
-    wait_for_heading(browser, 1, "8.5.8", "with the fix")?;
-    let verdict = text_of(browser, "#world-1 .verdict")?;
-    ensure!(!verdict.contains("dead learners"), "8.5.8 says {verdict:?}");
-    wait_for_learners(browser, 1, "learner")
+/// Waits for the contrast: the two releases side by side, each with its learner and its value.
+fn shows_the_bug_beside_its_fix(browser: &Browser) -> Result<()> {
+    watch_until(browser, HEADLINE, "the replica never comes back")?;
+    for (cluster, mark) in [(0, "dead"), (1, "learner")] {
+        browser.find(&format!("{}[data-mark={mark}]", part(cluster, "peer:60:503")))?;
+    }
+    let summary = browser.find("[data-testid=live] svg.picture")?.attribute("aria-label")?;
+    let summary = summary.unwrap_or_default();
+    let (bug, fix) = summary.split_once("8.5.8").unwrap_or_default();
+    ensure!(bug.contains("8.5.2 with the bug") && bug.contains(": 0%"), "{summary}");
+    ensure!(fix.contains("with the fix") && fix.contains(": 100%"), "{summary}");
+    wait_for_text(browser, "[data-testid=sentence]", "Both releases lost")
 }
 
 #[test]
 fn three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
     let browser = Browser::blank("by mouse")?;
     playground::open(&browser)?;
-    ensure!(browser.count(".world")? == 1, "equal releases have two pictures");
-    for words in SUGGESTIONS {
+    ensure!(browser.count("[data-world]")? == 1, "equal releases have two pictures");
+    for (words, drawn) in SUGGESTIONS.into_iter().zip(["Leader", "ahead", "Destroyed"]) {
         watch_until(&browser, SUGGESTION, words)?;
+        wait_for_text(&browser, DRAWN, drawn)?;
         browser.click_at(SUGGESTION)?;
     }
-    shows_the_bug(&browser)?;
-    shows_the_fix(&browser)?;
-    wait_for_text(&browser, "[data-testid=ran]", "SET TIFLASH REPLICA 1")?;
+    shows_the_bug_beside_its_fix(&browser)?;
     playground::pause(&browser)?;
     let size = "return document.querySelector('.picture-box').clientWidth";
     let width = browser.execute(size, &[])?;
-    browser.click_at("#why-sentence-0")?;
+    browser.click_at("#why-sentence")?;
     wait_for_text(&browser, "[data-testid=why-summary]", "503")?;
     ensure!(browser.execute(size, &[])? == width, "the answer resizes the picture");
     ensure!(browser.count("[data-testid=why-details][open]")? == 0, "the chain is unfolded");
@@ -81,29 +63,71 @@ fn three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
     browser.click_at("[data-testid=toggle-lab]")?;
     browser.test_id("console-input")?;
     ensure!(state(&browser)? == before, "the lab has another run");
-    shows_the_bug(&browser)?;
+    shows_the_bug_beside_its_fix(&browser)?;
     ensure_no_errors(&browser)
 }
 
 #[test]
-fn six_taps_on_a_phone_lead_to_the_bug_and_its_fix() -> Result<()> {
+fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
+    let browser = Browser::blank("acts")?;
+    playground::open(&browser)?;
+    playground::skip_to_contrast(&browser)?;
+    browser.click_at(SUGGESTION)?;
+    browser.find(".tour-ending:focus")?;
+    browser.wait_for_count(".tour-ending li:has(img, p)", 3)?;
+
+    browser.test_id("act-1")?.click()?;
+    for words in ["Remove store 502", "Wait five minutes", "proposed fix"] {
+        playground::take_step(&browser, words)?;
+    }
+    wait_for_text(&browser, DRAWN, "unreleased")?;
+    playground::take_step(&browser, "Restart TiKV 5")?;
+
+    browser.test_id("act-3")?.click()?;
+    for words in ["Let PD fail", "Set one TiFlash replica", "Remove the dead members"] {
+        playground::take_step(&browser, words)?;
+    }
+    wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn own_action_leaves_the_tour_and_one_click_returns() -> Result<()> {
+    let browser = Browser::blank("free play")?;
+    playground::open(&browser)?;
+    playground::take_step(&browser, SUGGESTIONS[0])?;
+    let on_tour = text_of(&browser, HEADLINE)?;
+    browser.click_at(&part(0, "switch:5"))?;
+    wait_for_switch(&browser, 5, false)?;
+    browser.wait_until("another headline", || Ok(text_of(&browser, HEADLINE)? != on_tour))?;
+    browser.test_id("tour-return")?.click()?;
+    wait_for_switch(&browser, 5, true)?;
+    wait_for_text(&browser, HEADLINE, &on_tour)?;
+
+    // Escape closes the list of layers, and nothing below it.
+    browser.test_id("layers")?.send_keys(tests::page::ENTER)?;
+    browser.find(".layers[open]")?;
+    browser.press(ESCAPE)?;
+    browser.find(".layers:not([open]) summary:focus")?;
+    browser.find("[data-touch='distance:region'][aria-pressed=true]")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn three_taps_on_a_phone_show_the_bug_and_its_fix_together() -> Result<()> {
     let Some(browser) = crate::touch::phone("by touch")? else { return Ok(()) };
     playground::open(&browser)?;
-    for store in [502, 1, 2] {
-        browser.tap(&part(0, &format!("switch:{store}")))?;
-        wait_for_switch(&browser, store, false)?;
-    }
-    // The test with the mouse covers the page's own pace.
-    browser.press(FASTER)?;
-    for words in &SUGGESTIONS[1..] {
+    for words in SUGGESTIONS {
         watch_until(&browser, SUGGESTION, words)?;
         browser.tap(SUGGESTION)?;
     }
-    shows_the_bug(&browser)?;
-    browser.center("[data-testid=side-0] .verdict")?;
-    browser.tap("[data-testid=side-1] .verdict")?;
-    shows_the_fix(&browser)?;
-    ensure!(browser.count(".world")? == 1, "a phone has room for one picture");
+    shows_the_bug_beside_its_fix(&browser)?;
+    let is_in_window = "const { top, bottom } = document.querySelector('.picture-box')
+            .getBoundingClientRect();
+        return 0 <= top && bottom <= innerHeight;";
+    ensure!(browser.execute(is_in_window, &[])? == true, "a side is out of sight");
+    browser.tap(&part(0, "switch:5"))?;
+    wait_for_switch(&browser, 5, false)?;
     ensure_no_errors(&browser)
 }
 
@@ -130,20 +154,18 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
     browser
         .execute("window.region = document.querySelector(arguments[0])", &[json!(ANNOUNCEMENT)])?;
     tab_to(&browser, SUGGESTION)?;
-    browser.press(FASTER)?;
     for (words, health) in SUGGESTIONS.into_iter().zip(["Unavailable", "Degraded", "Degraded"]) {
         watch_until(&browser, SUGGESTION, words)?;
         ensure!(has_focus(&browser, SUGGESTION)?, "the focus is lost before {words:?}");
         browser.press(ENTER)?;
         watch_until(&browser, ANNOUNCEMENT, &format!("8.5.2: {health}"))?;
     }
-    shows_the_bug(&browser)?;
-    shows_the_fix(&browser)?;
+    shows_the_bug_beside_its_fix(&browser)?;
     // Both releases are degraded, so only the finding tells them apart. It is read out in a pause,
     // which may have begun by itself.
     browser
         .execute("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])?;
-    wait_for_text(&browser, ANNOUNCEMENT, "TiFlash")?;
+    wait_for_text(&browser, ANNOUNCEMENT, "block TiFlash")?;
     let is_read = "return window.region.checkVisibility() && !region.closest('[aria-hidden]')";
     ensure!(browser.execute(is_read, &[])? == true, "the live region was replaced or hidden");
     ensure_no_errors(&browser)
@@ -169,47 +191,45 @@ fn each_store_has_a_switch_with_its_name() -> Result<()> {
     wait_for_switch(&browser, 1, false)
 }
 
-/// Whether a dot has gone a little further along its line in each of three frames in a row.
-const DOT_MOVES: &str = "return (async () => {
-    const places = [];
-    while (places.length < 3) {
+/// Whether the messages are in another place in each of three frames in a row.
+const MESSAGES_MOVE: &str = "return (async () => {
+    const frames = new Set();
+    for (let count = 0; count < 3; count++) {
         await new Promise(requestAnimationFrame);
-        const dot = document.querySelector('svg.picture .p-dot');
-        if (!dot) return false;
-        places.push(dot.getBoundingClientRect());
+        frames.add(document.querySelector('.p-messages').innerHTML);
     }
-    const [a, b, c] = places;
-    return a.y === c.y && 0 < (b.x - a.x) * (c.x - b.x);
+    return frames.size === 3;
 })()";
 
 fn wait_for_motion(browser: &Browser) -> Result<()> {
-    browser.wait_until("a moving dot", || Ok(browser.execute(DOT_MOVES, &[])? == true))?;
-    ensure!(browser.count("svg.picture .p-arrow")? == 0, "there are arrows beside the dots");
-    Ok(())
+    browser.wait_until("a moving message", || Ok(browser.execute(MESSAGES_MOVE, &[])? == true))
 }
 
-/// Watches for a simulated second, in which the playground's load writes once.
-fn ensure_arrows_only(browser: &Browser) -> Result<()> {
-    browser.find("svg.picture .p-arrow")?;
+/// Watches for a simulated second, in which the tour's load writes once.
+fn ensure_no_motion(browser: &Browser) -> Result<()> {
+    browser.wait_for_count(".p-messages *", 0)?;
     let now = || -> Result<u64> { Ok(elapsed(browser)?.parse()?) };
     let end = now()? + 1_000;
     browser.wait_until("a running clock", || {
-        ensure!(browser.count("svg.picture .p-dot")? == 0, "a dot moves despite reduced motion");
+        ensure!(browser.count(".p-messages *")? == 0, "a message moves despite reduced motion");
         Ok(end < now()?)
     })
 }
 
 #[test]
-fn messages_move_as_dots_and_become_arrows_with_reduced_motion() -> Result<()> {
+fn messages_move_unless_motion_is_reduced() -> Result<()> {
     let browser = Browser::blank("motion")?;
     playground::open(&browser)?;
     wait_for_motion(&browser)?;
     if browser.engine() == Engine::Chromium {
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
-        ensure_arrows_only(&browser)?;
+        ensure_no_motion(&browser)?;
         browser.emulate_media("prefers-reduced-motion", "no-preference")?;
         wait_for_motion(&browser)?;
     }
     choose(&browser, "motion", "less")?;
-    ensure_arrows_only(&browser)
+    ensure_no_motion(&browser)?;
+    // A paused picture shows the messages that are under way.
+    playground::pause(&browser)?;
+    browser.find(".p-messages *").map(drop)
 }

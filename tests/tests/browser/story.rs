@@ -10,20 +10,23 @@ use tests::keys::{ENTER, ESCAPE, PAGE_DOWN, PAGE_UP};
 use tests::{browser::Browser, project};
 use view::Lang;
 
-use crate::access::Axe;
+use crate::{access::Axe, layout::SMALLEST_TEXT};
 
 /// The main story, seen from the lab.
 const STORY: &str = "../incidents/tikv-18440.html";
 /// Where the figure changes its form: a desk, a frame, a phone.
 const SIZES: [(u32, u32); 3] = [(1280, 800), (700, 420), (390, 844)];
 
-/// What is shown of the story: its headline, and the releases with how they stand.
+/// The live cluster or the lab, while it covers the story.
+const OVER_THE_STORY: &str = "[data-detour=shown], dialog.lab[open]";
+
+/// What is shown of the story: its headline, and the number of releases in its scene.
 fn shown(browser: &Browser) -> Result<Value> {
     let script = "const seen = all => [...document.querySelectorAll(all)]
-            .filter(one => one.checkVisibility({ visibilityProperty: true }))
-            .map(one => one.innerText);
-        const releases = seen('.story .half h3, .story .sides button');
-        return [seen('.story h1, .moment h2')[0], releases.length];";
+            .filter(one => one.checkVisibility({ visibilityProperty: true }));
+        const [scene] = seen('.now .scene');
+        return [seen('.story h1, .moment h2')[0].innerText,
+            scene.querySelectorAll('[data-world]').length];";
     browser.execute(script, &[])
 }
 
@@ -37,6 +40,11 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     browser.requests()?;
     browser.visit(STORY)?;
     browser.find(".live")?;
+    let wasm = Vec::from_iter(browser.requests()?.into_iter().filter(|url| url.ends_with(".wasm")));
+    ensure!(wasm.is_empty(), "the page fetched {wasm:?} before the first action");
+    // The frame with the simulation never gets an address.
+    let no_frames = "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
+    browser.execute(no_frames, &[])?;
     let outcome = shown(&browser)?;
     press(&browser, ".go")?;
     let first = shown(&browser)?;
@@ -48,9 +56,6 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     browser.visit("../incidents/tikv-18440.html?step=5&theme=dark")?;
     ensure!(browser.execute("return document.documentElement.dataset.theme", &[])? == "dark");
     ensure!(browser.count(".live .step.now #step-5")? == 1, "the address names the step");
-    let wasm: Vec<String> =
-        browser.requests()?.into_iter().filter(|url| url.ends_with(".wasm")).collect();
-    ensure!(wasm.is_empty(), "the static pages fetched {wasm:?}");
     let errors = browser.console_errors()?;
     ensure!(errors.is_empty(), "on the console: {errors:#?}");
     Ok(())
@@ -70,11 +75,9 @@ fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Resu
                 let place = format!("{page}, {width} px, step {step}");
                 let over = browser.execute(wide, &[])?;
                 ensure!(over.as_i64().is_some_and(|over| over <= 0), "{place}: {over} px too wide");
-                let [_, releases] = &shown(&browser)?
-                    .as_array()
-                    .map_or([json!(0), json!(0)], |all| [all[0].clone(), all[1].clone()]);
-                let parted = browser.count(".now .halves-2")? == 1;
-                ensure!(*releases == json!(if parted { 2 } else { 1 }), "{place}: {releases}");
+                // Step 0 is the outcome.
+                let releases = &shown(&browser)?[1];
+                ensure!(step != 0 || releases == 2, "{place}: {releases} releases");
             }
             axe.look(&browser, &format!("{page}, {width} px"))?;
         }
@@ -84,7 +87,7 @@ fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Resu
 
 /// `embed.js` and the examples for documentation give a frame one height for all steps.
 #[test]
-fn no_step_scrolls_in_a_frame() -> Result<()> {
+fn no_step_scrolls_or_has_small_text_in_a_frame() -> Result<()> {
     let browser = Browser::blank("story-frame")?;
     for page in ["../embed/tikv-18440.html", "../zh/embed/tikv-18440.html"] {
         for (width, height) in [(700, 420), (320, 760)] {
@@ -96,9 +99,9 @@ fn no_step_scrolls_in_a_frame() -> Result<()> {
                     return [page.scrollWidth - innerWidth, page.scrollHeight - innerHeight];";
                 let over = browser.execute(over, &[])?;
                 ensure!(over == json!([0, 0]), "{page}, {width} px, step {step}: {over} px over");
-                for part in [".now .picture-legend", ".step-count"] {
-                    ensure!(!browser.find(part)?.text()?.is_empty(), "{page}, {width} px: {part}");
-                }
+                let smallest = browser.execute(SMALLEST_TEXT, &[json!(".story")])?;
+                let is_legible = smallest.as_f64() >= Some(13.0);
+                ensure!(is_legible, "{page}, {width} px, step {step}: text of {smallest} px");
                 browser.press(PAGE_DOWN)?;
             }
         }
@@ -117,14 +120,18 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
     const texts = seen('h1, .steps *, .now *:not(svg *)')
         .filter(one => [...one.childNodes].some(isText));
     const [picture] = seen('.now .picture');
+    const height = label => label.getScreenCTM().a * label.getAttribute('font-size');
+    const labels = [...picture.querySelectorAll('text')];
     const bottoms = seen('.say').map(one => one.getBoundingClientRect().bottom);
     const tops = seen('.steps button, .doors a').map(one => one.getBoundingClientRect().top);
     return [
-        story.clientWidth < story.scrollWidth && 'too wide',
+        // The simulation's frame reaches 4 px into the border, for the outlines of its controls.
+        story.clientWidth + 4 < story.scrollWidth && 'too wide',
         story.clientHeight < story.scrollHeight && 'too high',
         Math.min(...tops) < Math.max(...bottoms) && 'a sentence under the buttons',
         picture.getBoundingClientRect().height < innerHeight / 2 && 'a small picture',
-        ...texts.filter(isSmall).map(one => `small: ${one.textContent}`),
+        ...texts.filter(isSmall).concat(labels.filter(one => height(one) < innerHeight / 40))
+            .map(one => `small: ${one.textContent}`),
     ].filter(Boolean).join(', ');";
 
 #[test]
@@ -215,15 +222,16 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 0..3 {
         browser.press(PAGE_DOWN)?;
     }
-    browser.click_at(".now .for-wide [data-target='switch:1']")?;
-    wait_for_live_switches(browser, [(1, true), (2, false)])?;
+    browser.wait_for_count("[data-detour=playing]", 0)?;
+    browser.click_at(".now .for-medium [data-target='switch:5']")?;
+    wait_for_live_switches(browser, [(5, false), (503, true)])?;
     // The frame has the focus.
     browser.press(PAGE_DOWN)?;
-    browser.wait_for_count(".story iframe", 0)?;
+    browser.wait_for_count(OVER_THE_STORY, 0)?;
     browser.find(".now .to-lab")?.click()?;
     browser.within("dialog.lab iframe", || browser.test_id("elapsed").map(drop))?;
     browser.press(PAGE_DOWN)?;
-    browser.wait_for_count(".story iframe", 0)?;
+    browser.wait_for_count(OVER_THE_STORY, 0)?;
     ensure!(browser.execute(is_full, &[])? == true, "the screen is full no more");
     ensure!(browser.count(".now #step-3")? == 1, "the story is where it was left");
     for _ in 3..=browser.count(".story .step")? {
@@ -248,8 +256,8 @@ fn wait_for_live_switches(browser: &Browser, stores: [(u64, bool); 2]) -> Result
 fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
     let browser = Browser::blank("story-live")?;
     browser.resize(700, 420)?;
-    browser.visit("../embed/pd-6107.html?theme=dark&actions=switch")?;
-    browser.find(".live .steps .go")?.click()?;
+    browser.visit("../embed/pd-6107.html?theme=dark&actions=switch&step=2")?;
+    browser.find(".live")?;
     let switch = ".now .for-low [data-target='switch:4']";
     browser.focus(switch)?;
     browser.press(ENTER)?;
@@ -257,10 +265,42 @@ fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
     let options = "html[data-theme=dark][data-actions=switch]";
     browser.within(".detour-frame", || browser.find(options).map(drop))?;
     browser.press(ESCAPE)?;
-    browser.wait_for_count(".story iframe", 0)?;
+    browser.wait_for_count(OVER_THE_STORY, 0)?;
     browser.find(&format!("{switch}[aria-checked=true]:focus"))?;
-    (0..3).try_for_each(|_| press(&browser, ".go"))?;
+    (1..browser.count(".story .step")?).try_for_each(|_| press(&browser, ".go"))?;
     let ending = browser.find(".ended .ending")?.text()?;
     ensure!(ending.contains("Why it came to this"), "the story ends with {ending:?}");
     Ok(())
+}
+
+#[test]
+fn next_plays_the_change_and_going_live_keeps_the_scene_and_its_size() -> Result<()> {
+    let browser = Browser::blank("story-plays")?;
+    browser.resize(700, 420)?;
+    browser.visit("../embed/tikv-18440.html?step=2")?;
+    let still = ".now .for-low .picture";
+    let labels = "const picture = document.querySelector(arguments[0]);
+        return [Math.round(picture.getBoundingClientRect().height),
+            ...[...picture.querySelectorAll('[data-target]')].map(part => part.dataset.target)];";
+    let before = browser.execute(labels, &[json!(still)])?;
+    browser.find(".live .now .to-live")?.click()?;
+    browser.find("[data-detour=shown]")?;
+    let live = browser.within(".detour-frame", || {
+        browser.execute(labels, &[json!("[data-testid=live] .picture")])
+    })?;
+    ensure!(live == before, "the scene changed from {before} to {live}");
+    browser.press(ESCAPE)?;
+
+    // The frame tells the story when it is back at the step.
+    let listen = "window.ready = new Promise(done =>
+        addEventListener('message', ({ data }) => data === 'ready' && setTimeout(done)))";
+    browser.execute(listen, &[])?;
+    browser.wait_until("a step that is played", || {
+        press(&browser, ".back")?;
+        browser.execute("return window.ready", &[])?;
+        press(&browser, ".go")?;
+        Ok(browser.count("[data-detour=playing]")? == 1)
+    })?;
+    browser.wait_for_count("[data-detour]", 0)?;
+    browser.find(".now #step-2").map(drop)
 }

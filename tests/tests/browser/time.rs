@@ -7,7 +7,7 @@ use tests::page::{elapsed, ensure_no_errors, open_story_end, scrub, state};
 
 /// The clusters as drawn. The order of attributes depends on what was drawn before.
 fn picture(browser: &Browser) -> Result<serde_json::Value> {
-    let script = "return [...document.querySelectorAll('.worlds *')].map(element => [
+    let script = "return [...document.querySelectorAll('svg.picture *')].map(element => [
         element.tagName,
         element.childElementCount || element.textContent,
         ...[...element.attributes].map(({ name, value }) => `${name}=${value}`).sort(),
@@ -129,7 +129,7 @@ fn four_worlds_have_the_same_events_and_one_can_go() -> Result<()> {
     three_seconds(&browser)?;
     for (copied, worlds) in [(0, 3), (1, 4)] {
         browser.test_id(&format!("copy-world-{copied}"))?.click()?;
-        browser.test_id(&format!("world-{}", worlds - 1))?;
+        browser.test_id(&format!("release-{}", worlds - 1))?;
     }
     ensure!(browser.find_all("[data-testid^=copy-world]")?.is_empty(), "a fifth is offered");
     let print =
@@ -139,7 +139,7 @@ fn four_worlds_have_the_same_events_and_one_can_go() -> Result<()> {
     })?;
     browser.screenshot("four-worlds")?;
     browser.test_id("remove-world-0")?.click()?;
-    browser.wait_until("three worlds", || Ok(browser.find_all("section.world")?.len() == 3))
+    browser.wait_for_count(".release-choice", 3)
 }
 
 #[test]

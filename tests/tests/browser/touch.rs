@@ -33,7 +33,7 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
 }
 
 #[test]
-fn a_finger_moves_along_the_time_line_and_opens_the_legend() -> Result<()> {
+fn a_finger_moves_along_the_time_line_and_opens_the_layers() -> Result<()> {
     let Some(browser) = phone("touch time")? else { return Ok(()) };
     browser.visit("?incident=tikv-18440&at=20000")?;
     let shown = || -> Result<u64> { Ok(elapsed(&browser)?.parse()?) };
@@ -43,8 +43,8 @@ fn a_finger_moves_along_the_time_line_and_opens_the_legend() -> Result<()> {
     browser.wait_until("a moment in between", || Ok((1_000..19_000).contains(&shown()?)))?;
     browser.tap("[data-testid=to-now]")?;
     browser.wait_until("the newest moment", || Ok(shown()? == 20_000))?;
-    browser.tap("[data-testid=whole-legend] summary")?;
-    browser.center("[data-testid=whole-legend][open] li")?;
+    browser.tap("[data-testid=layers]")?;
+    browser.center("[data-testid=layer-caches]")?;
     let fits = "return document.documentElement.scrollWidth <= innerWidth";
     ensure!(browser.execute(fits, &[])? == true, "the page is wider than the phone");
     Ok(())
