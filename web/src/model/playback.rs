@@ -33,6 +33,8 @@ pub(crate) struct Playback {
     pub(crate) cursor: Option<Millis>,
     /// Whether it was last changed by a hand on the time line, which may move on.
     pub(crate) is_scrubbed: bool,
+    /// How much longer that hand has to rest before its moment is replayed, in the viewer's time.
+    pub(super) rest_due_ms: f64,
     /// The step that was asked for again, while the cursor is there: some take no time, and share
     /// their moment with others.
     pub(super) step: Option<usize>,
@@ -194,7 +196,8 @@ impl Model {
             return self.replay();
         }
         if self.is_replaying_history() {
-            return self.work_on_history();
+            // The next move of the hand would throw the replay away.
+            return self.playback.rest_due_ms <= 0.0 && self.work_on_history();
         }
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.

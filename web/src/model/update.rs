@@ -28,11 +28,17 @@ impl Default for Settings {
     }
 }
 
+/// A hand on the time line rests once it has not moved for so long.
+const HAND_RESTS_MS: f64 = 100.0;
+
 impl Model {
     /// Takes in a message. Frames do their work in [`Model::work`], slice by slice.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
         if !matches!(msg, Msg::Frame(_) | Msg::View(ViewMsg::Pointing(_))) {
             self.playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
+            self.playback.rest_due_ms = if self.playback.is_scrubbed { HAND_RESTS_MS } else { 0.0 };
+        } else if let Msg::Frame(ms) = msg {
+            self.playback.rest_due_ms -= ms;
         }
         if let Some(update) = self.redirect(&msg) {
             return update;
