@@ -24,8 +24,9 @@ use crate::model::{
 
 /// The static picture stays this long at most while the run is replayed behind it.
 const HIDDEN_REPLAY_MS: f64 = 2_000.0;
-/// The length of one turn of that replay. The browser handles input between turns.
-const TURN_MS: f64 = 30.0;
+/// The length of one turn of that replay. The browser handles input between turns, and the last
+/// slice of a turn can take a phone several times as long.
+const TURN_MS: f64 = 4.0;
 
 /// The number of drills that the page draws from. It keeps a seed short enough to read out.
 const SEEDS: u64 = 100_000;
@@ -38,9 +39,20 @@ pub(crate) struct Opened {
     pub(crate) storage: Option<RunStorage<BrowserArea>>,
 }
 
-/// Opens the first run, and shows the app.
+/// Opens the first run, and shows the app. Each stage has a turn of its own, because the browser
+/// compiles each function when it is first called.
 pub(crate) fn begin(lang: Lang) {
-    next_turn(move || replay(open(lang), effects::now_ms() + HIDDEN_REPLAY_MS));
+    next_turn(move || {
+        let mode = Mode::from_name(&setting("data-mode").unwrap_or_default());
+        let saved = first_run(mode);
+        next_turn(move || {
+            let session = Session::open(Rc::new(saved.scenario), saved.record, OnReady::default());
+            next_turn(move || {
+                let opened = open(Model::with(session), mode, lang);
+                replay(opened, effects::now_ms() + HIDDEN_REPLAY_MS);
+            });
+        });
+    });
 }
 
 fn next_turn(work: impl FnOnce() + 'static) {
@@ -54,20 +66,22 @@ fn replay(mut opened: Opened, deadline: f64) {
             return crate::app::show(opened);
         }
         while model.work() && effects::now_ms() < start + TURN_MS {}
-        opened.effects.extend(model.end_frame().effects);
-        replay(opened, deadline);
+        next_turn(move || {
+            opened.effects.extend(opened.model.end_frame().effects);
+            replay(opened, deadline);
+        });
     });
 }
 
-fn open(lang: Lang) -> Opened {
-    let mode = Mode::from_name(&setting("data-mode").unwrap_or_default());
+fn first_run(mode: Mode) -> Saved {
     let id = match library::tour().next() {
         Some(first_act) if mode == Mode::Playground => first_act,
         Some(_) | None => library::PLAYGROUND,
     };
-    let scenario = library::load(id).expect("it is part of the program");
-    let Saved { scenario, record, .. } = Saved::opening(scenario);
-    let mut model = Model::with(Session::open(Rc::new(scenario), record, OnReady::default()));
+    Saved::opening(library::load(id).expect("it is part of the program"))
+}
+
+fn open(mut model: Model, mode: Mode, lang: Lang) -> Opened {
     model.mode = mode;
     model.screen.story_frame = setting("data-stage").map(|_| StoryFrame::default());
     model.allowed = setting("data-actions").map(|it| Allowed::parse(&it)).unwrap_or_default();

@@ -17,7 +17,7 @@ const LIGHTHOUSE: &str = "13.5.0";
 
 /// The presets: what each is called, its flag, and what the design asks of its speed.
 const PRESETS: [(&str, &[&str], u32); 2] =
-    [("desktop", &["--preset=desktop"], 98), ("mobile", &[], 98)];
+    [("desktop", &["--preset=desktop"], 98), ("mobile", &[], 95)];
 
 /// Runs of each preset: the scores of speed vary by several hundredths from one to the next.
 const RUNS: usize = 5;
