@@ -3,8 +3,8 @@
 use std::fs::{self, File};
 use std::io;
 
-use check::conform::{CaseStatus, conform};
 use flate2::read::GzDecoder;
+use sim_checks::conform::{CaseStatus, conform};
 
 use crate::project;
 

@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use check::sweep::{Plan, SweepAction};
 use scenario::{Run, library};
 use sim::health::Scope;
 use sim::ids::{MINUTE, SECOND};
@@ -13,6 +12,7 @@ use sim::store::StoreState;
 use sim::{
     Advice, Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId,
 };
+use sim_checks::sweep::{Plan, SweepAction};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.
 const MOMENTS: u32 = 8;

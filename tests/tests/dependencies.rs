@@ -7,9 +7,9 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 19] = [
+const MAY_KNOW: [(&str, &[&str]); 18] = [
     ("server", &[]),
-    ("modules", &["jq", "planner", "probes", "web"]),
+    ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
     ("text", &[]),
     ("sim", &[]),
@@ -20,23 +20,41 @@ const MAY_KNOW: [(&str, &[&str]); 19] = [
     ("site", &["figure", "scenario", "sim", "text", "view"]),
     ("figure", &["scenario", "sim", "text", "view"]),
     ("plan", &["commands", "sim", "text", "view"]),
-    ("check", &["scenario", "sim"]),
+    ("sim-checks", &["scenario", "sim"]),
     (
         "regionscope",
         &[
-            "check", "commands", "course", "figure", "jq", "plan", "scenario", "server", "sim",
-            "site", "view",
+            "commands",
+            "course",
+            "figure",
+            "jq",
+            "plan",
+            "scenario",
+            "server",
+            "sim",
+            "sim-checks",
+            "site",
+            "view",
         ],
     ),
-    ("planner", &["figure", "plan", "scenario", "sim", "text", "view"]),
+    ("diagnosis-page", &["figure", "plan", "scenario", "sim", "text", "view"]),
     ("web", &["course", "figure", "scenario", "sim", "text", "view"]),
-    ("probes", &["check", "scenario", "sim"]),
     ("xtask", &["server"]),
     (
         "tests",
         &[
-            "check", "commands", "course", "figure", "jq", "plan", "planner", "scenario", "server",
-            "sim", "site", "view",
+            "commands",
+            "course",
+            "diagnosis-page",
+            "figure",
+            "jq",
+            "plan",
+            "scenario",
+            "server",
+            "sim",
+            "sim-checks",
+            "site",
+            "view",
         ],
     ),
 ];

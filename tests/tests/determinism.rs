@@ -1,10 +1,10 @@
 //! The same seed and the same commands make the same run: again, in slices of any size, and on
 //! every machine. No seed breaks an invariant.
 
-use check::sweep::{Plan, digest, random_run};
 use scenario::{Record, Run, library};
 use sim::Millis;
 use sim::ids::MINUTE;
+use sim_checks::sweep::{Plan, digest, random_run};
 use tests::golden;
 
 /// Seeds whose fingerprints are compared, also natively with wasm.

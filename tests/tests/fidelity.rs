@@ -5,12 +5,12 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use check::sweep::Plan;
-use check::sweep::convergence::SweepRun;
-use check::sweep::summary::{Summary, TABLED, table};
 use scenario::{Run, library};
 use sim::release::Knob;
 use sim::{EventKind, Release, invariants};
+use sim_checks::sweep::Plan;
+use sim_checks::sweep::convergence::SweepRun;
+use sim_checks::sweep::summary::{Summary, TABLED, table};
 use tests::golden;
 
 const BEGIN: &str =

@@ -191,7 +191,7 @@ fn cases() -> Vec<String> {
 }
 
 fn try_cases(text: &str) {
-    if let Err(error) = check::conform::conform(text) {
+    if let Err(error) = sim_checks::conform::conform(text) {
         assert!(!error.to_string().is_empty());
     }
 }

@@ -89,7 +89,7 @@ fn wasm(browser: &Browser) -> Result<()> {
         return [fingerprint, times.sort((a, b) => a - b)[3]];
     }));";
     let answer = browser.execute(script, &[])?;
-    let native = check::bench_workload::ten_minutes().fingerprint();
+    let native = sim_checks::bench_workload::ten_minutes().fingerprint();
     ensure!(answer[0] == format!("{native:016x}"), "wasm went another way: {answer}");
     println!("wasm-ms\t{:.0}", number(&answer[1])?);
     Ok(())

@@ -1,6 +1,6 @@
 //! The model places replicas as PD 8.5.7 did in the decisions in `recorded/`.
 
-use check::conform::{CaseStatus, conform};
+use sim_checks::conform::{CaseStatus, conform};
 use tests::cases::{assert_all_pass, assert_stated, recorded};
 
 #[test]

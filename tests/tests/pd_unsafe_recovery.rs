@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use check::conform::{CaseStatus, conform};
+use sim_checks::conform::{CaseStatus, conform};
 use tests::cases::{assert_all_pass, assert_stated, recorded};
 use tests::project::root;
 

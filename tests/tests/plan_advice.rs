@@ -3,9 +3,9 @@
 
 use std::fs;
 
+use diagnosis_page::Planner;
+use diagnosis_page::page::Page;
 use plan::{Options, Reader, Report};
-use planner::Planner;
-use planner::page::Page;
 use tests::project;
 
 /// The page and the ticket for a case's `region.json` and these files, each after an edit.

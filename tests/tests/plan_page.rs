@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use diagnosis_page::live::{self, CureId};
+use diagnosis_page::page::Page;
 use plan::{Options, Plan, Reader, RecoveryStage, Report, Snapshot};
-use planner::live::{self, CureId};
-use planner::page::Page;
 use scenario::{Outcome, Run, Saved};
 use sim::diagnosis::{Code, Diagnosis};
 use sim::region::{Key, Region};

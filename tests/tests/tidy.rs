@@ -195,7 +195,7 @@ fn each_class_is_defined_in_a_style_sheet() -> Result<()> {
     for (styles, components) in [
         ("web/style", "web"),
         ("crates/site", "crates/figure"),
-        ("crates/site", "crates/planner"),
+        ("crates/site", "crates/diagnosis-page"),
         ("crates/site", "crates/site"),
     ] {
         let mut sheets = project::files(styles, ".css")?;

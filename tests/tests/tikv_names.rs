@@ -1,7 +1,7 @@
 //! The list of TiKV's tests that cannot be expressed here is up to date.
 
 use anyhow::Result;
-use check::conform::ported::NOT_EXPRESSED;
+use sim_checks::conform::ported::NOT_EXPRESSED;
 use tests::project;
 
 #[test]

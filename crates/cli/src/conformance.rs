@@ -3,8 +3,8 @@
 use std::io::Write;
 
 use anyhow::{Context, Result, anyhow};
-use check::conform::{CaseStatus, conform as re_enact};
 use clap::Args;
+use sim_checks::conform::{CaseStatus, conform as re_enact};
 
 use crate::{Ending, terminal};
 

@@ -131,7 +131,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/figure",
         "crates/site",
         "crates/plan",
-        "crates/planner",
+        "crates/diagnosis-page",
         "web",
     ];
     for path in of_page.iter().flat_map(|part| sources_in(root().join(part).join("src"))) {

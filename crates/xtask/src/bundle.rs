@@ -17,7 +17,7 @@ use crate::{
     workspace::{self, WASM, Workspace},
 };
 
-/// The modules that visitors load; see `crates/modules`.
+/// The modules that visitors load; see `crates/wasm`.
 const MODULES: [&str; 3] = ["regionscope", "planner", "jq"];
 
 /// The module that only tests and benches load.
@@ -72,7 +72,7 @@ pub(crate) fn modules(
 
 /// A Cargo command, such as `build` or `clippy`, for the wasm modules.
 pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> Result<Command> {
-    let mut cargo = workspace.cargo(&[command, "--package", "modules", "--features", "site"]);
+    let mut cargo = workspace.cargo(&[command, "--package", "wasm", "--features", "site"]);
     cargo.args(["--target", WASM, "--target-dir"]).arg(workspace.target());
     // In wasm raft-rs speaks prost, whose build runs `protoc`.
     if env::var_os("PROTOC").is_none() {

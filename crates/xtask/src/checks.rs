@@ -122,7 +122,7 @@ fn format(workspace: &Workspace, _: &Options) -> Result<()> {
 }
 
 fn lint(workspace: &Workspace, _: &Options) -> Result<()> {
-    let features = "tests/browser,modules/site,modules/probes";
+    let features = "tests/browser,wasm/site,wasm/probes";
     let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", features]);
     workspace::run(clippy.args(TESTED).args(["--", "-D", "warnings"]))?;
     let xtask = ["clippy", "--package", "xtask", "--all-targets", "--all-features", "--locked"];

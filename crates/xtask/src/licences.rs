@@ -27,7 +27,7 @@ pub(crate) fn notices(workspace: &Workspace) -> Result<String> {
     let mut linked = linked_crates(workspace, &["--package=regionscope"])?;
     linked.extend(linked_crates(
         workspace,
-        &["--package=modules", "--features=site", "--target", WASM],
+        &["--package=wasm", "--features=site", "--target", WASM],
     )?);
     let mut cargo = workspace.cargo(&["metadata", "--locked", "--format-version=1"]);
     let metadata: Value = workspace::answer(&mut cargo).context("cargo metadata fails")?.parse()?;

@@ -34,7 +34,7 @@ fn same_seeds_end_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> 
         for (offset, wasm) in wasm.as_array().context("a list of fingerprints")?.iter().enumerate()
         {
             let seed = first + offset as u64;
-            let native = check::sweep::random_run(seed).fingerprint;
+            let native = sim_checks::sweep::random_run(seed).fingerprint;
             ensure!(
                 *wasm == format!("{native:016x}"),
                 "seed {seed}: {wasm} in wasm, {native:016x}"

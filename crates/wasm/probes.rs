@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// The fingerprint after the ten minutes that measurements have in common, in hexadecimal.
 #[wasm_bindgen]
 pub fn bench_workload_fingerprint() -> String {
-    format!("{:016x}", check::bench_workload::ten_minutes().fingerprint())
+    format!("{:016x}", sim_checks::bench_workload::ten_minutes().fingerprint())
 }
 
 /// The fingerprints, in hexadecimal and parted by spaces, at the end of an incident under the two
@@ -27,5 +27,5 @@ pub fn incident_fingerprints(id: &str) -> String {
 /// that the same seed has natively.
 #[wasm_bindgen]
 pub fn sweep_fingerprint(seed: u32) -> String {
-    format!("{:016x}", check::sweep::random_run(seed.into()).fingerprint)
+    format!("{:016x}", sim_checks::sweep::random_run(seed.into()).fingerprint)
 }

@@ -1,3 +1,3 @@
 //! The wasm module of the plan's page.
 
-pub use planner::*;
+pub use diagnosis_page::*;

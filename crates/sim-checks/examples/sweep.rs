@@ -13,13 +13,13 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use anyhow::{Context, Result, bail};
-use check::sweep::Plan;
-use check::sweep::convergence::SweepRun;
-use check::sweep::finding::Found;
-use check::sweep::limits::known;
-use check::sweep::shrink::{as_scenario, shrink};
-use check::sweep::summary::{Summary, TABLED, table};
 use sim::Release;
+use sim_checks::sweep::Plan;
+use sim_checks::sweep::convergence::SweepRun;
+use sim_checks::sweep::finding::Found;
+use sim_checks::sweep::limits::known;
+use sim_checks::sweep::shrink::{as_scenario, shrink};
+use sim_checks::sweep::summary::{Summary, TABLED, table};
 
 /// How many runs run at a time.
 const THREADS: usize = 2;

@@ -11,7 +11,6 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
-use check::bench_workload::ten_minutes;
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
@@ -20,6 +19,7 @@ use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{Cluster, Command, Millis, PeerId, RegionId, Release, Setup, StoreId, TableId};
+use sim_checks::bench_workload::ten_minutes;
 
 /// Each is run this often; the median counts.
 const RUNS: usize = 7;

@@ -1,3 +1,0 @@
-//! The wasm module for tests and benches.
-
-pub use probes::*;
