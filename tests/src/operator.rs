@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use plan::commands::PlannedCommand;
-use plan::waits::Until;
-use plan::{Reader, Snapshot};
+use cluster_files::{Reader, Snapshot};
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::waits::Until;
 use scenario::{Outcome, Run};
 use sim::Cluster;
 use view::tools::log::{self, LogFile};

@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 18] = [
+const MAY_KNOW: [(&str, &[&str]); 19] = [
     ("server", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
@@ -15,11 +15,12 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
     ("sim", &[]),
     ("commands", &["sim", "text"]),
     ("scenario", &["commands", "sim", "text"]),
-    ("view", &["commands", "sim", "text"]),
+    ("view", &["commands", "diagnosis", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
     ("site", &["figure", "scenario", "sim", "text", "view"]),
     ("figure", &["scenario", "sim", "text", "view"]),
-    ("plan", &["commands", "sim", "text", "view"]),
+    ("cluster-files", &["sim", "text"]),
+    ("diagnosis", &["cluster-files", "commands", "sim", "text"]),
     ("sim-checks", &["scenario", "sim"]),
     (
         "regionscope",
@@ -28,7 +29,8 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
             "course",
             "figure",
             "jq",
-            "plan",
+            "cluster-files",
+            "diagnosis",
             "scenario",
             "server",
             "sim",
@@ -37,7 +39,10 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
             "view",
         ],
     ),
-    ("diagnosis-page", &["figure", "plan", "scenario", "sim", "text", "view"]),
+    (
+        "diagnosis-page",
+        &["figure", "cluster-files", "diagnosis", "scenario", "sim", "text", "view"],
+    ),
     ("web", &["course", "figure", "scenario", "sim", "text", "view"]),
     ("xtask", &["server"]),
     (
@@ -48,7 +53,8 @@ const MAY_KNOW: [(&str, &[&str]); 18] = [
             "diagnosis-page",
             "figure",
             "jq",
-            "plan",
+            "cluster-files",
+            "diagnosis",
             "scenario",
             "server",
             "sim",

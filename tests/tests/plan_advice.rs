@@ -3,9 +3,10 @@
 
 use std::fs;
 
+use cluster_files::Reader;
+use diagnosis::{Options, Report};
 use diagnosis_page::Planner;
 use diagnosis_page::page::Page;
-use plan::{Options, Reader, Report};
 use tests::project;
 
 /// The page and the ticket for a case's `region.json` and these files, each after an edit.

@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::commands::{NewStore, PlannedCommand};
-use plan::waits::Wait;
-use plan::warning::Warning;
-use plan::{Forecast, Options, Plan, Reader, Report, Sheet, Snapshot, Verdict};
+use cluster_files::{Reader, Snapshot};
+use diagnosis::cure::commands::{NewStore, PlannedCommand};
+use diagnosis::cure::waits::Wait;
+use diagnosis::recovery::warning::Warning;
+use diagnosis::{Forecast, Options, Plan, Report, Sheet, Verdict};
 use scenario::{Run, Scenario};
 use sim::diagnosis::recovery::Obstacle;
 use sim::health::Scope;
@@ -228,7 +229,7 @@ fn log_positions_tell_what_brings_the_tiflash_replicas_back() {
         let forecast = Forecast::of(&snapshot, &Plan::of(&snapshot, None), Release::V8_5_2);
         let forecast = forecast.expect("PD accepts the command");
         asked.push(forecast.tiflash_decides.into_iter().collect::<Vec<_>>());
-        let Some(next) = snapshot.log_command() else { break };
+        let Some(next) = diagnosis::cure::shell::log_command(&snapshot) else { break };
         let (command, file) = next.split_once(" > ").expect("it writes a file");
         files.push((file.to_owned(), command.to_owned()));
     }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use cluster_files::{Reader, RecoveryStage, Snapshot};
+use diagnosis::{Options, Plan, Report};
 use diagnosis_page::live::{self, CureId};
 use diagnosis_page::page::Page;
-use plan::{Options, Plan, Reader, RecoveryStage, Report, Snapshot};
 use scenario::{Outcome, Run, Saved};
 use sim::diagnosis::{Code, Diagnosis};
 use sim::region::{Key, Region};

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 
 use anyhow::{Result, anyhow};
 use clap::{ArgGroup, Args};
-use plan::Report;
-use plan::before::{Gate, Intent, Safety};
-use plan::lines::{Line, Style};
+use diagnosis::Report;
+use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::report::lines::{Line, Style};
 use sim::diagnosis::Health;
 
 use crate::snapshot::Connection;
@@ -46,18 +46,23 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     let intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
     let (snapshot, unread) = input::read_with(&options.files, &options.connection)?;
     // Only the cluster's own release decides about a cure.
-    let is_simulated = |it: &_| plan::not_simulated(*it, lang).is_none();
-    let releases = plan::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
-    let report = Report::of(&snapshot, &plan::Options { failed: None, releases, unread, lang });
+    let is_simulated = |it: &_| diagnosis::not_simulated(*it, lang).is_none();
+    let releases =
+        diagnosis::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
+    let report =
+        Report::of(&snapshot, &diagnosis::Options { failed: None, releases, unread, lang });
     let gate = intent.map(|intent| Gate::of(&report, &intent));
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer(&mut out, &plan::json::diagnosis(&report, gate.as_ref()))?;
+        serde_json::to_writer(
+            &mut out,
+            &diagnosis::report::json::diagnosis(&report, gate.as_ref()),
+        )?;
         writeln!(out)?;
     } else if let Some(gate) = &gate {
-        print(&mut out, &plan::lines::gate(gate, &report))?;
+        print(&mut out, &diagnosis::report::lines::gate(gate, &report))?;
     } else {
-        print(&mut out, &plan::lines::diagnosis(&report))?;
+        print(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     }
     out.flush()?;
     Ok(match (gate.map(|gate| gate.safety), report.health) {

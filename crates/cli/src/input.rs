@@ -5,7 +5,7 @@ use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use plan::{Reader, Snapshot};
+use cluster_files::{Reader, Snapshot};
 
 use crate::progress::Progress;
 use crate::snapshot::{self, Connection};

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 
 use anyhow::Result;
 use clap::Args;
-use plan::plan_json::PlanJson;
-use plan::sheet::Printed;
-use plan::{Report, Sheet, Snapshot, Verdict};
+use cluster_files::Snapshot;
+use diagnosis::report::plan_json::PlanJson;
+use diagnosis::report::sheet::Printed;
+use diagnosis::{Report, Sheet, Verdict};
 use sim::{Release, StoreId};
 use textwrap::core::display_width;
 use view::Lang;
@@ -50,7 +51,7 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
     let failed = options.failed.as_ref().map(|failed| failed.iter().copied().collect());
-    let asked = plan::Options { failed, releases: options.tikv.clone(), unread, lang };
+    let asked = diagnosis::Options { failed, releases: options.tikv.clone(), unread, lang };
     let report = Report::of(&snapshot, &asked);
     let mut out = terminal::stdout();
     if options.json {
@@ -60,7 +61,7 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
         print(&mut out, &Sheet::of(&report), lang)?;
         // Otherwise the plan itself has the next step: a recovery, or more files.
         if report.keeps_majorities() {
-            diagnose::print(&mut out, &plan::lines::findings(&report))?;
+            diagnose::print(&mut out, &diagnosis::report::lines::findings(&report))?;
         }
     }
     out.flush()?;

@@ -197,7 +197,7 @@ pub(crate) fn standard_input() -> Result<String> {
 fn read_text(mut input: impl io::Read) -> Result<String> {
     let mut bytes = Vec::new();
     input.read_to_end(&mut bytes)?;
-    plan::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
+    cluster_files::decode(&bytes).context("the encoding is unknown; save the text as UTF-8")
 }
 
 pub(crate) fn find(name: &str) -> Result<Opened> {

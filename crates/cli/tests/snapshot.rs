@@ -56,7 +56,7 @@ fn a_snapshot_has_the_settings_and_outlasts_a_member_that_is_down() {
     let members = format!("{},tikv://{address}/", free_address());
     let saved = regionscope(&["snapshot", "--pd", &members, &folder.path()]);
     assert!(saved.status.success(), "{}", String::from_utf8_lossy(&saved.stderr));
-    let mut reader = plan::Reader::default();
+    let mut reader = cluster_files::Reader::default();
     for file in fs::read_dir(folder.path()).expect("it was made").map_while(Result::ok) {
         let text = fs::read(file.path()).expect("it was saved");
         reader.read(&file.file_name().to_string_lossy(), &text[..]).expect("it is in memory");

@@ -5,9 +5,10 @@ pub mod page;
 
 use std::collections::BTreeSet;
 
+use cluster_files::{Reader, Snapshot};
+use diagnosis::report::lines::Line;
+use diagnosis::{Options, Report, Sheet};
 use page::Page;
-use plan::lines::Line;
-use plan::{Options, Reader, Report, Sheet, Snapshot};
 use sim::StoreId;
 use text::Lang;
 #[cfg(target_arch = "wasm32")]
@@ -74,7 +75,7 @@ impl Planner {
         let report = self.report(&masked);
         let indented = |Line { indent, text, .. }| " ".repeat(indent) + text.as_str();
         let mut lines: Vec<String> =
-            plan::lines::diagnosis(&report).into_iter().map(indented).collect();
+            diagnosis::report::lines::diagnosis(&report).into_iter().map(indented).collect();
         if !masked.stores.is_empty() && !masked.regions.is_empty() {
             lines.push(String::new());
             lines.extend(Sheet::of(&report).printed(self.lang).iter().map(ToString::to_string));

@@ -1,7 +1,7 @@
 //! `cargo xtask bench`: the budgets beside what this machine measures.
 //!
 //! What the simulation takes is measured by the example `bench` of the crate `sim-checks`, in release,
-//! and what the plan takes by `plan_bench` of `plan`. They print one line for each row they know,
+//! and what the plan takes by `plan_bench` of `diagnosis`. They print one line for each row they know,
 //! `ROW<tab>MEASURED`, where ROW is a `row` below.
 
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ const BUDGETS: [Budget; 21] = [
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     page::build(workspace, Build { profile: Profile::Release, ..Build::TESTED })?;
     let mut measured = native(workspace, "regionscope-sim-checks", "bench")?;
-    measured.extend(native(workspace, "regionscope-plan", "plan_bench")?);
+    measured.extend(native(workspace, "regionscope-diagnosis", "plan_bench")?);
     measured.extend(in_the_page(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {

@@ -14,7 +14,7 @@ pub(crate) struct Seeded {
 
 /// Damages everything that can be handed in.
 pub(crate) const FUZZ: Seeded = Seeded {
-    tests: &[["tests", "native", "fuzz::"], ["regionscope-plan", "reader", "damage::"]],
+    tests: &[["tests", "native", "fuzz::"], ["regionscope-diagnosis", "reader", "damage::"]],
     seeds: 100_000,
 };
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::before::{Gate, Intent, Safety};
+use diagnosis::before::{Gate, Intent, Safety};
 use scenario::Run;
 use sim::StoreId;
 use sim::prng::Prng;

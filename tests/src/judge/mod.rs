@@ -10,9 +10,10 @@ pub mod truth;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use plan::commands::PlannedCommand;
-use plan::findings::{Course, Cure, Finding};
-use plan::{Options, Report, Snapshot};
+use cluster_files::Snapshot;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::findings::{Course, Cure, Finding};
+use diagnosis::{Options, Report};
 use scenario::Run;
 use sim::diagnosis::{Code, Health};
 use sim::prng::Prng;
@@ -68,7 +69,7 @@ pub fn diagnose(run: &mut Run) -> (Health, Vec<Finding>) {
 
 /// The report as `regionscope diagnose` makes it.
 pub fn report(input: &Snapshot) -> Report<'_> {
-    let releases = plan::releases(input).into_iter().take(1).collect();
+    let releases = diagnosis::releases(input).into_iter().take(1).collect();
     Report::of(input, &Options { releases, ..Options::default() })
 }
 

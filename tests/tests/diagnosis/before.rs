@@ -1,6 +1,6 @@
 //! Answers of `--before` in situations that the random clusters do not have.
 
-use plan::before::Safety::{Safe, Unknown, Unsafe};
+use diagnosis::before::Safety::{Safe, Unknown, Unsafe};
 use scenario::{Condition, holds};
 use tests::console::type_line;
 use tests::operator::cluster;

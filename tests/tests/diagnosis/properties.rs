@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use plan::before::{Gate, Intent, Safety};
-use plan::{Options, Report};
+use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::{Options, Report};
 use sim::diagnosis::{Code, Health, Severity, Subject};
 use sim::prng::Prng;
 use tests::judge::cases::Case;
@@ -41,7 +41,7 @@ fn outcome(files: &Files) -> Outcome {
         report.findings.iter().map(|it| it.code).filter(|it| it.severity() > Severity::Note);
     let ask = |line| Gate::of(&report, &Intent::parse(line, Lang::En).expect("it is one")).safety;
     Outcome {
-        json: plan::json::diagnosis(&report, None),
+        json: diagnosis::report::json::diagnosis(&report, None),
         health: report.health,
         codes: faults.collect(),
         unchecked: report.unchecked.iter().map(|it| it.subject).collect(),

@@ -1,6 +1,6 @@
 //! Faults and files that neither the incidents nor the random clusters have.
 
-use plan::findings::Course;
+use diagnosis::findings::Course;
 use sim::diagnosis::{Code, Health};
 use tests::console::type_line;
 use tests::judge::{self, Score};

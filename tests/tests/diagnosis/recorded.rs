@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use diagnosis::{Options, Report};
 use expect_test::expect;
-use plan::{Options, Report};
 use tests::{judge, operator, project};
 
 #[test]

@@ -1,9 +1,9 @@
 //! `docs/finding-codes.md` is written from the codes and their texts.
 
+use diagnosis::words::{meaning, name};
 use expect_test::expect_file;
 use sim::diagnosis::Code;
 use view::Lang;
-use view::words::findings::{meaning, name};
 
 const INTRODUCTION: &str = "\
 # Finding codes

@@ -1,7 +1,7 @@
 //! A simulated cluster after some commands, and the files that its operator saves.
 
-use plan::before::{Gate, Intent, Safety};
-use plan::findings::Finding;
+use diagnosis::before::{Gate, Intent, Safety};
+use diagnosis::findings::Finding;
 use scenario::Run;
 use sim::Release;
 use sim::diagnosis::{Code, Health};

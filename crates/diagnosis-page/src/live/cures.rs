@@ -2,11 +2,11 @@
 
 use std::fmt;
 
-use plan::Report;
-use plan::commands::PlannedCommand;
-use plan::findings::Cure;
-use plan::sheet::advice;
-use plan::waits::Wait;
+use diagnosis::Report;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::waits::Wait;
+use diagnosis::findings::Cure;
+use diagnosis::report::sheet::advice;
 use sim::TableId;
 use sim::diagnosis::Code;
 

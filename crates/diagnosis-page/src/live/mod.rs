@@ -6,8 +6,8 @@
 mod cures;
 mod state;
 
-use plan::Report;
-use plan::sheet::advice;
+use diagnosis::Report;
+use diagnosis::report::sheet::advice;
 use scenario::{Saved, Scenario};
 use sim::diagnosis::quorum::{self, Standing};
 use sim::region::{Peer, PeerRole, Region};
@@ -33,14 +33,14 @@ pub fn cluster(report: &Report<'_>) -> Option<String> {
     let is_failed = |store| !plan.recovery.is_alive(store);
     let is_shown = |region: &&Region| least <= quorum::standing(region, is_failed).0;
     let regions: Vec<&Region> = all.iter().filter(is_shown).take(MOST_REGIONS).collect();
-    let releases = match plan::releases(input)[..] {
+    let releases = match diagnosis::releases(input)[..] {
         [own, latest, ..] => [own, latest],
         [only] => [Release::V8_5_2, only],
         [] => [Release::V8_5_2, Release::V8_5_8],
     };
     let mut steps = first_step(report, &plan.failed);
     let recovery = advice::recovery(report).filter(|cure| !cure.gives_up.is_empty());
-    let starts = plan::sets(input, plan).iter();
+    let starts = diagnosis::sets(input, plan).iter();
     for set in starts.filter(|set| set.iter().all(|id| input.stores.contains_key(id))) {
         let title = text!(*lang, "live-start", stores = ids(set));
         let wait = "wait until all regions led for at most 10m".to_owned();
@@ -67,7 +67,7 @@ pub fn cure(report: &Report<'_>, id: &str) -> Option<String> {
     // PD and the leaders need some heartbeats to see what a command has changed.
     steps += &indented("wait 2m".to_owned());
     let regions: Vec<&Region> = input.with_ranges().iter().collect();
-    run(report, &regions, &plan::releases(input)[..1], &steps)
+    run(report, &regions, &diagnosis::releases(input)[..1], &steps)
 }
 
 /// Whether a run can have the whole cluster, the fault that this cure is for, and all its steps.

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use plan::sheet::advice;
-use plan::tables::TableIds;
-use plan::{Report, Snapshot};
+use cluster_files::Snapshot;
+use diagnosis::Report;
+use diagnosis::recovery::tables::TableIds;
+use diagnosis::report::sheet::advice;
 use scenario::Request;
 use sim::diagnosis::Code;
 use sim::disk::DiskUsage;
@@ -87,7 +88,7 @@ pub(super) fn table_name(id: TableId) -> String {
 
 /// The rules, except those of TiFlash, which the simulated TiDB writes.
 fn rules(input: &Snapshot) -> Vec<Rule> {
-    let facts = input.facts();
+    let facts = diagnosis::facts::of(input);
     let rules = facts.rules.all().iter().filter(|rule| rule.group.id != "tiflash");
     rules.map(|rule| Rule::clone(rule)).collect()
 }
@@ -115,7 +116,7 @@ fn full_disks(report: &Report<'_>) -> impl Iterator<Item = (StoreId, sim::disk::
     stores.filter_map(move |id| Some((*id, report.input.stores.get(id)?.space?)))
 }
 
-fn store(store: &plan::Store) -> StoreSetup {
+fn store(store: &cluster_files::Store) -> StoreSetup {
     let state = match store.status {
         Some(StoreStatus::Offline) => StoreState::Offline,
         Some(StoreStatus::Tombstone) => StoreState::Tombstone,
@@ -189,7 +190,8 @@ fn tables(report: &Report<'_>) -> Vec<TableSetup> {
 
 #[cfg(test)]
 mod tests {
-    use plan::{Options, Reader, Report};
+    use cluster_files::Reader;
+    use diagnosis::{Options, Report};
 
     /// The files do not say how many TiFlash replicas the table wants.
     #[test]

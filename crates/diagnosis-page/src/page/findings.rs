@@ -1,12 +1,12 @@
 //! The findings with their evidence and cures, and the subjects that were not checked.
 
+use diagnosis::cure::commands::Tool;
+use diagnosis::findings::{Cure, Finding};
+use diagnosis::report::Unchecked;
+use diagnosis::words::{meaning, name};
 use figure::terms;
-use plan::commands::Tool;
-use plan::findings::{Cure, Finding};
-use plan::report::Unchecked;
 use sim::diagnosis::Severity;
 use text::text;
-use view::words::findings::{meaning, name};
 use yew::{Html, html};
 
 use super::Page;

@@ -1,8 +1,8 @@
 //! The table below the picture: the cost of a recovery, on the same rows.
 
+use diagnosis::Forecast;
+use diagnosis::recovery::rehearsal::TiflashRepair;
 use figure::terms;
-use plan::Forecast;
-use plan::rehearsal::TiflashRepair;
 use text::text;
 use yew::{Html, classes, html};
 
@@ -15,7 +15,8 @@ impl Page<'_> {
         let Page { plan, rows, lang, .. } = self;
         let hit = plan.tables.iter().filter(|table| 0 < table.hit).count();
         let forecasts = || self.report.forecasts.iter().filter(|forecast| forecast.has_tiflash());
-        let meanings = plan::sheet::repairs(self.snapshot, &self.report.forecasts, *lang);
+        let meanings =
+            diagnosis::report::sheet::repairs(self.snapshot, &self.report.forecasts, *lang);
         let release = |one: &Forecast| {
             text!(*lang, "plan-page-column-tiflash", release = self.snapshot.name_of(one.release))
         };
@@ -71,7 +72,7 @@ impl Page<'_> {
         }
         let is_blocked = matches!(repair, TiflashRepair::ResetAndWait | TiflashRepair::Unknown);
         let class = classes!(is_blocked.then_some("broken"));
-        html! { <td {class}>{ plan::sheet::repair(repair, self.lang) }</td> }
+        html! { <td {class}>{ diagnosis::report::sheet::repair(repair, self.lang) }</td> }
     }
 
     /// The names of a row's tables: the first one, and all of them on demand.

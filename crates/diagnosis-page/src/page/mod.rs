@@ -8,10 +8,11 @@ mod recovery;
 mod rows;
 mod steps;
 
+use cluster_files::{Problem, Snapshot};
+use diagnosis::recovery::plan::TABLE_NAMES;
+use diagnosis::report::sheet::{self, Section, advice};
+use diagnosis::{Plan, Progress, Report};
 use figure::terms;
-use plan::plan::TABLE_NAMES;
-use plan::sheet::{self, Section, advice};
-use plan::{Plan, Problem, Progress, Report, Snapshot};
 use text::{Lang, text};
 use yew::{Html, html};
 
@@ -76,7 +77,8 @@ impl<'a> Page<'a> {
     /// The numbers of what was read, and the output that would add most.
     fn facts(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
-        let add_logs = snapshot.log_command().filter(|_| 0 < plan.regions.lost());
+        let add_logs =
+            diagnosis::cure::shell::log_command(snapshot).filter(|_| 0 < plan.regions.lost());
         let next = snapshot.problems.iter().find_map(Problem::command);
         let how_to_add = |command| text!(*lang, "plan-page-how-to-add-logs", command);
         html! {

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use diagnosis::report::sheet::advice;
+use diagnosis::words as findings;
 use figure::drawing::{Drawing, Role, SceneView};
-use plan::sheet::advice;
 use sim::StoreId;
 use sim::diagnosis::Severity;
 use text::text;
@@ -12,7 +13,6 @@ use view::picture::files::{Caption, FileStores, FileTables, of_files};
 use view::picture::{Picture, Target};
 use view::scene::Grade;
 use view::state::cluster_view::Standing;
-use view::words::findings;
 use yew::{Html, html};
 
 use super::Page;
@@ -67,7 +67,7 @@ impl Page<'_> {
     /// The scene, laid out for a width and a smallest font.
     pub fn picture(&self, width: u32, font: u32) -> Picture {
         let helpful: BTreeSet<StoreId> =
-            plan::sets(self.snapshot, self.plan).iter().flatten().copied().collect();
+            diagnosis::sets(self.snapshot, self.plan).iter().flatten().copied().collect();
         let cards = Vec::from_iter(self.rows.columns.iter().map(|it| self.card(it, &helpful)));
         let row = |row: &TableGroup| FileTables {
             caption: self.caption(row),
@@ -161,7 +161,7 @@ impl Page<'_> {
     /// The gain from the stores that are marked as helpful.
     fn sentence(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
-        let sets = plan::sets(snapshot, plan);
+        let sets = diagnosis::sets(snapshot, plan);
         let count = plan.regions.lost();
         let sentence = match (sets.len(), sets.first().map(Vec::len)) {
             (_, None) => return html! {},

@@ -1,8 +1,8 @@
 //! The recovery plan: the stores to start instead, the remarks, and the steps of the recovery.
 
+use diagnosis::cure::commands::{PlannedCommand, Tool};
+use diagnosis::report::sheet::{self, advice};
 use figure::terms;
-use plan::commands::{PlannedCommand, Tool};
-use plan::sheet::{self, advice};
 use yew::{Html, html};
 
 use super::steps::block;

@@ -3,9 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use plan::rehearsal::TiflashRepair;
-use plan::tables::TableIds;
-use plan::{Forecast, Plan, Report, Snapshot};
+use cluster_files::Snapshot;
+use diagnosis::recovery::rehearsal::TiflashRepair;
+use diagnosis::recovery::tables::TableIds;
+use diagnosis::{Forecast, Plan, Report};
 use sim::diagnosis::{Code, Severity};
 use sim::region::{Peer, PeerRole};
 use sim::sorted::SortedSet;

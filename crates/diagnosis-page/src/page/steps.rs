@@ -1,8 +1,8 @@
 //! Commands as numbered steps, each with its tool and a button that copies it.
 
+use diagnosis::cure::commands::{PlannedCommand, Tool};
+use diagnosis::findings::Cure;
 use figure::terms;
-use plan::commands::{PlannedCommand, Tool};
-use plan::findings::Cure;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
@@ -47,7 +47,7 @@ impl Page<'_> {
     /// The hint on where TiUP keeps pd-ctl.
     pub(super) fn tiup_ctl(&self) -> Html {
         html! {
-            if let Some(version) = self.snapshot.version_for_shell() {
+            if let Some(version) = diagnosis::cure::shell::version(self.snapshot) {
                 <p class="aside">
                     { terms::with_code(&text!(self.lang, "plan-page-tiup-ctl", version)) }
                 </p>

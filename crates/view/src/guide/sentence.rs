@@ -153,7 +153,7 @@ fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) 
             asking(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
         }
         Finding::Unreported { .. } => plain(text!(lang, "now-unreported")),
-        Finding::Other(code) => plain(crate::words::findings::meaning(*code, lang).to_owned()),
+        Finding::Other(code) => plain(diagnosis::words::meaning(*code, lang).to_owned()),
         Finding::None if view.matrix.lanes.iter().any(|lane| lane.is_gone()) => {
             plain(text!(lang, "now-repaired"))
         }

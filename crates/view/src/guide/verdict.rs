@@ -133,7 +133,7 @@ impl Verdict {
             Finding::Behind { count } => text!(lang, "verdict-behind", count),
             Finding::Lookups { from, to } => text!(lang, "verdict-lookups", from, to),
             Finding::Unreported { count } => text!(lang, "verdict-unreported", count),
-            Finding::Other(code) => crate::words::findings::name(*code, lang).to_owned(),
+            Finding::Other(code) => diagnosis::words::name(*code, lang).to_owned(),
             Finding::None => text!(lang, "verdict-no-findings"),
         }
     }

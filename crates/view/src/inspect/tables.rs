@@ -1,5 +1,6 @@
 //! Tables: TiFlash replicas as TiDB shows them, by region and by store, and the rule behind them.
 
+use diagnosis::words::issue_words;
 use sim::sorted::SortedMap;
 
 use sim::region::{Key, PeerRole};
@@ -11,7 +12,6 @@ use text::text;
 use super::{Block, Tone, list, plain, toned};
 use crate::Lang;
 use crate::state::entity::EntityRef;
-use crate::tools::answer::issue_words;
 use crate::why::Question;
 
 pub(super) fn blocks(cluster: &Cluster, focus: Option<TableId>, lang: Lang) -> Vec<Block> {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+pub use diagnosis::words::roughly;
 use sim::Millis;
 use sim::calendar::{UTC_OFFSET_MS, civil_date};
 use sim::ids::{DAY, HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};
@@ -78,15 +79,6 @@ impl fmt::Display for Elapsed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (h, m, s, ms) = parts(self.0.0);
         write!(f, "{h:02}:{m:02}:{s:02}.{}", ms / 100)
-    }
-}
-
-/// `3 s`, `4 min`, `2 h`: about how long.
-pub fn roughly(ms: u64) -> String {
-    match ms {
-        0..MINUTE => format!("{} s", ms / SECOND),
-        MINUTE..HOUR => format!("{} min", ms / MINUTE),
-        _ => format!("{} h {} min", ms / HOUR, ms % HOUR / MINUTE),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Events, states and terms in the words of the screen.
 
 pub mod clock;
-pub mod findings;
 pub mod glossary;
 pub mod knob;
 pub mod narration;

@@ -2,13 +2,13 @@
 
 mod significance;
 
+use diagnosis::words::issue_words;
+pub use diagnosis::words::stage;
 use sim::sorted::SortedMap;
 use std::fmt::Display;
 use std::rc::Rc;
 
-use sim::event::{
-    BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, RecoveryStage, ResolveVerdict,
-};
+use sim::event::{BlockedReason, DestroyReason, ForceLeaderRefusal, OperatorEnd, ResolveVerdict};
 use sim::message::{GetStoreError, PeerChange};
 use sim::release::{LearnersOnDemotion, OrphanedPeers};
 use sim::{Cluster, Event, EventKind as E, Knobs, TableId};
@@ -16,7 +16,6 @@ use text::text;
 
 use crate::Lang;
 use crate::state::cluster_view::TableRow;
-use crate::tools::answer::issue_words;
 
 pub use significance::{Failure, Importance, Significance, significance};
 
@@ -305,22 +304,6 @@ fn member_change(change: &PeerChange, lang: Lang) -> String {
 fn joined(parts: impl IntoIterator<Item: Display>) -> String {
     let parts: Vec<String> = parts.into_iter().map(|part| part.to_string()).collect();
     parts.join(", ")
-}
-
-/// What unsafe recovery does in a stage, to follow its name.
-pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
-    lang.text(match stage {
-        RecoveryStage::Idle => "recovery-idle",
-        RecoveryStage::CollectReport => "recovery-collect-report",
-        RecoveryStage::TombstoneTiFlashLearner => "recovery-tombstone-tiflash",
-        RecoveryStage::ForceLeaderForCommitMerge => "recovery-force-leader-for-merge",
-        RecoveryStage::ForceLeader => "recovery-force-leader",
-        RecoveryStage::DemoteFailedVoter => "recovery-demote",
-        RecoveryStage::CreateEmptyRegion => "recovery-create-empty",
-        RecoveryStage::ExitForceLeader => "recovery-exit-force-leader",
-        RecoveryStage::Finished => "recovery-finished",
-        RecoveryStage::Failed => "recovery-failed",
-    })
 }
 
 /// Why PD cannot repair a region.

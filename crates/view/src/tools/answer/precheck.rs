@@ -1,16 +1,14 @@
 //! `precheck`: the health check in words, and what to do about it.
 
+use diagnosis::words::{self, issue_words};
 use serde::Serialize;
 use sim::diagnosis::recovery::{Obstacle, Recovery};
 use sim::health::{HealthIssue, Scope};
-use sim::region::{Peer, RegionEpoch};
 use sim::{Advisor, Cluster, Refusal};
 use text::text;
 
 use super::advice::{self, AdviceText};
 use crate::Lang;
-use crate::words::findings;
-use crate::words::narration::stage;
 
 /// How much happens in a copy of the cluster between two words of progress.
 const SLICE_ITEMS: usize = 10_000;
@@ -80,7 +78,7 @@ impl Precheck {
         let lasts =
             |it: &&Obstacle| !matches!(it, Obstacle::StillUp(_) | Obstacle::OfflineNamed(_));
         let obstacles = recovery.iter().flat_map(|recovery| &recovery.obstacles).filter(lasts);
-        let withheld = obstacles.map(|obstacle| findings::obstacle(obstacle, lang)).collect();
+        let withheld = obstacles.map(|obstacle| words::obstacle(obstacle, lang)).collect();
         Ok(Precheck { table, healthy, findings, advice: None, withheld })
     }
 
@@ -139,60 +137,6 @@ fn kind(issue: &HealthIssue) -> &'static str {
         HealthIssue::RecoveryRuns(_) => "recovery_runs",
         HealthIssue::OperatorUnderWay { .. } => "operator_under_way",
     }
-}
-
-/// An issue in one sentence.
-pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
-    match issue {
-        HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
-        HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
-            text!(lang, "issue-no-quorum", region)
-        }
-        HealthIssue::NoLeader { region, quorum_lost: false, .. } => {
-            text!(lang, "issue-no-leader", region)
-        }
-        HealthIssue::CannotCommit(region) => text!(lang, "issue-cannot-commit", region),
-        HealthIssue::UnknownToPd(region) => text!(lang, "issue-unknown-to-pd", region),
-        HealthIssue::RefusedByPd { region, by } => text!(lang, "issue-refused-by-pd", region, by),
-        HealthIssue::RowsWithoutRegion => lang.text("issue-rows-without-region").to_owned(),
-        HealthIssue::OfflineStoreAtRisk(store) => text!(lang, "issue-offline-at-risk", store),
-        HealthIssue::LookedUpInVain { by, store } => text!(lang, "issue-lookup", by, store),
-        HealthIssue::Disagreement { region, pd, leader } => {
-            let epoch = |epoch: &RegionEpoch| format!("{}/{}", epoch.version, epoch.conf_ver);
-            text!(lang, "issue-epochs", region, pd = epoch(pd), leader = epoch(leader))
-        }
-        HealthIssue::StoreNotUp { region, peer, status: None } => {
-            text!(lang, "issue-store-unknown", member = member(*region, *peer, lang))
-        }
-        HealthIssue::StoreNotUp { region, peer, status: Some(status) } => {
-            let member = member(*region, *peer, lang);
-            text!(lang, "issue-store-not-up", member, status = status.name())
-        }
-        HealthIssue::PeerDown { region, peer, seconds } => {
-            text!(lang, "issue-peer-down", member = member(*region, *peer, lang), seconds)
-        }
-        HealthIssue::PeerPending { region, peer } => {
-            text!(lang, "issue-peer-pending", member = member(*region, *peer, lang))
-        }
-        HealthIssue::HeartbeatStale { store, silent_ms: Some(ms) } => {
-            text!(lang, "issue-heartbeat-late", store, seconds = ms / 1_000)
-        }
-        HealthIssue::HeartbeatStale { store, silent_ms: None } => {
-            text!(lang, "issue-heartbeat-never", store)
-        }
-        HealthIssue::DiskFull(store) => text!(lang, "issue-disk-full", store),
-        HealthIssue::RecoveryRuns(running) => {
-            text!(lang, "issue-recovery", stage = stage(*running, lang))
-        }
-        HealthIssue::OperatorUnderWay { region, name } => {
-            text!(lang, "issue-operator", region, operator = name.name())
-        }
-    }
-}
-
-fn member(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
-    let Peer { id, store, role } = peer;
-    text!(lang, "issue-member", region, peer = id, store, role = role.name())
 }
 
 #[cfg(test)]

@@ -1,0 +1,475 @@
+//! What is missing or wrong in what was read, in words.
+
+use std::fmt;
+
+use crate::list;
+use serde::{Deserialize, Serialize};
+use sim::{RegionId, StoreId};
+use text::{Lang, text};
+
+use crate::marks::{region_ids, store_ids};
+pub use crate::read::Kind;
+use crate::read::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
+
+/// Something that is missing, or that could not be read or believed. The variants stand in the
+/// order of their importance. Masked files store the names of variants and fields.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Problem {
+    /// An archive could not be read to its end.
+    Archive {
+        /// The file that was given.
+        file: String,
+        /// Why.
+        fault: ArchiveFault,
+    },
+    /// A file was changed on its way, in a manner that cannot be undone with certainty.
+    Damaged {
+        /// The first line where that shows.
+        place: Place,
+        /// How.
+        cause: Cause,
+    },
+    /// Nothing lists the stores.
+    NoStores,
+    /// Nothing lists the Regions.
+    NoRegions,
+    /// A list has fewer entries than it says.
+    CountTooHigh {
+        /// Of what it is a list.
+        of: ListOf,
+        /// Where it begins.
+        place: Place,
+        /// How many it says it has.
+        count: u64,
+        /// How many it has.
+        read: u64,
+    },
+    /// Something was cut from a list, or `...` stands in its place.
+    Cut {
+        /// Of what it is a list.
+        of: ListOf,
+        /// Where the list begins, or the `...` stands.
+        place: Place,
+    },
+    /// Entries were cut or damaged, and are not used.
+    Unreadable {
+        /// What they were.
+        of: ListOf,
+        /// The first of them.
+        place: Place,
+        /// How many.
+        count: u64,
+    },
+    /// Some ranges of keys belong to no Region that was read.
+    Gaps {
+        /// How many ranges.
+        count: usize,
+    },
+    /// Of some Regions the ranges are not known: nobody can tell whether more are missing, or whose
+    /// tables they are.
+    NoRanges {
+        /// How many Regions.
+        count: usize,
+    },
+    /// Some Regions list the stores of their members, but not which of these vote.
+    NoRoles {
+        /// How many Regions.
+        count: usize,
+    },
+    /// Some Regions have a shape that cannot show their leaders, or their down and pending peers.
+    NoMarks {
+        /// How many Regions.
+        count: usize,
+    },
+    /// The stores have more peers than `tikv_region_peers` has rows.
+    MissingRows {
+        /// How many more.
+        count: u64,
+    },
+    /// Without the stores' `REGION_COUNT`, nothing shows that `tikv_region_peers` has all rows.
+    UncheckedRows,
+    /// Regions have members on stores that no list names: Tombstones, or stores that were erased.
+    UnknownStores {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// The same where the Tombstones were listed, too: PD has no record of these stores.
+    ErasedStores {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// Nobody gave the states of these stores, so they may be dead.
+    UnknownStates {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// Only one of PD and `tiup cluster display` shows these stores as Up.
+    StatesConflict {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// These stores were given without labels and have only learners. They are taken for TiFlash,
+    /// which is the worse case: its replicas do not save a Region's data.
+    UnknownEngines {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// PD calls these stores Up, and leaders report nearly all voters there as down.
+    ReportedDown {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// These stores have far more Regions than the list of Regions shows.
+    OtherCounts {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// A store was described in different ways. The one with the latest heartbeat is used.
+    StoresDiffer {
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// Regions were described in different ways, in the same epoch. One of them is used.
+    RegionsDiffer {
+        /// The Regions.
+        #[serde(with = "region_ids")]
+        regions: Vec<RegionId>,
+    },
+    /// Two files are of different moments: Regions have changed in between. The newer ones are
+    /// used.
+    TwoMoments {
+        /// The older file, and the newer one.
+        files: [String; 2],
+        /// How many Regions have changed.
+        regions: usize,
+    },
+    /// Regions that overlap newer ones were left out.
+    Outdated {
+        /// The Regions.
+        #[serde(with = "region_ids")]
+        regions: Vec<RegionId>,
+    },
+    /// Tables are in several keyspaces, across which their IDs repeat, so SQL cannot name them.
+    Keyspaces {
+        /// How many Regions.
+        count: usize,
+    },
+    /// What `tikv-ctl` printed may be from any of these stores.
+    WhichStore {
+        /// The file.
+        file: String,
+        /// The stores.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+    },
+    /// The output of `tikv-ctl` covers only some of a store's Regions.
+    #[serde(skip)]
+    ShortDump {
+        /// The store.
+        store: StoreId,
+        /// How many Regions it covers.
+        read: usize,
+        /// How many the store has.
+        count: usize,
+    },
+    /// Nothing in some files could be used.
+    NotUsed {
+        /// What they are.
+        kind: Kind,
+        /// The files.
+        files: Vec<String>,
+    },
+}
+
+/// What is listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ListOf {
+    /// Stores.
+    Stores,
+    /// Regions.
+    Regions,
+    /// Tables: their names or TiFlash replicas.
+    Tables,
+    /// Placement rules.
+    Rules,
+}
+
+/// How a file was changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cause {
+    /// A terminal or a mail program has broken long lines of JSON.
+    Wrapped,
+    /// A word processor has replaced the quotes of JSON.
+    CurlyQuotes,
+    /// A spreadsheet has rounded an ID or a key.
+    Exponent,
+    /// A table's name is in an unknown encoding, or has control characters.
+    Garbled,
+}
+
+/// Why an archive could not be read to its end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ArchiveFault {
+    /// It is cut, or its checksum is wrong.
+    Damaged,
+    /// It is encrypted, or compressed with another method than Deflate.
+    Unsupported,
+    /// It unpacks to more than the limit.
+    TooLarge,
+    /// It is a zip file that is too large to hold in memory.
+    ZipTooLarge,
+    /// It has too many files.
+    TooManyFiles,
+    /// It has too many archives within each other.
+    TooDeep,
+}
+
+/// A line of a file.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Place {
+    /// The file's name, as it was given.
+    pub file: String,
+    /// The line, counted from 1.
+    pub line: u64,
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}", self.file, self.line)
+    }
+}
+
+impl Problem {
+    /// It in words.
+    pub fn text(&self, lang: Lang) -> String {
+        match self {
+            Problem::Archive { file, fault } => fault.text(file, lang),
+            Problem::Damaged { place, cause } => match cause {
+                Cause::Wrapped => text!(lang, "input-wrapped", place),
+                Cause::CurlyQuotes => text!(lang, "input-curly-quotes", place),
+                Cause::Exponent => text!(lang, "input-exponent", place),
+                Cause::Garbled => text!(lang, "input-garbled", place),
+            },
+            Problem::NoMarks { count } => text!(lang, "input-no-marks", count),
+            Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
+            Problem::UncheckedRows => lang.text("input-unchecked-rows").to_owned(),
+            Problem::NoStores => lang.text("plan-no-stores").to_owned(),
+            Problem::NoRegions => lang.text("plan-no-regions").to_owned(),
+            Problem::CountTooHigh { of, place, count, read } => {
+                text!(lang, "plan-count-too-high", place, list = of.name(lang), count, read)
+            }
+            Problem::Cut { of, place } => text!(lang, "plan-cut", place, list = of.name(lang)),
+            Problem::Unreadable { of, place, count } => {
+                text!(lang, "plan-unreadable", place, list = of.name(lang), count)
+            }
+            Problem::Gaps { count } => text!(lang, "plan-gaps", count),
+            Problem::NoRanges { count } => text!(lang, "plan-no-ranges", count),
+            Problem::NoRoles { count } => text!(lang, "plan-no-roles", count),
+            Problem::UnknownStores { stores } => {
+                text!(lang, "plan-unknown-stores", stores = list(lang, stores))
+            }
+            Problem::UnknownStates { stores } => {
+                text!(lang, "plan-unknown-states", stores = list(lang, stores))
+            }
+            Problem::StatesConflict { stores } => {
+                text!(lang, "plan-states-conflict", stores = list(lang, stores))
+            }
+            Problem::ErasedStores { stores } => {
+                text!(lang, "plan-erased-stores", stores = list(lang, stores))
+            }
+            Problem::UnknownEngines { stores } => {
+                text!(lang, "plan-unknown-engines", stores = list(lang, stores))
+            }
+            Problem::ShortDump { store, read, count } => {
+                text!(lang, "plan-short-dump", store, read, count)
+            }
+            Problem::StoresDiffer { stores } => {
+                text!(lang, "plan-stores-differ", stores = list(lang, stores))
+            }
+            Problem::RegionsDiffer { regions } => {
+                text!(lang, "input-regions-differ", regions = list(lang, regions))
+            }
+            Problem::TwoMoments { files: [older, newer], regions } => {
+                text!(lang, "plan-two-moments", older, newer, regions)
+            }
+            Problem::ReportedDown { stores } => {
+                text!(lang, "plan-reported-down", stores = list(lang, stores))
+            }
+            Problem::OtherCounts { stores } => {
+                text!(lang, "plan-other-counts", stores = list(lang, stores))
+            }
+            Problem::Outdated { regions } => {
+                let count = regions.len();
+                text!(lang, "plan-outdated", count, regions = list(lang, regions))
+            }
+            Problem::Keyspaces { count } => text!(lang, "input-keyspaces", count),
+            Problem::WhichStore { file, stores } => {
+                text!(lang, "plan-which-store", file, stores = list(lang, stores))
+            }
+            Problem::NotUsed { kind, files } => {
+                let (count, files) = (files.len(), list(lang, files));
+                text!(lang, "plan-not-used", count, files, kind = kind.name(lang))
+            }
+        }
+    }
+
+    /// The command whose output would help most.
+    pub fn command(&self) -> Option<&'static str> {
+        match self {
+            Problem::NoStores
+            | Problem::UnknownStates { .. }
+            | Problem::StatesConflict { .. }
+            | Problem::ReportedDown { .. }
+            | Problem::OtherCounts { .. }
+            | Problem::UncheckedRows
+            | Problem::UnknownEngines { .. }
+            | Problem::StoresDiffer { .. } => Some("pd-ctl store"),
+            Problem::CountTooHigh { of, .. }
+            | Problem::Cut { of, .. }
+            | Problem::Unreadable { of, .. } => match of {
+                ListOf::Stores => Some("pd-ctl store"),
+                ListOf::Regions => Some("pd-ctl region"),
+                ListOf::Tables | ListOf::Rules => None,
+            },
+            Problem::NoRegions
+            | Problem::Gaps { .. }
+            | Problem::NoRanges { .. }
+            | Problem::NoRoles { .. }
+            | Problem::NoMarks { .. }
+            | Problem::MissingRows { .. }
+            | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
+            Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
+            Problem::Archive { .. }
+            | Problem::Damaged { .. }
+            | Problem::TwoMoments { .. }
+            | Problem::Outdated { .. }
+            | Problem::Keyspaces { .. }
+            | Problem::WhichStore { .. }
+            | Problem::ErasedStores { .. }
+            | Problem::ShortDump { .. }
+            | Problem::NotUsed { .. } => None,
+        }
+    }
+
+    /// Whether entries of this list were lost when it was read.
+    pub(crate) fn cuts(&self, list: ListOf) -> bool {
+        use Problem::{CountTooHigh, Cut, Unreadable};
+        let (CountTooHigh { of, .. } | Cut { of, .. } | Unreadable { of, .. }) = self else {
+            return false;
+        };
+        *of == list
+    }
+
+    /// Whether it leaves open which stores are alive, or which of them vote. A recovery cannot be
+    /// undone, and has to name every failed store.
+    pub fn hides_stores(&self) -> bool {
+        self.cuts(ListOf::Stores)
+            || matches!(
+                self,
+                Problem::NoStores
+                    | Problem::UnknownStates { .. }
+                    | Problem::StatesConflict { .. }
+                    | Problem::NoRoles { .. }
+                    | Problem::Damaged { cause: Cause::Wrapped, .. }
+            )
+    }
+
+    /// Whether stores or Regions may be missing, or dead without anybody knowing: then nobody can
+    /// say that no harm is done.
+    pub fn hides_harm(&self) -> bool {
+        match self {
+            Problem::CountTooHigh { .. } | Problem::Cut { .. } | Problem::Unreadable { .. } => {
+                self.cuts(ListOf::Stores) || self.cuts(ListOf::Regions)
+            }
+            Problem::Archive { .. }
+            | Problem::NoStores
+            | Problem::NoRegions
+            | Problem::NoMarks { .. }
+            | Problem::MissingRows { .. }
+            | Problem::UncheckedRows
+            | Problem::Gaps { .. }
+            | Problem::NoRanges { .. }
+            | Problem::NoRoles { .. }
+            | Problem::UnknownStates { .. }
+            | Problem::StatesConflict { .. }
+            | Problem::ReportedDown { .. }
+            | Problem::OtherCounts { .. }
+            | Problem::RegionsDiffer { .. } => true,
+            // The entries that the damage has cost are a problem of their own.
+            Problem::Damaged { .. }
+            | Problem::UnknownStores { .. }
+            | Problem::StoresDiffer { .. }
+            | Problem::TwoMoments { .. }
+            | Problem::Outdated { .. }
+            | Problem::Keyspaces { .. }
+            | Problem::WhichStore { .. }
+            | Problem::ErasedStores { .. }
+            | Problem::ShortDump { .. }
+            | Problem::UnknownEngines { .. }
+            | Problem::NotUsed { .. } => false,
+        }
+    }
+}
+
+impl ArchiveFault {
+    fn text(self, file: &str, lang: Lang) -> String {
+        match self {
+            ArchiveFault::Damaged => text!(lang, "input-archive-damaged", file),
+            ArchiveFault::Unsupported => text!(lang, "input-archive-unsupported", file),
+            ArchiveFault::TooLarge => {
+                text!(lang, "input-archive-too-large", file, gib = UNPACKED_BYTES >> 30)
+            }
+            ArchiveFault::ZipTooLarge => {
+                text!(lang, "input-zip-too-large", file, mib = ZIP_BYTES >> 20)
+            }
+            ArchiveFault::TooManyFiles => text!(lang, "input-archive-too-many", file, most = FILES),
+            ArchiveFault::TooDeep => text!(lang, "input-archive-too-deep", file, most = LAYERS),
+        }
+    }
+}
+
+impl ListOf {
+    fn name(self, lang: Lang) -> &'static str {
+        match self {
+            ListOf::Stores => lang.text("plan-stores"),
+            ListOf::Regions => lang.text("plan-regions"),
+            ListOf::Tables => lang.text("input-tables"),
+            ListOf::Rules => lang.text("input-rules"),
+        }
+    }
+}
+
+impl Kind {
+    /// What it is called.
+    pub fn name(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Kind::Empty => "plan-kind-empty",
+            Kind::Text => "plan-kind-text",
+            Kind::Json => "plan-kind-json",
+            Kind::Table => "plan-kind-table",
+            Kind::Yaml => "plan-kind-yaml",
+            Kind::Toml => "plan-kind-toml",
+            Kind::TikvCtl => "plan-kind-tikv-ctl",
+            Kind::TikvLog => "input-kind-tikv-log",
+            Kind::PdLog => "input-kind-pd-log",
+            Kind::Log => "input-kind-log",
+            Kind::Compressed => "input-kind-compressed",
+            Kind::EmptyAnswer => "input-kind-empty-answer",
+            Kind::Stamped => "input-kind-stamped",
+            Kind::NewerFormat => "input-kind-newer-format",
+            Kind::Binary => "plan-kind-binary",
+        })
+    }
+}

@@ -1,0 +1,301 @@
+//! Whether a command is safe to run on the cluster now. "Safe" needs complete files; "unsafe" needs
+//! only what they do show.
+
+mod intent;
+mod pd;
+mod scale_in;
+mod stop;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::words::issue_words;
+use crate::words::list;
+use sim::diagnosis::{self, Code, RegionFacts, Space, TableFacts};
+use sim::health::{HealthIssue, Scope};
+use sim::store::Engine;
+use sim::{RegionId, StoreId, TableId};
+use text::{Lang, text};
+
+pub use self::intent::Intent;
+use self::intent::{Action, Selection};
+pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
+use crate::Report;
+use crate::findings::{Finding, bugs, settings};
+use crate::recovery::plan::TABLE_NAMES;
+use cluster_files::Snapshot;
+
+/// How many issues of a table are spelled out.
+const MOST_ISSUES: usize = 10;
+
+/// The answer, the best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Safety {
+    /// The files are complete, and nothing in them speaks against it.
+    Safe,
+    /// The files do not tell.
+    Unknown,
+    /// It would make data unavailable, or could not finish.
+    Unsafe,
+}
+
+/// The answer about one command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gate {
+    /// The command as it was given.
+    pub command: String,
+    /// The worst of the reasons.
+    pub safety: Safety,
+    /// The reasons, the worst first.
+    pub reasons: Vec<Reason>,
+}
+
+/// One reason for an answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reason {
+    /// The answer that it supports.
+    pub safety: Safety,
+    /// It in words.
+    pub text: String,
+    /// The stores that it is about.
+    pub stores: Vec<StoreId>,
+    /// The Regions that it is about.
+    pub regions: Vec<RegionId>,
+    /// The names of their tables.
+    pub tables: Vec<String>,
+}
+
+impl Safety {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Safety::Safe => "safe",
+            Safety::Unknown => "unknown",
+            Safety::Unsafe => "unsafe",
+        }
+    }
+}
+
+impl Gate {
+    /// Answers for a command on the cluster of a report.
+    pub fn of(report: &Report<'_>, intent: &Intent) -> Gate {
+        let Report { input, lang, is_whole, .. } = *report;
+        let mut facts = crate::facts::of(input);
+        let unreachable = mark_unreachable(&mut facts, &report.findings);
+        let mut check = Check { input, facts: &facts, unreachable, lang, reasons: Vec::new() };
+        let is_known = facts.stores.values().all(|store| store.runs().is_some());
+        if !is_whole || !facts.knows_stores || !facts.knows_regions || !is_known {
+            check.say(Safety::Unknown, text!(lang, "before-incomplete"));
+        }
+        if facts.is_recovering() {
+            check.say(Safety::Unsafe, text!(lang, "before-recovering"));
+        }
+        // A store that crashes again and again is mostly Up, and its log does not name it.
+        if report.findings.iter().any(|finding| finding.code == Code::StorePanic) {
+            check.say(Safety::Unknown, text!(lang, "before-crashed"));
+        }
+        match &intent.action {
+            Action::Stop(nodes) => check.on_nodes(nodes, stop::together, pd::together),
+            Action::Roll(nodes) => check.on_nodes(nodes, stop::one_by_one, pd::one_by_one),
+            Action::ScaleIn(nodes) => check.on_nodes(nodes, scale_in::drain, pd::unchecked),
+            Action::Destroy(nodes) => check.on_nodes(nodes, scale_in::destroy, pd::unchecked),
+            Action::StopPd => check.say(Safety::Unknown, text!(lang, "before-pd")),
+            Action::CopyFiles => check.say(Safety::Safe, text!(lang, "before-no-restart")),
+            Action::RemoveTombstones => check.remove_tombstones(),
+            Action::SetTiflashReplica { table, count } => check.set_tiflash(table, *count),
+        }
+        let mut reasons = check.reasons;
+        let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
+        // A reassurance would mislead beside a worse answer.
+        reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
+        reasons.sort_by_key(|reason| std::cmp::Reverse(reason.safety));
+        Gate { command: intent.text.clone(), safety, reasons }
+    }
+
+    /// The answer in one line.
+    pub fn headline(&self, lang: Lang) -> String {
+        let command = &self.command;
+        match self.safety {
+            Safety::Safe => text!(lang, "before-safe", command),
+            Safety::Unknown => text!(lang, "before-unknown", command),
+            Safety::Unsafe => text!(lang, "before-unsafe", command),
+        }
+    }
+}
+
+/// Marks all peers of the stores that logs show to be unreachable as down, as leaders do only
+/// after ten minutes. Returns those stores.
+fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>, findings: &[Finding]) -> Vec<StoreId> {
+    let faults =
+        findings.iter().filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
+    let logged: BTreeSet<StoreId> = faults.flat_map(|finding| &finding.stores).copied().collect();
+    let peers = facts.regions.iter().flat_map(|it| &it.region.peers);
+    let peers = Vec::from_iter(peers.filter(|peer| logged.contains(&peer.store)));
+    // The log of a store that is cut off blames all the others. Down peers tell the sides apart.
+    let down = peers.iter().filter(|peer| facts.peer(peer.id).down_s.is_some());
+    let down: BTreeSet<StoreId> = down.map(|peer| peer.store).collect();
+    let stores = if down.is_empty() { logged } else { down };
+    let mut marks = BTreeMap::from_iter(facts.peers.iter().map(|(id, it)| (*id, *it)));
+    for peer in peers.into_iter().filter(|peer| stores.contains(&peer.store)) {
+        marks.entry(peer.id).or_default().down_s.get_or_insert(0);
+    }
+    facts.peers = marks.into_iter().collect();
+    stores.into_iter().collect()
+}
+
+/// Whether some tables want this many TiFlash replicas already, and are served by as many. Whoever
+/// repeats the statement for a replica that is missing has to learn why it will not come.
+fn has_replicas(facts: &diagnosis::Snapshot<'_>, ids: &[TableId], count: u64) -> bool {
+    let is_meant = |table: &&TableFacts| ids.contains(&table.id);
+    let is_ready =
+        |it: &TableFacts| (it.tiflash_replicas, it.is_tiflash_ready) == (Some(count), Some(true));
+    let is_served = |it: &RegionFacts<'_>| {
+        let serving = it.region.peers.iter().filter(|peer| facts.serves_tiflash(**peer));
+        serving.count() as u64 >= count && has_healthy_majority(facts, it, &[])
+    };
+    let has_rows = |it: &&RegionFacts<'_>| facts.tiflash_tables_of(it).any(|it| is_meant(&it));
+    facts.tables.iter().filter(is_meant).filter(|table| is_ready(table)).count() == ids.len()
+        && facts.regions.iter().filter(has_rows).all(is_served)
+}
+
+/// One answer while its reasons are collected.
+struct Check<'a> {
+    input: &'a Snapshot,
+    facts: &'a diagnosis::Snapshot<'a>,
+    /// The stores that report to PD, and that other stores do not reach.
+    unreachable: Vec<StoreId>,
+    lang: Lang,
+    reasons: Vec<Reason>,
+}
+
+impl Check<'_> {
+    fn say(&mut self, safety: Safety, text: String) {
+        self.say_of(safety, text, &[], &[]);
+    }
+
+    fn say_of(&mut self, safety: Safety, text: String, stores: &[StoreId], regions: &[RegionId]) {
+        let regions: BTreeSet<RegionId> = regions.iter().copied().collect();
+        let hit = self.facts.regions.iter().filter(|facts| regions.contains(&facts.region.id));
+        let tables: BTreeSet<TableId> =
+            hit.flat_map(|it| self.facts.tables_of(it)).map(|it| it.id).collect();
+        let tables = self.input.names_of(&Vec::from_iter(tables), self.lang);
+        let (stores, regions) = (stores.to_vec(), regions.into_iter().collect());
+        self.reasons.push(Reason { safety, text, stores, regions, tables });
+    }
+
+    /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
+    fn described(&self, stores: &[StoreId]) -> String {
+        let stores = stores.iter().map(|store| self.input.described(*store, self.lang));
+        list(self.lang, &stores.collect::<Vec<_>>())
+    }
+
+    fn on_nodes(
+        &mut self,
+        nodes: &Selection,
+        check_stores: fn(&mut Check<'_>, &[StoreId]),
+        check_pd: fn(&mut Check<'_>, &Selection),
+    ) {
+        let lang = self.lang;
+        let (stores, unmatched) = nodes.stores(self.input);
+        for node in unmatched {
+            self.say(Safety::Unknown, text!(lang, "before-no-such-node", node));
+        }
+        if !stores.is_empty() {
+            check_stores(self, &stores);
+        }
+        check_pd(self, nodes);
+    }
+
+    fn remove_tombstones(&mut self) {
+        let (facts, lang) = (self.facts, self.lang);
+        // A store without a record may be a Tombstone that `pd-ctl store` leaves out.
+        let is_tombstone = |store: StoreId| match facts.stores.get(&store) {
+            Some(store) => store.is_removed(),
+            None => facts.knows_stores && !facts.knows_tombstones,
+        };
+        let (mut stores, mut regions) = (BTreeSet::new(), Vec::new());
+        for region in facts.regions.iter().map(|facts| facts.region) {
+            for peer in region.peers.iter().filter(|peer| is_tombstone(peer.store)) {
+                stores.insert(peer.store);
+                regions.push(region.id);
+            }
+        }
+        let stores = Vec::from_iter(stores);
+        match stores.is_empty() {
+            true => {
+                self.say(Safety::Safe, text!(lang, "before-no-members"));
+                let has_none =
+                    facts.knows_tombstones && !facts.stores.values().any(|it| it.is_removed());
+                let is_fixed =
+                    facts.knobs.is_some() && bugs::LOOKUP_LOOP.if_in(self.input).is_none();
+                if !has_none && !is_fixed {
+                    self.say(Safety::Safe, text!(lang, "before-stop-tombstones"));
+                }
+            }
+            false => {
+                let text =
+                    text!(lang, "before-members-on-tombstones", stores = list(lang, &stores));
+                self.say_of(Safety::Unsafe, text, &stores, &regions);
+            }
+        }
+    }
+
+    /// The health check that `precheck` runs on a simulated cluster.
+    fn set_tiflash(&mut self, table: &str, count: u64) {
+        let (input, facts, lang) = (self.input, self.facts, self.lang);
+        let mut ids = match table.split_once('.') {
+            Some((database, name)) => input.table_named(Some(database), name),
+            None => input.table_named(None, table),
+        };
+        let names: BTreeSet<_> = ids.iter().map(|id| input.whole_table(*id)).collect();
+        if names.len() != 1 {
+            return self.say(
+                Safety::Unknown,
+                text!(lang, "before-no-such-table", table, query = TABLE_NAMES),
+            );
+        }
+        // Removing every learner is what rids a Region of dead ones, so it never has to wait.
+        if count == 0 {
+            return self.say(Safety::Safe, text!(lang, "before-drops-replicas"));
+        }
+        // A partitioned table has no rows under its own ID.
+        if ids.len() > 1 {
+            ids.retain(|id| input.partitions.contains_key(id));
+        }
+        if has_replicas(facts, &ids, count) {
+            return self.say(Safety::Safe, text!(lang, "before-no-change", count));
+        }
+        let mut issues = facts.issues_within(Scope::Table(ids[0]), &ids);
+        // A real cluster always has some operator running. A recovery has a reason of its own.
+        issues.retain(|it| {
+            !matches!(it, HealthIssue::OperatorUnderWay { .. } | HealthIssue::RecoveryRuns(_))
+        });
+        for issue in issues.iter().take(MOST_ISSUES) {
+            let (store, region) = (issue.store(), issue.region());
+            self.say_of(
+                Safety::Unsafe,
+                issue_words(issue, lang),
+                store.as_slice(),
+                region.as_slice(),
+            );
+        }
+        if let more @ 1.. = issues.len().saturating_sub(MOST_ISSUES) {
+            self.say(Safety::Unsafe, text!(lang, "evidence-more", more));
+        }
+        let spaces = || facts.in_service(Engine::TiFlash).map(|store| store.space);
+        let stores = spaces().filter(|space| *space <= Some(Space::Enough)).count() as u64;
+        if stores < count && facts.knows_stores {
+            self.say(Safety::Unsafe, text!(lang, "before-few-tiflash-stores", count, stores));
+        } else if spaces().any(|space| space.is_none()) {
+            self.say(Safety::Unknown, text!(lang, "before-space-unknown"));
+        }
+        self.say(Safety::Safe, text!(lang, "before-table-healthy"));
+        self.mention_settings();
+    }
+
+    /// A limit delays a change and does no harm, so it does not decide the answer.
+    fn mention_settings(&mut self) {
+        if let Some(cause) = settings::holding_back(self.facts, self.lang) {
+            self.say(Safety::Safe, text!(self.lang, "before-waits", cause));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! The steps that cures consist of: commands, and the waits between them.
+
+pub mod commands;
+pub mod shell;
+pub mod waits;

@@ -1,0 +1,144 @@
+//! Waits between commands. Each has a query whose answer ends it, so that nobody has to guess how
+//! long is enough.
+
+use std::collections::BTreeSet;
+
+use sim::region::Key;
+use sim::store::Engine;
+use sim::{StoreId, TableId};
+use text::{Lang, text};
+
+use cluster_files::Snapshot;
+
+/// A state to wait for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Wait {
+    /// PD shows these stores as Up.
+    Up(Vec<StoreId>),
+    /// At least so many stores are Up.
+    UpCount(usize),
+    /// The store is Tombstone.
+    Tombstone(StoreId),
+    /// PD has a Region for every key.
+    AllRegions,
+    /// No Region of these tables has a learner on a TiFlash store.
+    NoLearners {
+        /// The tables and partitions.
+        tables: Vec<TableId>,
+        /// The keys of their rows.
+        ranges: Vec<(Key, Key)>,
+        /// The TiFlash stores.
+        stores: Vec<StoreId>,
+    },
+    /// TiDB shows the table's TiFlash replica as complete.
+    TiflashReady(TableId),
+    /// PD's new leader knows of no recovery.
+    NoRecovery,
+}
+
+/// The answer that ends a wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Until {
+    /// The query prints `true`.
+    True,
+    /// The query returns a row.
+    Row,
+    /// The output has these words, in any case.
+    Says(&'static str),
+}
+
+impl Wait {
+    /// The wait until the TiFlash learners of these tables are gone.
+    pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> Wait {
+        // Partitions usually have consecutive IDs. The indexes between their rows have no learners.
+        let mut spans: Vec<(TableId, TableId)> = Vec::new();
+        for id in &tables {
+            let next = TableId(id.0.wrapping_add(1));
+            match spans.last_mut() {
+                Some((_, end)) if end == id => *end = next,
+                Some(_) | None => spans.push((*id, next)),
+            }
+        }
+        let keys = |(from, to)| (snapshot.record_prefix(from), snapshot.table_prefix(to));
+        let tiflash = snapshot.stores.values().filter(|it| it.meta.engine == Engine::TiFlash);
+        Wait::NoLearners {
+            tables: tables.into_iter().collect(),
+            ranges: spans.into_iter().map(keys).collect(),
+            stores: tiflash.filter(|it| !it.is_compute).map(|store| store.meta.id).collect(),
+        }
+    }
+
+    /// The query to repeat.
+    pub fn query(&self) -> String {
+        let any = |field: &str, stores: &[StoreId]| {
+            let tests: Vec<String> = stores.iter().map(|id| format!("{field} == {id}")).collect();
+            if tests.is_empty() { "false".to_owned() } else { tests.join(" or ") }
+        };
+        let up = r#".stores[].store | select(.state_name == "Up")"#;
+        match self {
+            Wait::Up(stores) => {
+                let (these, count) = (any(".id", stores), stores.len());
+                format!("pd-ctl store --jq='[{up} | select({these})] | length == {count}'")
+            }
+            Wait::UpCount(count) => format!("pd-ctl store --jq='[{up}] | length >= {count}'"),
+            Wait::Tombstone(store) => {
+                format!(r#"pd-ctl store {store} --jq='.store.state_name == "Tombstone"'"#)
+            }
+            // Without gaps, each end is another Region's start, and the empty key is both.
+            Wait::AllRegions => concat!(
+                "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
+                "(map(.start_key) | sort) == (map(.end_key) | sort)'"
+            )
+            .to_owned(),
+            Wait::NoLearners { ranges, stores, .. } => {
+                let overlaps = |(from, to): &(Key, Key)| {
+                    format!(r#".start_key < "{to}" and (.end_key == "" or .end_key > "{from}")"#)
+                };
+                let regions = ranges.iter().map(overlaps).collect::<Vec<_>>().join(" or ");
+                let learners = format!(".peers[] | select({})", any(".store_id", stores));
+                format!("pd-ctl region --jq='[.regions[] | select({regions}) | {learners}] == []'")
+            }
+            Wait::TiflashReady(table) => {
+                let complete = format!("TABLE_ID = {table} AND AVAILABLE = 1 AND PROGRESS = 1");
+                format!("SELECT * FROM information_schema.tiflash_replica WHERE {complete};")
+            }
+            Wait::NoRecovery => "pd-ctl unsafe remove-failed-stores show".to_owned(),
+        }
+    }
+
+    /// The answer that ends it.
+    pub fn until(&self) -> Until {
+        match self {
+            Wait::Up(_)
+            | Wait::UpCount(_)
+            | Wait::Tombstone(_)
+            | Wait::AllRegions
+            | Wait::NoLearners { .. } => Until::True,
+            Wait::TiflashReady(_) => Until::Row,
+            Wait::NoRecovery => Until::Says("No on-going recovery"),
+        }
+    }
+
+    /// What is waited for, in words.
+    pub fn note(&self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Wait::Up(_) | Wait::UpCount(_) => "wait-up",
+            Wait::Tombstone(_) => "wait-tombstone",
+            Wait::AllRegions => "step-await-regions",
+            Wait::NoLearners { .. } => "wait-learners-gone",
+            Wait::TiflashReady(_) => "wait-tiflash",
+            Wait::NoRecovery => "wait-no-recovery",
+        })
+    }
+}
+
+impl Until {
+    /// The instruction to repeat the query.
+    pub fn text(self, lang: Lang) -> String {
+        match self {
+            Until::True => text!(lang, "until-true"),
+            Until::Row => text!(lang, "until-row"),
+            Until::Says(words) => text!(lang, "until-says", words),
+        }
+    }
+}

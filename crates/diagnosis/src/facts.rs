@@ -1,0 +1,183 @@
+//! The files as a snapshot for the rules of the diagnosis. What they do not say stays unknown.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use sim::diagnosis::{
+    self, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
+};
+use sim::pd::RuleSet;
+use sim::pd::store_load::is_low_space;
+use sim::placement::Rule;
+use sim::sorted::{SortedMap, SortedSet};
+use sim::store::StoreStatus;
+use sim::tidb::PROGRESS_FULL;
+use sim::{PeerId, Release, ScheduleConfig, TableId};
+
+use crate::Progress;
+use crate::recovery::tables::TableIds;
+use cluster_files::{Problem, Snapshot, Store};
+
+/// The facts that the rules read.
+pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
+    let has_answers = !input.stores.is_empty() || !input.regions.is_empty();
+    let tables = table_facts(input);
+    let latest = input.stores.values().filter_map(|store| store.last_heartbeat).max();
+    diagnosis::Snapshot {
+        // A release that is too old for the table has at most what the oldest one there has.
+        knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
+        now_ms: input.now_ms,
+        is_pd_serving: has_answers.then_some(true),
+        stores: input.stores.iter().map(|(id, it)| (*id, store_facts(input, it, latest))).collect(),
+        knows_stores: !input.problems.iter().any(Problem::hides_stores),
+        knows_tombstones: input.has_tombstones,
+        regions: region_facts(input),
+        knows_regions: input.is_complete(),
+        has_only_gaps: !input.is_complete() && input.problems.iter().all(is_gap_or_harmless),
+        peers: peer_facts(input),
+        knows_tiflash: input.has_tiflash_replicas || input.has_all_rules,
+        rules: Cow::Owned(rule_set(input, &tables)),
+        knows_rules: knows_rules(input),
+        definitions: input.definitions(tables.iter().map(|table| table.id)),
+        tables,
+        max_replicas: input.config.max_replicas,
+        scheduling: scheduling(input),
+        recovery: Progress::facts(input),
+        cuts: SortedSet::new(),
+        lookups: Vec::new(),
+        sightings: (input.logs_read > 0).then_some(&input.sightings),
+    }
+}
+
+/// PD's `low-space-ratio` in thousandths, or else its default.
+pub(crate) fn low_space_ratio(input: &Snapshot) -> u64 {
+    input.config.low_space_ratio.unwrap_or(ScheduleConfig::default().low_space_ratio)
+}
+
+/// With placement rules switched off, the replication settings are the only rule.
+fn knows_rules(input: &Snapshot) -> bool {
+    input.has_all_rules || input.config.has_placement_rules == Some(false)
+}
+
+fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> StoreFacts<'a> {
+    let is_heard = match store.status {
+        Some(StoreStatus::Up) => Some(true),
+        Some(StoreStatus::Disconnected | StoreStatus::Down) => Some(false),
+        Some(StoreStatus::Offline) => input.is_heard(store),
+        Some(StoreStatus::Tombstone) | None => None,
+    };
+    let space = |disk| {
+        // PD makes an exception for a store with few Regions. That must not be assumed.
+        let regions = || store.region_count.unwrap_or(u64::MAX);
+        Space::of(disk, store.meta.engine, is_low_space(disk, low_space_ratio(input), regions))
+    };
+    let heartbeat = store.last_heartbeat.filter(|at| *at > 0);
+    StoreFacts {
+        meta: &store.meta,
+        is_compute: store.is_compute,
+        record: store.status.map_or(Record::Unknown, Record::Status),
+        is_heard,
+        silent_ms: latest.zip(heartbeat).map(|(now, at)| now - at).filter(|ms| *ms > 0),
+        started_ms: store.started_ms,
+        is_destroyed: store.is_destroyed,
+        process: None,
+        space: store.space.map(space),
+        slow_score: store.slow_score,
+    }
+}
+
+fn region_facts(input: &Snapshot) -> Vec<RegionFacts<'_>> {
+    let with_ranges = input.with_ranges().len();
+    let has_marks = !input.problems.iter().any(|it| matches!(it, Problem::NoMarks { .. }));
+    let regions = input.regions.iter().enumerate().map(|(at, region)| {
+        let has_range = at < with_ranges;
+        let leader = match input.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
+            Some(leader) => Leader::Reported(leader.store),
+            None if has_range && has_marks => Leader::Unreported,
+            None => Leader::Unknown,
+        };
+        let has_operator = input.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
+        RegionFacts { region, has_range, leader, in_pd: None, has_operator, operator: None }
+    });
+    regions.collect()
+}
+
+fn peer_facts(input: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
+    let mut peers: BTreeMap<PeerId, PeerFacts> = BTreeMap::new();
+    for peer in &input.down_peers {
+        let seconds = input.down_seconds.get(peer).copied().unwrap_or(0);
+        peers.entry(*peer).or_default().down_s = Some(seconds);
+    }
+    input.pending_peers.iter().for_each(|peer| peers.entry(*peer).or_default().is_pending = true);
+    input.witnesses.iter().for_each(|peer| peers.entry(*peer).or_default().is_witness = true);
+    peers.into_iter().collect()
+}
+
+fn table_facts(input: &Snapshot) -> Vec<TableFacts> {
+    let mut ids = TableIds::of(input).into_ids();
+    ids.extend(input.tiflash_replicas.keys());
+    ids.sort_unstable();
+    ids.dedup();
+    // TiDB shows the progress of a partitioned table under an ID that has no keys.
+    let progress = input.tiflash_progress.iter();
+    let by_name =
+        BTreeMap::from_iter(progress.filter_map(|(id, it)| Some((input.whole_table(*id)?, it))));
+    let table = |id: TableId| {
+        let progress = input.tiflash_progress.get(&id);
+        let progress = progress.or_else(|| by_name.get(input.whole_table(id)?).copied());
+        TableFacts {
+            id,
+            start: input.table_prefix(id),
+            rows: input.record_prefix(id),
+            end: input.table_prefix(TableId(id.0.wrapping_add(1))),
+            tiflash_replicas: input.tiflash_replicas.get(&id).copied(),
+            is_tiflash_ready: progress.map(|it| it.is_available && it.progress_bp >= PROGRESS_FULL),
+        }
+    };
+    let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
+    tables.retain(|table| table.start < table.end);
+    tables.sort_by(|a, b| a.start.cmp(&b.start));
+    tables
+}
+
+/// The rules that were given. If these are not all, the default rule and those that TiDB writes
+/// for TiFlash replicas are added.
+fn rule_set(input: &Snapshot, tables: &[TableFacts]) -> RuleSet {
+    let mut rules = input.rules.clone();
+    if input.has_all_rules {
+        return RuleSet::new(rules);
+    }
+    if !rules.iter().any(Rule::is_default) {
+        rules.push(Rule {
+            location_labels: input.config.location_labels.clone().unwrap_or_default(),
+            isolation_level: input.config.isolation_level.clone().unwrap_or_default(),
+            ..Rule::default_of(input.config.max_replicas.unwrap_or_else(|| input.max_replicas()))
+        });
+    }
+    let given: SortedSet<_> = input.rules.iter().map(|rule| rule.id.as_str()).collect();
+    for table in tables {
+        let Some(count @ 1..) = table.tiflash_replicas else { continue };
+        let (start, end) = (table.rows.clone(), table.end.clone());
+        let rule = Rule { start, end, ..Rule::tiflash(table.id, count, None) };
+        rules.extend((!given.contains(rule.id.as_str())).then_some(rule));
+    }
+    RuleSet::new(rules)
+}
+
+fn scheduling(input: &Snapshot) -> Scheduling {
+    let listed =
+        input.schedulers.as_ref().map(|all| all.iter().any(|it| it.starts_with("evict-leader")));
+    let configured = input.evicted.as_ref().map(|stores| !stores.is_empty());
+    Scheduling {
+        leader_limit: input.config.leader_schedule_limit,
+        region_limit: input.config.region_schedule_limit,
+        replica_limit: input.config.replica_schedule_limit,
+        is_halted: input.config.is_halted,
+        evicts: listed.max(configured),
+        evicted: input.evicted.iter().flatten().copied().collect(),
+    }
+}
+
+fn is_gap_or_harmless(problem: &Problem) -> bool {
+    matches!(problem, Problem::Gaps { .. }) || !problem.hides_harm()
+}

@@ -1,0 +1,234 @@
+//! A finding of the rules as the operator reads it: its evidence, its cause, and its cure.
+
+pub(crate) mod bugs;
+mod evidence;
+mod outages;
+pub(crate) mod placement;
+mod replicas;
+pub(crate) mod settings;
+mod stores;
+
+use crate::words::list;
+use sim::diagnosis::{self, Code, Diagnosis, RegionFacts};
+use sim::{RegionId, StoreId, TableId};
+use text::{Lang, text};
+
+use self::bugs::Bug;
+use crate::Plan;
+use crate::cure::commands::PlannedCommand;
+use cluster_files::Snapshot;
+
+/// A finding with everything that there is to say about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// Its kind.
+    pub code: Code,
+    /// The stores at fault, ascending.
+    pub stores: Vec<StoreId>,
+    /// The affected Regions, ascending.
+    pub regions: Vec<RegionId>,
+    /// The names of the affected tables. A table without one is called by its ID.
+    pub tables: Vec<String>,
+    /// The IDs of those tables, or of their partitions.
+    pub table_ids: Vec<TableId>,
+    /// The evidence from the files, in sentences.
+    pub evidence: Vec<String>,
+    /// Why it is so in this cluster. [`crate::words::meaning`] says what it means in any.
+    pub causes: Vec<String>,
+    /// Whether it ends by itself.
+    pub course: Course,
+    /// The ways to end it, the recommended one first.
+    pub cures: Vec<Cure>,
+    /// The release that fixes its cause, in a sentence.
+    pub fix: Option<String>,
+    /// The first release of the cluster's line that fixes its cause.
+    pub fixed_in: Option<&'static str>,
+    /// The ID of the incident that explains it.
+    pub incident: Option<&'static str>,
+}
+
+/// Whether a finding ends by itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Course {
+    /// Time is all that it takes.
+    ByItself,
+    /// Somebody has to act.
+    Stays,
+    /// It follows from other findings.
+    WithOthers,
+    /// The files do not tell.
+    #[default]
+    Unknown,
+}
+
+/// One way to end a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cure {
+    /// The stores that it gives up. It is only for the case that their data is lost for good.
+    pub gives_up: Vec<StoreId>,
+    /// The steps in their order.
+    pub steps: Vec<PlannedCommand>,
+}
+
+impl Course {
+    /// It in a sentence.
+    pub fn text(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Course::ByItself => "ends-by-itself",
+            Course::Stays => "ends-not",
+            Course::WithOthers => "ends-with-others",
+            Course::Unknown => "ends-unknown",
+        })
+    }
+}
+
+impl Cure {
+    /// The steps as they are numbered: commands of one kind that follow each other share a number.
+    pub fn numbered(&self, lang: Lang) -> Vec<&[PlannedCommand]> {
+        let is_alike = |a: &PlannedCommand, b: &PlannedCommand| {
+            std::mem::discriminant(a) == std::mem::discriminant(b) && a.note(lang) == b.note(lang)
+        };
+        self.steps.chunk_by(is_alike).collect()
+    }
+
+    /// The heading of the cure at this place among those of its finding.
+    pub fn heading(&self, place: usize, lang: Lang) -> String {
+        match (self.gives_up.is_empty(), place) {
+            (false, _) => text!(lang, "cure-if-lost", stores = list(lang, &self.gives_up)),
+            (true, 0) => text!(lang, "cure-first"),
+            (true, _) => text!(lang, "cure-instead"),
+        }
+    }
+}
+
+/// Everything that an explanation draws on.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub(crate) input: &'a Snapshot,
+    pub(crate) facts: &'a diagnosis::Snapshot<'a>,
+    pub(crate) diagnosis: &'a Diagnosis,
+    pub(crate) plan: &'a Plan,
+    /// The steps of the unsafe recovery that the plan is about.
+    pub(crate) recovery: &'a [PlannedCommand],
+    pub(crate) lang: Lang,
+}
+
+/// The part of a [`Finding`] that depends on its code.
+#[derive(Default)]
+struct Explanation {
+    causes: Vec<String>,
+    course: Course,
+    cures: Vec<Cure>,
+    bug: Option<&'static Bug>,
+}
+
+impl Explanation {
+    fn new(course: Course) -> Explanation {
+        Explanation { course, ..Explanation::default() }
+    }
+
+    fn because(mut self, causes: impl IntoIterator<Item = String>) -> Explanation {
+        self.causes.extend(causes);
+        self
+    }
+
+    fn cured_by(self, steps: impl IntoIterator<Item = PlannedCommand>) -> Explanation {
+        self.if_lost(Vec::new(), steps)
+    }
+
+    fn if_lost(
+        mut self,
+        gives_up: Vec<StoreId>,
+        steps: impl IntoIterator<Item = PlannedCommand>,
+    ) -> Explanation {
+        let steps = Vec::from_iter(steps);
+        self.cures.extend((!steps.is_empty()).then_some(Cure { gives_up, steps }));
+        self
+    }
+
+    fn with_bug(self, bug: impl Into<Option<&'static Bug>>) -> Explanation {
+        Explanation { bug: bug.into(), ..self }
+    }
+}
+
+impl<'a> Context<'a> {
+    /// Explains a finding of the rules.
+    pub(crate) fn explain(self, found: &diagnosis::Finding) -> Finding {
+        let Explanation { causes, course, mut cures, bug } = self.explanation(found);
+        // A recovery takes minutes and changes every Region, so other cures would be out of date.
+        let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
+        let is_held = self.facts.is_recovering() && !is_of_recovery.contains(&found.code);
+        if is_held {
+            cures.clear();
+        }
+        let mut regions = found.regions.clone();
+        regions.sort_unstable();
+        Finding {
+            code: found.code,
+            stores: found.stores.clone(),
+            regions,
+            tables: self.input.names_of(&found.tables, self.lang),
+            table_ids: found.tables.clone(),
+            evidence: evidence::of(self, found),
+            causes,
+            course: if is_held { Course::Unknown } else { course },
+            cures,
+            fix: bug.and_then(|bug| bug.text(self.input, self.lang)),
+            fixed_in: bug.and_then(|bug| bug.fixed_in_line(self.input)).map(|it| it.name()),
+            incident: bug.map(|bug| bug.incident),
+        }
+    }
+
+    fn explanation(self, found: &diagnosis::Finding) -> Explanation {
+        match found.code {
+            Code::RecoveryHangs => outages::recovery_hangs(self, found),
+            Code::RecoveryRunning => {
+                Explanation::new(Course::ByItself).cured_by([PlannedCommand::show(self.input)])
+            }
+            Code::RecoveryFailed => outages::recovery_failed(self),
+            Code::NoMajority => outages::no_majority(self, found),
+            Code::NoLeader => outages::no_leader(self),
+            Code::RegionRefused => outages::region_refused(self, found),
+            Code::RowsWithoutRegion | Code::StoreUnregistered | Code::StorePanic => {
+                Explanation::new(Course::Stays)
+            }
+            Code::WritesRefused => Explanation::new(Course::WithOthers),
+            Code::PdUnavailable | Code::StartRefused => {
+                Explanation::new(Course::Stays).cured_by([PlannedCommand::Display])
+            }
+            Code::DeadLearner => replicas::dead_learner(self, found),
+            Code::TiflashMissing => replicas::tiflash_missing(self, found),
+            Code::FewReplicas | Code::RuleUnmet => replicas::voters_missing(self, found),
+            Code::DeadPeer => replicas::dead_peer(self, found),
+            Code::DownPeer => replicas::down_peer(self, found),
+            Code::SnapshotCanceled | Code::PendingPeer => replicas::pending_peer(self, found),
+            Code::DiskFull | Code::LowSpace => stores::disk(found),
+            Code::StoreDown => stores::down(self, found),
+            Code::OfflineAtRisk => stores::offline_at_risk(self, found),
+            Code::StoreOffline => stores::offline(self, found),
+            Code::NetworkFault => stores::network(found),
+            Code::StoreBlacklisted => stores::blacklisted(self),
+            Code::AddressLookup => stores::lookups(self, found),
+            Code::SchedulingHalted => settings::halted(),
+            Code::LimitZero => settings::limits(self),
+            Code::EvictLeader => settings::evict_leader(found),
+            Code::TombstoneKept => Explanation::new(Course::WithOthers),
+            Code::OperatorTimeout | Code::StoreSlow => Explanation::new(Course::Unknown),
+            Code::RegionUnreported => outages::unreported(self, found),
+            Code::OperatorRunning | Code::PastErrors => Explanation::new(Course::ByItself),
+        }
+    }
+
+    fn has(self, code: Code) -> bool {
+        self.diagnosis.get(code).is_some()
+    }
+
+    /// The Regions of a finding. Both lists are in the order of the keys.
+    fn regions(
+        self,
+        found: &'a diagnosis::Finding,
+    ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
+        let mut ids = found.regions.iter().peekable();
+        self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())
+    }
+}

@@ -1,0 +1,43 @@
+//! Cures for settings and schedulers that hold PD back.
+
+use sim::ScheduleConfig;
+use sim::diagnosis::{Finding, Snapshot};
+use text::{Lang, text};
+
+use super::{Context, Course, Explanation};
+use crate::cure::commands::PlannedCommand;
+
+pub(super) fn halted() -> Explanation {
+    let resume = PlannedCommand::Set("halt-scheduling", false.to_string());
+    Explanation::new(Course::Stays).cured_by([resume])
+}
+
+pub(super) fn limits(context: Context<'_>) -> Explanation {
+    let restore = |(name, default): (_, u64)| PlannedCommand::Set(name, default.to_string());
+    Explanation::new(Course::Stays).cured_by(zero_limits(context.facts).map(restore))
+}
+
+pub(super) fn evict_leader(found: &Finding) -> Explanation {
+    let stores = found.stores.iter().copied().map(Some);
+    let stores = stores.chain(found.stores.is_empty().then_some(None));
+    Explanation::new(Course::Stays).cured_by(stores.map(PlannedCommand::RemoveEvictLeader))
+}
+
+/// The limits that are 0, each with PD's default.
+pub(super) fn zero_limits(facts: &Snapshot<'_>) -> impl Iterator<Item = (&'static str, u64)> {
+    let (given, default) = (&facts.scheduling, ScheduleConfig::default());
+    let limits = [
+        ("leader-schedule-limit", given.leader_limit, default.leader_schedule_limit),
+        ("region-schedule-limit", given.region_limit, default.region_schedule_limit),
+        ("replica-schedule-limit", given.replica_limit, default.replica_schedule_limit),
+    ];
+    limits.into_iter().filter(|(_, limit, _)| *limit == Some(0)).map(|(name, _, to)| (name, to))
+}
+
+/// The setting that keeps PD from adding and removing replicas, in words.
+pub(crate) fn holding_back(facts: &Snapshot<'_>, lang: Lang) -> Option<String> {
+    if facts.scheduling.is_halted == Some(true) {
+        return Some(text!(lang, "cause-halted"));
+    }
+    (facts.scheduling.replica_limit == Some(0)).then(|| text!(lang, "cause-limit"))
+}

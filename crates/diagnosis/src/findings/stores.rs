@@ -1,0 +1,209 @@
+//! Cures for stores that are down, leaving or full, and for the connections between them.
+
+use std::collections::BTreeSet;
+
+use crate::words::list;
+use sim::diagnosis::log::Message;
+use sim::diagnosis::placement::Hindrance;
+use sim::diagnosis::{Code, Finding, Leader, RegionFacts};
+use sim::region::Peer;
+use sim::store::{Engine, StoreStatus};
+use sim::{RegionId, StoreId};
+use text::text;
+
+use super::placement::Blockage;
+use super::{Context, Course, Explanation, bugs, replicas, settings};
+use crate::before;
+use crate::cure::commands::PlannedCommand;
+use crate::cure::shell;
+use crate::cure::waits::Wait;
+
+pub(super) fn disk(found: &Finding) -> Explanation {
+    Explanation::new(Course::Stays).cured_by([PlannedCommand::FreeDisk(found.stores.clone())])
+}
+
+pub(super) fn network(found: &Finding) -> Explanation {
+    Explanation::new(Course::Stays).cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
+}
+
+/// Starts the stores. If they are lost, PD replaces their replicas.
+pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
+    let Context { input, facts, plan, .. } = context;
+    let store = |id: &StoreId| facts.stores.get(id);
+    let startable =
+        found.stores.iter().copied().filter(|id| store(id).is_some_and(|it| !it.is_destroyed));
+    let startable: Vec<StoreId> = startable.collect();
+    let mut explanation =
+        Explanation::new(if startable.is_empty() { Course::WithOthers } else { Course::Stays });
+    explanation.causes.extend(without_tiflash(context, found));
+    if !startable.is_empty() {
+        explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
+    }
+    // `store delete` helps no Region without a majority, and a guess must not remove a store.
+    if plan.recovery.is_needed()
+        || context.has(Code::NoMajority)
+        || !facts.knows_stores
+        || !facts.knows_regions
+    {
+        return explanation;
+    }
+    let is_in_service =
+        |id: &StoreId| store(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline));
+    let lost: Vec<StoreId> = found.stores.iter().copied().filter(is_in_service).collect();
+    let blockage = Blockage::of(facts, context.regions(found));
+    let mut steps = PlannedCommand::scale_out(input, blockage.new_stores(facts));
+    steps.extend(lost.iter().copied().map(PlannedCommand::Delete));
+    steps.extend(lost.iter().map(|store| Wait::Tombstone(*store).into()));
+    explanation.if_lost(found.stores.clone(), steps)
+}
+
+/// Names the tables whose only TiFlash replicas are on the silent stores. AVAILABLE stays 1.
+fn without_tiflash(context: Context<'_>, found: &Finding) -> Option<String> {
+    let Context { input, facts, lang, .. } = context;
+    let is_lost = |peer: &Peer| {
+        found.stores.contains(&peer.store) && facts.engine(peer.store) == Some(Engine::TiFlash)
+    };
+    let is_unserved = |it: &&RegionFacts<'_>| {
+        let mut peers = it.region.peers.iter();
+        peers.clone().any(is_lost) && !peers.any(|peer| facts.serves_tiflash(*peer))
+    };
+    let tables =
+        facts.regions.iter().filter(is_unserved).flat_map(|it| facts.tiflash_tables_of(it));
+    let tables = Vec::from_iter(BTreeSet::from_iter(tables.map(|table| table.id)));
+    let names = input.names_of(&tables, lang);
+    (!names.is_empty()).then(|| text!(lang, "cause-no-tiflash", tables = list(lang, &names)))
+}
+
+/// Before a recovery, its own steps keep the store.
+pub(super) fn offline_at_risk(context: Context<'_>, found: &Finding) -> Explanation {
+    let stores = found.stores.iter().filter(|_| context.facts.is_recovering());
+    Explanation::new(Course::WithOthers)
+        .cured_by(stores.map(|store| PlannedCommand::cancel_delete(context.input, *store)))
+        .with_bug(&bugs::LIVE_TOMBSTONE)
+}
+
+/// Names the rule, label, disk or limit that keeps a store Offline.
+pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
+    let Context { input, facts, lang, .. } = context;
+    if !facts.knows_stores || !facts.knows_regions {
+        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+    }
+    let is_there = |it: &&RegionFacts<'_>| {
+        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
+    };
+    let regions = || facts.regions.iter().filter(is_there);
+    let unled = context.unled(regions());
+    let mut causes = Vec::from_iter(settings::holding_back(facts, lang));
+    causes.extend(
+        (!unled.is_empty()).then(|| text!(lang, "cause-unavailable", regions = list(lang, &unled))),
+    );
+    let is_theirs = |stores: &[StoreId]| stores.iter().any(|store| found.stores.contains(store));
+    let mut blockage = Blockage::of(facts, regions()).only(|it| is_theirs(&it.leaving));
+    blockage.kept.retain(|(_, store)| found.stores.contains(store));
+    if blockage.shortfalls.is_empty() {
+        causes.extend((!blockage.kept.is_empty()).then(|| text!(lang, "cause-kept")));
+        if !causes.is_empty() {
+            return Explanation::new(Course::WithOthers).because(causes);
+        }
+        if context.has(Code::OperatorTimeout) {
+            return Explanation::new(Course::Unknown)
+                .because([text!(lang, "cause-moves-time-out")]);
+        }
+        let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
+        return Explanation::new(replicas::course(context)).cured_by(waits);
+    }
+    let stuck = blockage.shortfalls.iter().flat_map(|shortfall| &shortfall.leaving);
+    let can_stay =
+        |id: &&StoreId| stuck.clone().any(|it| it == *id) && facts.runs(**id) == Some(true);
+    let keep =
+        found.stores.iter().filter(can_stay).map(|id| PlannedCommand::cancel_delete(input, *id));
+    // PD counts TiFlash stores when it decides whether enough TiKV stores are left.
+    let is_miscounted = facts.in_service(Engine::TiFlash).next().is_some()
+        && blockage
+            .shortfalls
+            .iter()
+            .any(|it| it.hindrance == Hindrance::TooFewStores && it.rule.is_default());
+    Explanation::new(Course::Stays)
+        .because(blockage.causes(facts, lang))
+        .because(causes)
+        .cured_by(keep)
+        .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)))
+        .with_bug(bugs::DELETE_CHECK.if_in(input).filter(|_| is_miscounted))
+}
+
+/// Only a restart clears the blacklist. TiKV: `raft_client.rs`, `tombstone_stores`.
+pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
+    // A rolling restart would wait for leaders that cannot move.
+    let is_safe = before::is_rolling_restart_safe(context.facts);
+    let restart = if is_safe { PlannedCommand::ReloadTikv } else { PlannedCommand::RestartTikv };
+    Explanation::new(Course::Stays)
+        .cured_by(context.living(Engine::TiKv).map(restart))
+        .with_bug(&bugs::BLACKLIST)
+}
+
+/// Only a restart ends a lookup loop, and only if no Region has a member on its target any more.
+pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
+    let Context { input, facts, lang, .. } = context;
+    let messages = || found.sightings.iter().map(|at| input.sightings[*at].message);
+    if !facts.knows_stores || !facts.knows_regions {
+        let explanation = Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        return explanation.with_bug(&bugs::DEAD_LEARNERS);
+    }
+    if messages().all(|message| matches!(message, Message::ResolveFailed(_))) {
+        return Explanation::new(Course::Unknown).cured_by([PlannedCommand::Display]);
+    }
+    let is_erased = messages().any(|message| matches!(message, Message::StoreNotFound(_)));
+    let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
+    let is_there = |it: &&RegionFacts<'_>| {
+        it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
+    };
+    let members: Vec<RegionId> =
+        facts.regions.iter().filter(is_there).map(|it| it.region.id).collect();
+    let mut explanation = Explanation::new(Course::Stays).with_bug(bug);
+    if !members.is_empty() {
+        explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &members)));
+        // The cure of dead learners comes first, and frees PD to remove these members.
+        if !context.has(Code::DeadLearner) {
+            return explanation;
+        }
+    }
+    match before::is_rolling_restart_safe(facts) {
+        true => {
+            // A log does not say whose it is, and TiFlash's proxy has the same resolver.
+            let tiflash = context.living(Engine::TiFlash).map(PlannedCommand::ReloadTiflash);
+            let tikv = context.living(Engine::TiKv).map(PlannedCommand::ReloadTikv);
+            explanation.cured_by(tikv.into_iter().chain(tiflash))
+        }
+        false => explanation.because([text!(lang, "cause-restart-unsafe")]),
+    }
+}
+
+impl<'a> Context<'a> {
+    /// TiUP's nodes of the stores that run. Its topology may still have removed stores: with
+    /// `-R tikv`, `reload` would fail at them, and `restart` would start them with their old data.
+    pub(super) fn living(self, engine: Engine) -> Option<String> {
+        let stores = self.facts.stores.values().filter(|it| it.meta.engine == engine);
+        let ids = Vec::from_iter(stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id));
+        (!ids.is_empty()).then(|| shell::nodes(self.input, &ids))
+    }
+
+    /// Those of these Regions that have no working leader.
+    fn unled(self, regions: impl Iterator<Item = &'a RegionFacts<'a>>) -> Vec<RegionId> {
+        let is_led = |region: &RegionFacts<'_>| {
+            matches!(region.leader, Leader::Reported(_))
+                && before::has_healthy_majority(self.facts, region, &[])
+        };
+        regions.filter(|region| !is_led(region)).map(|facts| facts.region.id).collect()
+    }
+
+    /// Saves the lists without which nothing can be said of the cluster.
+    pub(super) fn missing_answers(self) -> Vec<PlannedCommand> {
+        let stores = (!self.facts.knows_stores).then_some("pd-ctl store > store.json");
+        let regions = (!self.facts.knows_regions).then_some("pd-ctl region > region.json");
+        stores
+            .into_iter()
+            .chain(regions)
+            .map(|line| PlannedCommand::Save(line.to_owned()))
+            .collect()
+    }
+}

@@ -1,0 +1,23 @@
+//! Says what is wrong with a cluster, what cures it, and whether a command is safe.
+//!
+//! The input is a [`cluster_files::Snapshot`]. [`facts`] hands it to the rules of
+//! [`sim::diagnosis`], and [`findings`] gives each of their results its evidence, its causes and
+//! its cures, whose steps are in [`cure`]. [`recovery`] says what `unsafe remove-failed-stores`
+//! would do, and [`before`] whether a command is safe. A [`Report`] holds it all.
+
+pub mod words;
+pub mod facts;
+mod releases;
+pub mod cure;
+pub mod recovery;
+pub mod findings;
+pub mod before;
+pub mod report;
+
+pub use recovery::forecast::Forecast;
+pub use recovery::plan::{Plan, Verdict};
+pub use recovery::progress::Progress;
+pub use recovery::steps::{sets, start_again};
+pub use releases::{not_simulated, releases};
+pub use report::sheet::Sheet;
+pub use report::{Options, Report};

@@ -1,0 +1,124 @@
+//! The steps of an unsafe recovery from here, with what has to follow it, and the way around it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use sim::diagnosis::recovery::RecoveryStep;
+use sim::event::RecoveryStage;
+use sim::store::{Engine, StoreStatus};
+use sim::{StoreId, TableId};
+
+use crate::cure::commands::{NamedTable, PlannedCommand};
+use crate::cure::shell;
+use crate::cure::waits::Wait;
+use crate::findings::{bugs, placement};
+use crate::recovery::rehearsal::Chance;
+use crate::recovery::tiflash::Resets;
+use crate::{Forecast, Plan, Progress};
+use cluster_files::Snapshot;
+
+impl PlannedCommand {
+    /// The steps of the recovery that the plan is about, on the release of the forecast; after it,
+    /// what remains of them. None where no Region needs it, or there is an obstacle.
+    pub fn all(
+        snapshot: &Snapshot,
+        plan: &Plan,
+        forecast: Option<&Forecast>,
+    ) -> Vec<PlannedCommand> {
+        let shown = Progress::of(snapshot);
+        let is_over = shown.as_ref().is_some_and(|shown| shown.stage == RecoveryStage::Finished);
+        let has_given_up = shown.as_ref().is_some_and(|shown| shown.has_given_up);
+        if plan.regions.lost() == 0 || is_over && has_given_up {
+            return checks(snapshot, shown.into_iter().flat_map(|shown| shown.affected));
+        }
+        if plan.recovery.steps.is_empty() || forecast.is_some_and(|it| it.fails == Chance::Always) {
+            return Vec::new();
+        }
+        let mut steps = Vec::new();
+        if !plan.assumed_to_return.is_empty() {
+            steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
+        }
+        steps.extend(bugs::of_recovery(snapshot).and_then(|bug| bug.upgrade(snapshot)));
+        for step in &plan.recovery.steps {
+            let command = match step {
+                RecoveryStep::CancelDelete(store) => {
+                    steps.push(PlannedCommand::cancel_delete(snapshot, *store));
+                    continue;
+                }
+                RecoveryStep::RemoveFailedStores(all) => {
+                    PlannedCommand::RemoveFailedStores(all.clone())
+                }
+                RecoveryStep::AutoDetect => PlannedCommand::AutoDetect,
+            };
+            if !steps.contains(&PlannedCommand::ShowOperators) {
+                steps.push(PlannedCommand::ShowOperators);
+            }
+            steps.extend([command, PlannedCommand::show(snapshot)]);
+        }
+        steps
+            .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
+        let tiflash = tiflash(snapshot, plan, forecast);
+        steps.extend((!tiflash.is_empty()).then_some(Wait::AllRegions.into()));
+        steps.extend(tiflash);
+        steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        steps
+    }
+}
+
+fn checks(snapshot: &Snapshot, tables: impl Iterator<Item = TableId>) -> Vec<PlannedCommand> {
+    let tables = NamedTable::all(snapshot, tables).into_iter();
+    tables.map(|table| PlannedCommand::CheckTable(table.name)).collect()
+}
+
+/// Resets the TiFlash replicas that need it, and lowers the numbers that exceed the stores left.
+fn tiflash(snapshot: &Snapshot, plan: &Plan, forecast: Option<&Forecast>) -> Vec<PlannedCommand> {
+    let left = plan.left(Engine::TiFlash);
+    let resets = Resets::of(snapshot, plan, forecast);
+    let wanting = snapshot.tiflash_replicas.iter().filter(|(_, wanted)| **wanted > 0);
+    let (reset, others): (Vec<NamedTable>, Vec<NamedTable>) =
+        NamedTable::all(snapshot, wanting.map(|(id, _)| *id))
+            .into_iter()
+            .partition(|table| left == 0 || table.ids.iter().any(|id| resets.contains(id)));
+    let mut steps = PlannedCommand::reset_tiflash(snapshot, &reset, left);
+    let too_many = others.iter().filter(|table| table.tiflash_replicas(snapshot) > Some(left));
+    steps.extend(too_many.map(|table| table.set_tiflash(snapshot, left)));
+    steps
+}
+
+/// The smallest sets of stores to bring back instead of a recovery; none once that has begun.
+pub fn sets<'a>(snapshot: &Snapshot, plan: &'a Plan) -> &'a [Vec<StoreId>] {
+    match Progress::of(snapshot).is_some_and(|shown| shown.has_given_up) {
+        true => &[],
+        false => &plan.bring_back.sets,
+    }
+}
+
+/// For each smallest set of stores whose return saves every Region, what starts it again, together
+/// with the stores that the plan assumes to come back.
+pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<(Vec<StoreId>, String)> {
+    let mut sets = sets(snapshot, plan).to_vec();
+    if sets.is_empty() && !plan.assumed_to_return.is_empty() {
+        sets.push(Vec::new());
+    }
+    for set in &mut sets {
+        set.extend(&plan.assumed_to_return);
+        set.sort_unstable();
+    }
+    // First the stores that help most by themselves.
+    let alone: BTreeMap<StoreId, usize> = plan.bring_back.alone.iter().copied().collect();
+    let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
+    sets.sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
+    sets.into_iter().map(|set| (set.clone(), shell::start(snapshot, &set))).collect()
+}
+
+/// Tombstones with voters that the finished recovery in the files did not name. PD took them for
+/// empty, and they still have their data. See `docs/findings/live-store-tombstone.md`.
+pub(crate) fn tombstones_by_mistake(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<StoreId> {
+    let shown = Progress::of(snapshot).filter(|shown| shown.stage == RecoveryStage::Finished);
+    let named: BTreeSet<StoreId> = shown.map(|shown| shown.failed).unwrap_or_default();
+    let is_mistake = |id: &StoreId| {
+        !named.is_empty()
+            && !named.contains(id)
+            && snapshot.stores.get(id).is_some_and(|it| it.status == Some(StoreStatus::Tombstone))
+    };
+    stores.iter().copied().filter(is_mistake).collect()
+}

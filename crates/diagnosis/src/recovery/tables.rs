@@ -1,0 +1,114 @@
+//! What the tables lose: for each its Regions, and those that cannot elect a leader.
+
+use std::ops::Range;
+
+use sim::TableId;
+use sim::diagnosis::recovery::RecoveryAction;
+use sim::region::{Key, Region};
+
+use cluster_files::Snapshot;
+
+/// A table, and how many of its Regions are lost. PD merges small tables into one Region: such a
+/// Region counts for each of them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TableLoss {
+    /// The table's id, as in the keys of its rows. A partition has an id of its own.
+    pub id: TableId,
+    /// How many Regions it has.
+    pub regions: usize,
+    /// How many of them cannot elect a leader.
+    pub hit: usize,
+    /// How many of them lose all their data.
+    pub emptied: usize,
+    /// How many of its Regions begin before the table does.
+    pub shared: usize,
+    /// How many of those cannot elect a leader.
+    pub shared_hit: usize,
+}
+
+/// Regions of which no table has a part, such as those of TiDB's own metadata.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OutsideLoss {
+    /// How many there are.
+    pub regions: usize,
+    /// How many of them cannot elect a leader.
+    pub hit: usize,
+    /// How many of them lose all their data.
+    pub emptied: usize,
+}
+
+/// What each table loses, and what is lost outside tables, if the recovery does this with the
+/// Regions, in their order. Where ranges were not given, nobody knows the tables.
+pub(crate) fn losses(
+    snapshot: &Snapshot,
+    actions: &[RecoveryAction],
+) -> (Vec<TableLoss>, OutsideLoss) {
+    let ids = TableIds::of(snapshot);
+    let none =
+        |id: &_| TableLoss { id: *id, regions: 0, hit: 0, emptied: 0, shared: 0, shared_hit: 0 };
+    let mut tables: Vec<TableLoss> = ids.ids.iter().map(none).collect();
+    let mut outside = OutsideLoss::default();
+    for (region, action) in snapshot.with_ranges().iter().zip(actions) {
+        let hit = usize::from(*action != RecoveryAction::None);
+        let emptied = usize::from(action.loses_all());
+        let range = ids.range(region);
+        if range.is_empty() {
+            outside.regions += 1;
+            outside.hit += hit;
+            outside.emptied += emptied;
+        }
+        for table in &mut tables[range] {
+            let shared = usize::from(snapshot.table_of(&region.start) != Some(table.id));
+            table.regions += 1;
+            table.hit += hit;
+            table.emptied += emptied;
+            table.shared += shared;
+            table.shared_hit += shared * hit;
+        }
+    }
+    tables.retain(|table| 0 < table.regions);
+    (tables, outside)
+}
+
+/// The IDs of all tables that are known, in the order of their keys.
+pub struct TableIds {
+    ids: Vec<TableId>,
+    /// The first key of each table, and the first key after it.
+    ranges: Vec<(Key, Key)>,
+}
+
+impl TableIds {
+    /// Those that have a name, or a key at which a Region begins or ends.
+    pub fn of(snapshot: &Snapshot) -> TableIds {
+        let mut ids: Vec<TableId> = snapshot.table_names.keys().copied().collect();
+        for region in snapshot.with_ranges() {
+            let first = snapshot.table_of(&region.start);
+            ids.extend(first.filter(|table| ids.last() != Some(table)));
+            // A Region that ends where a table begins has nothing of it.
+            let last = snapshot.table_of(&region.end).filter(|table| Some(*table) != first);
+            ids.extend(last.filter(|table| region.end != snapshot.table_prefix(*table)));
+        }
+        ids.sort_unstable();
+        ids.dedup();
+        ids.sort_by_cached_key(|id| snapshot.table_prefix(*id));
+        let range = |id: &TableId| {
+            (snapshot.table_prefix(*id), snapshot.table_prefix(TableId(id.0.wrapping_add(1))))
+        };
+        TableIds { ranges: ids.iter().map(range).collect(), ids }
+    }
+
+    pub(crate) fn into_ids(self) -> Vec<TableId> {
+        self.ids
+    }
+
+    /// The tables of which a Region with a range has a part.
+    pub fn of_region(&self, region: &Region) -> &[TableId] {
+        &self.ids[self.range(region)]
+    }
+
+    fn range(&self, region: &Region) -> Range<usize> {
+        let from = self.ranges.partition_point(|(_, end)| *end <= region.start);
+        let reaches = |(start, _): &(Key, Key)| region.end.is_empty() || *start < region.end;
+        from..from + self.ranges[from..].iter().take_while(|it| reaches(it)).count()
+    }
+}

@@ -1,0 +1,68 @@
+//! Tables whose TiFlash replicas need a reset: their number is set to 0, and later set again.
+
+use std::collections::BTreeSet;
+
+use sim::TableId;
+use sim::region::{Peer, PeerRole};
+use sim::store::Engine;
+
+use crate::recovery::rehearsal::TiflashRepair;
+use crate::recovery::tables::TableIds;
+use crate::{Forecast, Plan};
+use cluster_files::Snapshot;
+
+/// The tables to reset after the planned recovery.
+#[derive(Default)]
+pub(crate) struct Resets {
+    /// Tables that needed it in the simulation.
+    pub(crate) simulated: BTreeSet<TableId>,
+    /// Tables that the simulation does not cover. The worst case is assumed: without a reset, a
+    /// destroyed learner stays a member for good (tikv#18440).
+    pub(crate) assumed: BTreeSet<TableId>,
+}
+
+impl Resets {
+    pub(crate) fn of(snapshot: &Snapshot, plan: &Plan, forecast: Option<&Forecast>) -> Resets {
+        // A forecast covers one release, and only the stores that PD lists.
+        let is_covered = snapshot.release().is_some()
+            && plan.gone.iter().all(|store| snapshot.stores.contains_key(store));
+        let replicated = with_learners(snapshot);
+        let wanted = snapshot.tiflash_replicas.iter().filter(|(_, count)| 0 < **count);
+        let wanted: BTreeSet<TableId> = wanted.map(|(id, _)| *id).collect();
+        let mut resets = Resets::default();
+        for table in plan.tables.iter().filter(|table| replicated.contains(&table.id)) {
+            let outlook = forecast.and_then(|forecast| forecast.tables.get(&table.id));
+            let is_whole = is_covered && outlook.is_some_and(|outlook| !outlook.is_partial);
+            match outlook.and_then(|outlook| outlook.tiflash) {
+                Some(TiflashRepair::Reset | TiflashRepair::ResetAndWait) => {
+                    resets.simulated.insert(table.id);
+                }
+                Some(TiflashRepair::Nothing | TiflashRepair::Unknown) if is_whole => {}
+                Some(_) | None => resets.assumed.extend((0 < table.hit).then_some(table.id)),
+            }
+        }
+        // An unnamed ID may be a partition of any table that has no learners under its own ID. A
+        // Region without keys may belong to any table.
+        let is_unnamed = |id: &TableId| !snapshot.table_names.contains_key(id);
+        let has_unnamed = resets.simulated.union(&resets.assumed).any(is_unnamed);
+        if has_unnamed || 0 < snapshot.without_range {
+            resets.assumed.extend(wanted.difference(&replicated));
+        }
+        resets
+    }
+
+    pub(crate) fn contains(&self, table: &TableId) -> bool {
+        self.simulated.contains(table) || self.assumed.contains(table)
+    }
+}
+
+/// The tables with a learner on TiFlash, or on an unlisted store, which may be TiFlash.
+fn with_learners(snapshot: &Snapshot) -> BTreeSet<TableId> {
+    let ids = TableIds::of(snapshot);
+    let is_tiflash = |peer: &Peer| {
+        peer.role == PeerRole::Learner
+            && snapshot.stores.get(&peer.store).is_none_or(|it| it.meta.engine == Engine::TiFlash)
+    };
+    let regions = snapshot.with_ranges().iter().filter(|it| it.peers.iter().any(is_tiflash));
+    regions.flat_map(|region| ids.of_region(region)).copied().collect()
+}

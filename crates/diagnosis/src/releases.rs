@@ -1,0 +1,22 @@
+//! The releases on which a recovery is simulated.
+
+use cluster_files::Snapshot;
+use sim::Release;
+use sim::release::OnlineRecovery;
+use text::{Lang, text};
+
+/// The newest release with long-term support that can be simulated.
+pub(crate) const LATEST: Release = Release::V8_5_8;
+
+/// The releases that a plan is made for: the cluster's own, if it is known, and the latest.
+pub fn releases(snapshot: &Snapshot) -> Vec<Release> {
+    let release = snapshot.release();
+    let latest = Some(LATEST).filter(|latest| Some(*latest) != release);
+    release.into_iter().chain(latest).collect()
+}
+
+/// Why the recovery cannot be simulated on a release; `None` if it can.
+pub fn not_simulated(release: Release, lang: Lang) -> Option<String> {
+    let is_simulated = release.knobs().online_recovery == OnlineRecovery::Staged;
+    (!is_simulated).then(|| text!(lang, "plan-too-old", release = release.name()))
+}

@@ -1,0 +1,102 @@
+//! The diagnosis as `regionscope diagnose --json` prints it. Fields may be added; these keep their
+//! meaning.
+
+use crate::words::{meaning, name};
+use serde_json::{Value, json};
+use sim::{RegionId, StoreId};
+use text::Lang;
+
+use crate::Report;
+use crate::before::Gate;
+use crate::cure::commands::PlannedCommand;
+use crate::findings::{Course, Cure, Finding};
+
+/// The version of the format.
+const FORMAT: u32 = 1;
+
+/// The report, with the answer about a command if one was asked for.
+pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
+    let unchecked = report.unchecked.iter().map(|it| {
+        json!({"subject": it.subject.name(), "essential": it.is_essential, "command": it.command()})
+    });
+    let mut all = json!({
+        "format": FORMAT,
+        "verdict": report.health.name(),
+        "summary": report.headline(),
+        "findings": findings(report),
+        "unchecked": Value::from_iter(unchecked),
+        "read": {
+            "stores": report.input.stores.len(),
+            "regions": report.input.regions.len(),
+            "logs": report.input.logs_read,
+            "version": report.input.version(),
+            "problems": report.problems,
+        },
+    });
+    if let Some(gate) = gate {
+        let reasons = gate.reasons.iter().map(|reason| {
+            json!({
+                "answer": reason.safety.name(),
+                "text": reason.text,
+                "stores": stores(&reason.stores),
+                "regions": regions(&reason.regions),
+                "tables": reason.tables,
+            })
+        });
+        let (answer, reasons) = (gate.safety.name(), Value::from_iter(reasons));
+        all["before"] = json!({"command": gate.command, "answer": answer, "reasons": reasons});
+    }
+    all
+}
+
+pub(crate) fn findings(report: &Report<'_>) -> Value {
+    report.findings.iter().map(|it| finding(it, report.lang)).collect()
+}
+
+fn finding(finding: &Finding, lang: Lang) -> Value {
+    // A script may run these, so they never give up a store.
+    let first = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
+    let commands = first.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
+    json!({
+        "code": finding.code.name(),
+        "severity": finding.code.severity().name(),
+        "summary": name(finding.code, lang),
+        "meaning": meaning(finding.code, lang),
+        "stores": stores(&finding.stores),
+        "regions": regions(&finding.regions),
+        "tables": finding.tables,
+        "evidence": finding.evidence,
+        "causes": finding.causes,
+        "ends_by_itself": match finding.course {
+            Course::ByItself => Some(true),
+            Course::Stays | Course::WithOthers => Some(false),
+            Course::Unknown => None,
+        },
+        "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
+        "cures": Value::from_iter(finding.cures.iter().map(|it| cure(it, lang))),
+        "fixed_in": finding.fixed_in,
+        "fix": finding.fix,
+        "incident": finding.incident,
+    })
+}
+
+fn cure(cure: &Cure, lang: Lang) -> Value {
+    let step = |step: &PlannedCommand| {
+        json!({
+            "tool": step.tool().name(),
+            "command": Some(step.command()).filter(|command| !command.is_empty()),
+            "note": step.note(lang),
+            "until": step.until().map(|until| until.text(lang)),
+        })
+    };
+    let steps = Value::from_iter(cure.steps.iter().map(step));
+    json!({"gives_up": stores(&cure.gives_up), "steps": steps})
+}
+
+fn stores(ids: &[StoreId]) -> Value {
+    ids.iter().map(|id| id.0).collect()
+}
+
+fn regions(ids: &[RegionId]) -> Value {
+    ids.iter().map(|id| id.0).collect()
+}

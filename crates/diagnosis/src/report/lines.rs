@@ -1,0 +1,182 @@
+//! The diagnosis as lines of text, for a terminal or a ticket.
+
+use crate::words::{list, meaning, name};
+use sim::diagnosis::{Code, Severity};
+use text::{Lang, text};
+
+use crate::Report;
+use crate::before::Gate;
+use crate::cure::commands::{PlannedCommand, Tool};
+use crate::findings::{Cure, Finding};
+use crate::report::sheet;
+
+/// How many steps of a cure are printed.
+const MOST_STEPS: usize = 25;
+
+/// A line of text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// Its indentation in columns.
+    pub indent: usize,
+    /// How it is shown.
+    pub style: Style,
+    /// Its text.
+    pub text: String,
+}
+
+/// How a line is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Style {
+    /// It stands out.
+    Heading,
+    /// It is wrapped to the width of the screen.
+    Prose,
+    /// It is there to be copied, and never wrapped.
+    Command,
+}
+
+#[derive(Default)]
+struct Lines(Vec<Line>);
+
+impl Lines {
+    fn add(&mut self, indent: usize, style: Style, text: impl Into<String>) {
+        self.0.push(Line { indent, style, text: text.into() });
+    }
+
+    fn heading(&mut self, text: impl Into<String>) {
+        self.add(0, Style::Prose, "");
+        self.add(0, Style::Heading, text);
+    }
+
+    fn labeled(&mut self, label: &str, text: &str) {
+        self.add(2, Style::Prose, format!("{label}: {text}"));
+    }
+
+    fn list(&mut self, label: &str, items: &[String]) {
+        match items {
+            [] => {}
+            [only] => self.labeled(label, only),
+            _ => {
+                self.add(2, Style::Prose, format!("{label}:"));
+                items.iter().for_each(|item| self.add(4, Style::Prose, format!("- {item}")));
+            }
+        }
+    }
+}
+
+/// The whole diagnosis: the verdict, the findings, and what the files lack.
+pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
+    let lang = report.lang;
+    let mut lines = Lines::default();
+    lines.add(0, Style::Heading, report.headline());
+    lines.add(0, Style::Prose, sheet::read(report.input, &report.plan, lang).join(" · "));
+    if report.keeps_majorities() {
+        lines.add(0, Style::Prose, text!(lang, "diagnosis-has-majority"));
+    }
+    lines.0.extend(findings(report));
+    if !report.problems.is_empty() {
+        lines.heading(text!(lang, "diagnosis-problems"));
+        report.problems.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {it}")));
+    }
+    if !report.unchecked.is_empty() {
+        lines.heading(text!(lang, "diagnosis-unchecked"));
+    }
+    for unchecked in &report.unchecked {
+        let needed =
+            unchecked.is_essential.then(|| format!(" ({})", text!(lang, "diagnosis-needed")));
+        lines.add(
+            2,
+            Style::Prose,
+            format!("- {}{}", unchecked.text(lang), needed.unwrap_or_default()),
+        );
+        lines.add(6, Style::Command, unchecked.command());
+    }
+    lines.0
+}
+
+/// The findings, each after an empty line.
+pub fn findings(report: &Report<'_>) -> Vec<Line> {
+    let mut lines = Lines::default();
+    report.findings.iter().for_each(|finding| add_finding(&mut lines, finding, report.lang));
+    lines.0
+}
+
+/// The answer about a command, with its reasons.
+pub fn gate(gate: &Gate, report: &Report<'_>) -> Vec<Line> {
+    let lang = report.lang;
+    let mut lines = Lines::default();
+    lines.add(0, Style::Heading, gate.headline(lang));
+    for reason in &gate.reasons {
+        lines.add(2, Style::Prose, format!("- {}", reason.text));
+        if !reason.tables.is_empty() {
+            let tables = list(lang, &reason.tables);
+            lines.add(4, Style::Prose, format!("{}: {tables}", text!(lang, "diagnosis-tables")));
+        }
+    }
+    report.problems.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {it}")));
+    lines.add(0, Style::Prose, "");
+    lines.add(0, Style::Prose, report.headline());
+    lines.0
+}
+
+fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
+    let Finding { code, stores, regions, tables, .. } = finding;
+    let is_note = code.severity() == Severity::Note;
+    let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
+    lines.heading(format!("[{}] {note}{}", code.name(), name(*code, lang)));
+    lines.add(2, Style::Prose, meaning(*code, lang));
+    if !stores.is_empty() {
+        lines.labeled(lang.text("diagnosis-stores"), &list(lang, stores));
+    }
+    if !regions.is_empty() {
+        lines.labeled(
+            &text!(lang, "diagnosis-regions", count = regions.len()),
+            &list(lang, regions),
+        );
+    }
+    if !tables.is_empty() {
+        lines.labeled(lang.text("diagnosis-tables"), &list(lang, tables));
+    }
+    lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
+    lines.list(lang.text("diagnosis-why"), &finding.causes);
+    if !is_note {
+        lines.labeled(lang.text("diagnosis-course"), finding.course.text(lang));
+    }
+    lines.list(lang.text("diagnosis-release"), finding.fix.as_slice());
+    if let Some(incident) = finding.incident {
+        lines.labeled(
+            lang.text("diagnosis-incident"),
+            &format!("`regionscope contrast {incident}`"),
+        );
+    }
+    for (place, cure) in finding.cures.iter().enumerate() {
+        add_cure(lines, cure, place, lang);
+    }
+    if *code == Code::NoMajority {
+        lines.add(2, Style::Prose, text!(lang, "diagnosis-see-plan"));
+    }
+}
+
+/// Numbered steps. Commands of one kind that follow each other share a number.
+fn add_cure(lines: &mut Lines, cure: &Cure, place: usize, lang: Lang) {
+    lines.add(2, Style::Heading, format!("{}:", cure.heading(place, lang)));
+    let mut left = MOST_STEPS;
+    for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
+        let first = &steps[0];
+        let tool = match first.tool() {
+            Tool::Shell => "[shell] ",
+            Tool::Sql => "[SQL] ",
+            Tool::Manual => "",
+        };
+        lines.add(4, Style::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
+        // Every step keeps its first command, so that none goes missing.
+        let shown = steps.len().min(left.max(1));
+        left = left.saturating_sub(shown);
+        let commands =
+            steps[..shown].iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
+        commands.for_each(|command| lines.add(7, Style::Command, command));
+        if let more @ 1.. = steps.len() - shown {
+            lines.add(7, Style::Prose, text!(lang, "diagnosis-more-steps", more));
+        }
+    }
+}

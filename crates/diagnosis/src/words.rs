@@ -1,0 +1,164 @@
+//! Findings, issues, and the stages and obstacles of a recovery, in words.
+
+pub use cluster_files::list;
+use sim::diagnosis::Code;
+use sim::diagnosis::recovery::Obstacle;
+use sim::event::RecoveryStage;
+use sim::health::HealthIssue;
+use sim::ids::{HOUR, MINUTE, SECOND};
+use sim::region::{Peer, RegionEpoch};
+use text::{Lang, text};
+
+/// A kind of finding, as a clause without a full stop.
+pub fn name(code: Code, lang: Lang) -> &'static str {
+    lang.text(keys(code).0)
+}
+
+/// What a kind of finding means for the cluster, in a sentence or two.
+pub fn meaning(code: Code, lang: Lang) -> &'static str {
+    lang.text(keys(code).1)
+}
+
+fn keys(code: Code) -> (&'static str, &'static str) {
+    match code {
+        Code::RecoveryHangs => ("code-recovery-hangs", "means-recovery-hangs"),
+        Code::RecoveryRunning => ("code-recovery-running", "means-recovery-running"),
+        Code::NoMajority => ("code-no-majority", "means-no-majority"),
+        Code::WritesRefused => ("code-writes-refused", "means-writes-refused"),
+        Code::NoLeader => ("code-no-leader", "means-no-leader"),
+        Code::RowsWithoutRegion => ("code-rows-without-region", "means-rows-without-region"),
+        Code::RegionRefused => ("code-region-refused", "means-region-refused"),
+        Code::RecoveryFailed => ("code-recovery-failed", "means-recovery-failed"),
+        Code::PdUnavailable => ("code-pd-unavailable", "means-pd-unavailable"),
+        Code::StoreUnregistered => ("code-store-unregistered", "means-store-unregistered"),
+        Code::DeadLearner => ("code-dead-learner", "means-dead-learner"),
+        Code::TiflashMissing => ("code-tiflash-replica-missing", "means-tiflash-replica-missing"),
+        Code::RegionUnreported => ("code-region-unreported", "means-region-unreported"),
+        Code::DiskFull => ("code-disk-full", "means-disk-full"),
+        Code::LowSpace => ("code-low-space", "means-low-space"),
+        Code::FewReplicas => ("code-few-replicas", "means-few-replicas"),
+        Code::StoreDown => ("code-store-down", "means-store-down"),
+        Code::DeadPeer => ("code-dead-peer", "means-dead-peer"),
+        Code::DownPeer => ("code-down-peer", "means-down-peer"),
+        Code::SnapshotCanceled => ("code-snapshot-canceled", "means-snapshot-canceled"),
+        Code::PendingPeer => ("code-pending-peer", "means-pending-peer"),
+        Code::OfflineAtRisk => ("code-offline-at-risk", "means-offline-at-risk"),
+        Code::StoreOffline => ("code-store-offline", "means-store-offline"),
+        Code::StoreSlow => ("code-store-slow", "means-store-slow"),
+        Code::RuleUnmet => ("code-rule-unmet", "means-rule-unmet"),
+        Code::NetworkFault => ("code-network-fault", "means-network-fault"),
+        Code::StoreBlacklisted => ("code-store-blacklisted", "means-store-blacklisted"),
+        Code::AddressLookup => ("code-address-lookup-fails", "means-address-lookup-fails"),
+        Code::StartRefused => ("code-start-refused", "means-start-refused"),
+        Code::StorePanic => ("code-store-panic", "means-store-panic"),
+        Code::SchedulingHalted => ("code-scheduling-halted", "means-scheduling-halted"),
+        Code::LimitZero => ("code-schedule-limit-zero", "means-schedule-limit-zero"),
+        Code::EvictLeader => ("code-evict-leader", "means-evict-leader"),
+        Code::OperatorRunning => ("code-operator-running", "means-operator-running"),
+        Code::OperatorTimeout => ("code-operator-timeout", "means-operator-timeout"),
+        Code::TombstoneKept => ("code-tombstone-kept", "means-tombstone-kept"),
+        Code::PastErrors => ("code-past-errors", "means-past-errors"),
+    }
+}
+
+/// Why no unsafe recovery is advised.
+pub fn obstacle(obstacle: &Obstacle, lang: Lang) -> String {
+    match obstacle {
+        Obstacle::StoresInDoubt => text!(lang, "warn-stores-in-doubt"),
+        Obstacle::OfflineInDoubt { stores, lost } => {
+            text!(lang, "warn-offline-in-doubt", stores = list(lang, stores), lost)
+        }
+        Obstacle::NoTikvStore => text!(lang, "warn-no-tikv-store"),
+        Obstacle::MetadataLost => text!(lang, "warn-metadata-lost"),
+        Obstacle::NoRecovery => text!(lang, "warn-no-recovery"),
+        Obstacle::OnlyWitnesses(regions) => {
+            text!(lang, "warn-only-witnesses", regions = list(lang, regions))
+        }
+        Obstacle::StillUp(stores) => text!(lang, "warn-still-up", stores = list(lang, stores)),
+        Obstacle::OfflineNamed(stores) => {
+            text!(lang, "warn-offline-named", stores = list(lang, stores))
+        }
+        Obstacle::UnlistedLeaders(stores) => {
+            text!(lang, "warn-unlisted-leaders", stores = list(lang, stores))
+        }
+    }
+}
+
+/// An issue in one sentence.
+pub fn issue_words(issue: &HealthIssue, lang: Lang) -> String {
+    match issue {
+        HealthIssue::PdSilent => lang.text("issue-pd-silent").to_owned(),
+        HealthIssue::NoLeader { region, quorum_lost: true, .. } => {
+            text!(lang, "issue-no-quorum", region)
+        }
+        HealthIssue::NoLeader { region, quorum_lost: false, .. } => {
+            text!(lang, "issue-no-leader", region)
+        }
+        HealthIssue::CannotCommit(region) => text!(lang, "issue-cannot-commit", region),
+        HealthIssue::UnknownToPd(region) => text!(lang, "issue-unknown-to-pd", region),
+        HealthIssue::RefusedByPd { region, by } => text!(lang, "issue-refused-by-pd", region, by),
+        HealthIssue::RowsWithoutRegion => lang.text("issue-rows-without-region").to_owned(),
+        HealthIssue::OfflineStoreAtRisk(store) => text!(lang, "issue-offline-at-risk", store),
+        HealthIssue::LookedUpInVain { by, store } => text!(lang, "issue-lookup", by, store),
+        HealthIssue::Disagreement { region, pd, leader } => {
+            let epoch = |epoch: &RegionEpoch| format!("{}/{}", epoch.version, epoch.conf_ver);
+            text!(lang, "issue-epochs", region, pd = epoch(pd), leader = epoch(leader))
+        }
+        HealthIssue::StoreNotUp { region, peer, status: None } => {
+            text!(lang, "issue-store-unknown", member = member(*region, *peer, lang))
+        }
+        HealthIssue::StoreNotUp { region, peer, status: Some(status) } => {
+            let member = member(*region, *peer, lang);
+            text!(lang, "issue-store-not-up", member, status = status.name())
+        }
+        HealthIssue::PeerDown { region, peer, seconds } => {
+            text!(lang, "issue-peer-down", member = member(*region, *peer, lang), seconds)
+        }
+        HealthIssue::PeerPending { region, peer } => {
+            text!(lang, "issue-peer-pending", member = member(*region, *peer, lang))
+        }
+        HealthIssue::HeartbeatStale { store, silent_ms: Some(ms) } => {
+            text!(lang, "issue-heartbeat-late", store, seconds = ms / 1_000)
+        }
+        HealthIssue::HeartbeatStale { store, silent_ms: None } => {
+            text!(lang, "issue-heartbeat-never", store)
+        }
+        HealthIssue::DiskFull(store) => text!(lang, "issue-disk-full", store),
+        HealthIssue::RecoveryRuns(running) => {
+            text!(lang, "issue-recovery", stage = stage(*running, lang))
+        }
+        HealthIssue::OperatorUnderWay { region, name } => {
+            text!(lang, "issue-operator", region, operator = name.name())
+        }
+    }
+}
+
+fn member(region: sim::RegionId, peer: Peer, lang: Lang) -> String {
+    let Peer { id, store, role } = peer;
+    text!(lang, "issue-member", region, peer = id, store, role = role.name())
+}
+
+/// What unsafe recovery does in a stage, to follow its name.
+pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
+    lang.text(match stage {
+        RecoveryStage::Idle => "recovery-idle",
+        RecoveryStage::CollectReport => "recovery-collect-report",
+        RecoveryStage::TombstoneTiFlashLearner => "recovery-tombstone-tiflash",
+        RecoveryStage::ForceLeaderForCommitMerge => "recovery-force-leader-for-merge",
+        RecoveryStage::ForceLeader => "recovery-force-leader",
+        RecoveryStage::DemoteFailedVoter => "recovery-demote",
+        RecoveryStage::CreateEmptyRegion => "recovery-create-empty",
+        RecoveryStage::ExitForceLeader => "recovery-exit-force-leader",
+        RecoveryStage::Finished => "recovery-finished",
+        RecoveryStage::Failed => "recovery-failed",
+    })
+}
+
+/// `3 s`, `4 min`, `2 h`: about how long.
+pub fn roughly(ms: u64) -> String {
+    match ms {
+        0..MINUTE => format!("{} s", ms / SECOND),
+        MINUTE..HOUR => format!("{} min", ms / MINUTE),
+        _ => format!("{} h {} min", ms / HOUR, ms % HOUR / MINUTE),
+    }
+}

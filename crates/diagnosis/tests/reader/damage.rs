@@ -1,0 +1,260 @@
+//! Damaged, hostile and enormous input: nothing panics or hangs, and what was cut is never taken
+//! for complete.
+//!
+//! The damage is drawn from a seed: a failure names it. `FUZZ_SEEDS` and `FUZZ_FROM` in the
+//! environment ask for more; `cargo xtask fuzz` sets them. `FUZZ_FOLDERS` has the whole paths of
+//! folders whose files are damaged, too, with `:` between them.
+
+use std::io::{BufReader, Read};
+use std::path::Path;
+use std::{env, fs};
+
+use cluster_files::{Reader, Snapshot};
+use diagnosis::{Options, Report, Sheet};
+use sim::StoreId;
+use sim::prng::Prng;
+use text::Lang;
+
+use crate::shapes::{REGIONS, STORES};
+use crate::written::written;
+use crate::{read, saved, shapes, summary};
+
+/// How many seeds are tried where nothing else is asked for.
+const SEEDS: u64 = 2_000;
+
+/// How much of a file is damaged: enough for some dozens of Regions.
+const LONGEST: usize = 16 << 10;
+
+#[test]
+fn what_was_cut_is_never_taken_for_complete() {
+    let whole = summary(&read(&[("it", REGIONS.as_bytes()), ("stores", STORES.as_bytes())]));
+    let indented = REGIONS.replace(",\"", ",\n  \"").replace("[{", "[\n{").replace("}]", "}\n]");
+    for text in [REGIONS, &indented] {
+        for at in 0..text.len() {
+            for part in [&text[..at], &text[at..]] {
+                let snapshot = read(&[("it", part.as_bytes()), ("stores", STORES.as_bytes())]);
+                let understood = summary(&snapshot);
+                assert!(!snapshot.is_complete() || understood == whole, "{part}\n{understood}");
+            }
+        }
+    }
+}
+
+/// A cluster that was given in full, but for its stores.
+#[test]
+fn a_store_that_was_cut_off_is_missed() {
+    let whole = read(&[("it", STORES.as_bytes()), ("regions", REGIONS.as_bytes())]);
+    for at in 0..STORES.len() {
+        for part in [&STORES[..at], &STORES[at..]] {
+            let snapshot = read(&[("it", part.as_bytes()), ("regions", REGIONS.as_bytes())]);
+            let states = |snapshot: &Snapshot| -> Vec<_> {
+                snapshot.stores.iter().map(|(id, store)| (*id, store.status)).collect()
+            };
+            let is_known = |id: &StoreId| snapshot.stores.contains_key(id);
+            let is_said = !whole.stores.keys().all(is_known) && !snapshot.problems.is_empty();
+            let is_same = states(&snapshot) == states(&whole);
+            assert!(!snapshot.is_complete() || is_same || is_said, "{part}");
+        }
+    }
+}
+
+/// What has broken readers before, here and elsewhere.
+const HARM: [&[u8]; 38] = [
+    b"0",
+    b"-1",
+    b"18446744073709551616",
+    b"1e999",
+    b"\xFF\xFE",
+    b"\xC3\x28",
+    b"\0",
+    b"\x1B[",
+    b"\\",
+    b"\\u",
+    b"\\ud800",
+    b"\"",
+    b"{",
+    b"}",
+    b"[",
+    b"]",
+    b"[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[",
+    b"|",
+    b"+-",
+    b"*** 1. row ***",
+    b"\t",
+    b"\n",
+    b"\r",
+    b"...",
+    b"#",
+    b"null",
+    b"\"peers\":",
+    b"\"regions\":",
+    b",",
+    b";",
+    b"\xC2\xA0",
+    b"\xB6\xA9",
+    b"\xE2\x80\x9C",
+    b"99999999999999999999.9PiB",
+    b"\nEmpty set\n",
+    b"\nTABLE_ID,REPLICA_COUNT\n",
+    b"] [FATAL] [",
+    b"7800000174800000FF0000000065000000FC",
+];
+
+/// Adds the beginning of each file in a folder, and in its folders.
+fn add_files(folder: &Path, seeds: &mut Vec<Vec<u8>>) {
+    let entries = fs::read_dir(folder).unwrap_or_else(|e| panic!("{}: {e}", folder.display()));
+    let entries = entries.map(|entry| entry.expect("a folder can be listed").path());
+    let mut paths: Vec<_> = entries.collect();
+    paths.sort();
+    for path in paths {
+        if path.is_dir() {
+            add_files(&path, seeds);
+        } else {
+            let mut text = fs::read(&path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
+            text.truncate(LONGEST);
+            seeds.push(text);
+        }
+    }
+}
+
+/// A text with a few things gone wrong in it.
+fn damaged(seeds: &[Vec<u8>], prng: &mut Prng) -> Vec<u8> {
+    let mut text = seeds[prng.below(seeds.len())].clone();
+    for _ in 0..=prng.below(6) {
+        let (a, b) = (prng.below(text.len() + 1), prng.below(text.len() + 1));
+        let (from, to) = (a.min(b), a.max(b).min(a.min(b) + 80));
+        match prng.below(7) {
+            0 => drop(text.drain(from..to)),
+            1 => {
+                let again = text[from..to].to_vec();
+                drop(text.splice(to..to, again));
+            }
+            2 => text.truncate(from),
+            3 => {
+                let harm = HARM[prng.below(HARM.len())];
+                drop(text.splice(from..from, harm.iter().copied()));
+            }
+            4 => {
+                let other = &seeds[prng.below(seeds.len())];
+                let at = prng.below(other.len() + 1);
+                drop(text.splice(from..to, other[at..].iter().take(400).copied()));
+            }
+            5 if from < text.len() => text[from] = prng.below(256) as u8,
+            _ => {
+                let digit = b'0' + prng.below(10) as u8;
+                if let Some(byte) = text.iter_mut().skip(from).find(|byte| byte.is_ascii_digit()) {
+                    *byte = digit;
+                }
+            }
+        }
+    }
+    text
+}
+
+/// What holds whatever was read: also, a plan can be made of it.
+fn check(snapshot: &Snapshot) {
+    assert!(snapshot.with_ranges().is_sorted_by(|a, b| a.start < b.start && !a.overlaps(b)));
+    for region in &snapshot.regions {
+        let is_alone =
+            |at: usize| region.peers[..at].iter().all(|peer| peer.store != region.peers[at].store);
+        assert!((0..region.peers.len()).all(is_alone), "{region:?}");
+    }
+    // What was written is read as the same, and masking never fails.
+    let written = written(snapshot);
+    let mut again = read(&[("again", written.as_bytes())]);
+    again.problems = snapshot.problems.clone();
+    // A damaged name may have a dot or a blank where none can be.
+    again.table_names = snapshot.table_names.clone();
+    again.partitions = snapshot.partitions.clone();
+    assert!(again == *snapshot, "{written}\n{snapshot:#?}\n{again:#?}");
+    drop(snapshot.clone().masked());
+    for problem in &snapshot.problems {
+        assert!(Lang::ALL.into_iter().all(|lang| !problem.text(lang).is_empty()));
+    }
+    let report = Report::of(snapshot, &Options::default());
+    assert!(
+        !Sheet::of(&report).facts.is_empty()
+            && !diagnosis::report::lines::diagnosis(&report).is_empty()
+    );
+}
+
+#[test]
+fn damaged_files_are_read_as_far_as_they_go() {
+    let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
+    let mut seeds: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
+    seeds.extend(crate::forms::samples());
+    seeds.extend(
+        shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
+    );
+    for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
+        add_files(&folder, &mut seeds);
+    }
+    let from = number("FUZZ_FROM").unwrap_or(0);
+    for seed in from..from + number("FUZZ_SEEDS").unwrap_or(SEEDS) {
+        let mut prng = Prng::new(seed);
+        let files = [(); 2].map(|()| {
+            let text = damaged(&seeds, &mut prng);
+            match prng.below(40) {
+                0 => damaged(&[saved::packed(&[("it", &text)], &mut prng)], &mut prng),
+                1 => damaged(
+                    &[saved::encoded(&String::from_utf8_lossy(&text), &mut prng)],
+                    &mut prng,
+                ),
+                _ => text,
+            }
+        });
+        let caught =
+            std::panic::catch_unwind(|| check(&read(&[("a", &files[0]), ("b", &files[1])])));
+        let [a, b] = files.each_ref().map(|file| String::from_utf8_lossy(file));
+        assert!(caught.is_ok(), "seed {seed}:\n{a}\nand\n{b}");
+    }
+}
+
+/// Each takes as long as its length, and no more memory than the reader's limits.
+#[test]
+fn endless_input_of_one_kind_is_read_to_its_end() {
+    for pattern in [
+        "[",
+        "{",
+        "\"",
+        "7",
+        "-",
+        ".",
+        "#",
+        ",",
+        " ",
+        "\n",
+        "\\",
+        "|",
+        "\t",
+        "@",
+        "a",
+        "{}",
+        "[[]",
+        "{\"a\":",
+        "\"a\":@",
+        "[\n",
+        "...\n",
+        "|\n",
+        "\"a\",\n",
+        "* row *\n",
+        "{\"peers\":[",
+        "{\"id\":1,\"peers\":[]}",
+        "{\"count\":9,\"regions\":[]}\n",
+        "\x1B",
+        "> ",
+        "`",
+        "\"peers\":[{\"id\":1},",
+        "TABLE_ID,REPLICA_COUNT\n",
+        "TABLE_ID,TABLE_NAME\n1,\"\n\"\"\n\"\"\n",
+        "*** 1. row ***\nA: 1\n",
+        "select a\n",
+        "\u{A0}",
+    ] {
+        let text = pattern.repeat((1 << 18) / pattern.len());
+        let endless = BufReader::new(text.as_bytes().chain(text.as_bytes()));
+        let mut reader = Reader::default();
+        reader.read("endless", endless).expect("a text in memory can be read");
+        check(&reader.finish());
+    }
+}

@@ -1,0 +1,252 @@
+//! Seeded properties: the order and the form of the files never change a snapshot, and a cut or a
+//! dropped column never leaves a fact looking complete.
+
+use cluster_files::problem::ArchiveFault;
+use cluster_files::{Problem, Snapshot};
+use serde_json::{Value, json};
+use sim::TableId;
+use sim::prng::Prng;
+use sim::region::Key;
+
+use crate::saved::{self, FORMS, Form, Rows};
+use crate::{facts, logs, read, shapes};
+
+const NAMES: [&str; 6] = ["orders", "订单明细", "a,b;c", "it's \"so\"", "a|b", "my.t"];
+
+/// A small random cluster as TiDB shows it, and as pd-ctl does.
+struct Sample {
+    /// Stores, ranges, peers and TiFlash replicas.
+    results: [Rows; 4],
+    of_pd: String,
+}
+
+fn header(columns: &str) -> Rows {
+    vec![columns.split(' ').map(str::to_owned).collect()]
+}
+
+macro_rules! row {
+    ($($cell:expr),*) => { vec![$($cell.to_string()),*] };
+}
+
+fn sample(prng: &mut Prng) -> Sample {
+    let mut ranges = header(
+        "REGION_ID START_KEY END_KEY TABLE_ID DB_NAME TABLE_NAME EPOCH_CONF_VER EPOCH_VERSION",
+    );
+    let mut peers = header("REGION_ID PEER_ID STORE_ID IS_LEARNER IS_LEADER STATUS DOWN_SECONDS");
+    let mut replicas = header("TABLE_SCHEMA TABLE_NAME TABLE_ID REPLICA_COUNT AVAILABLE PROGRESS");
+    let (count, mut on_store, mut regions) = (2 + prng.below(3), [0; 6], Vec::new());
+    let key = |at: usize| match at % count {
+        0 => String::new(),
+        at => Key::table_prefix(TableId(100 + at as u64)).to_string(),
+    };
+    let first_name = prng.below(NAMES.len());
+    for at in 0..count {
+        let (id, name, version) = (10 * (at + 1), NAMES[(first_name + at) % 6], 1 + prng.below(9));
+        ranges.push(row![id, key(at), key(at + 1), 100 + at, "shop", name, 5, version]);
+        replicas.push(row!["shop", name, 100 + at, 1, prng.below(2), ["1", "0.25"][prng.below(2)]]);
+        let (skipped, mut members, mut down, mut pending) =
+            (1 + prng.below(4), vec![], vec![], vec![]);
+        for store in (1..=5).filter(|store| *store != skipped) {
+            let peer = json!({"id": id + store, "store_id": store, "is_learner": store == 5});
+            let (status, seconds) = match prng.below(8) {
+                0 if at == 0 && !members.is_empty() => ("DOWN", "700"),
+                1 if !members.is_empty() => ("PENDING", "NULL"),
+                _ => ("NORMAL", "NULL"),
+            };
+            down.extend((status == "DOWN").then(|| json!({"peer": peer, "down_seconds": 700})));
+            pending.extend((status == "PENDING").then(|| peer.clone()));
+            let [is_learner, leads] = [store == 5, members.is_empty()].map(u8::from);
+            peers.push(row![id, id + store, store, is_learner, leads, status, seconds]);
+            on_store[store] += 1;
+            members.push(peer);
+        }
+        regions.push(json!({
+            "id": id, "start_key": key(at), "end_key": key(at + 1),
+            "epoch": {"conf_ver": 5, "version": version}, "peers": members, "leader": members[0],
+            "down_peers": down, "pending_peers": pending,
+        }));
+    }
+    let mut stores = header(
+        "STORE_ID ADDRESS STORE_STATE_NAME LABEL CAPACITY AVAILABLE REGION_COUNT REGION_SIZE",
+    );
+    let mut listed = Vec::new();
+    for (id, regions) in on_store.into_iter().enumerate().skip(1) {
+        let labels = match id {
+            5 => json!([{"key": "engine", "value": "tiflash"}]),
+            4 => Value::Null,
+            _ => json!([{"key": "zone", "value": format!("z{id}")}, {"key": "host", "value": "h"}]),
+        };
+        let address = format!("10.0.1.{id}:20160");
+        let state = if id == 1 { "Up" } else { ["Up", "Down", "Offline"][prng.below(3)] };
+        stores.push(row![id, address, state, labels, "1TiB", "1.5GiB", regions, 96]);
+        listed.push(json!({
+            "store": {"id": id, "address": address, "labels": labels, "state_name": state},
+            "status": {
+                "capacity": "1TiB", "available": "1.5GiB",
+                "region_count": regions, "region_size": 96,
+            },
+        }));
+    }
+    let of_pd = format!("{:#}\n{}\n", json!({"stores": listed}), json!({"regions": regions}));
+    Sample { results: [stores, ranges, peers, replicas], of_pd }
+}
+
+/// A result in each form, for the fuzzer.
+pub(crate) fn samples() -> Vec<Vec<u8>> {
+    let results = sample(&mut Prng::new(1)).results;
+    let in_each_form = |rows| FORMS.map(|form| saved::printed(rows, form).into_bytes());
+    results.iter().flat_map(in_each_form).collect()
+}
+
+fn read_all(files: &[impl AsRef<[u8]>]) -> Snapshot {
+    read(&files.iter().map(|bytes| ("it", bytes.as_ref())).collect::<Vec<_>>())
+}
+
+fn shuffle<T>(items: &mut [T], prng: &mut Prng) {
+    (1..items.len()).for_each(|at| items.swap(at, prng.below(at + 1)));
+}
+
+#[test]
+fn sql_in_any_form_and_order_gives_the_snapshot_of_pd_ctl() {
+    for seed in 0..150 {
+        let mut prng = Prng::new(seed);
+        let Sample { results, of_pd } = sample(&mut prng);
+        let expected = read_all(&[of_pd, saved::printed(&results[3], Form::Boxed)]);
+        assert!(expected.problems.is_empty() && expected.has_tiflash_replicas, "{expected:#?}");
+
+        let mut texts = results.map(|rows| saved::printed(&rows, FORMS[prng.below(FORMS.len())]));
+        shuffle(&mut texts, &mut prng);
+        let files = texts.each_ref().map(|text| saved::encoded(text, &mut prng));
+        let found = match prng.below(4) {
+            0 => read_all(&[saved::encoded(&texts.concat(), &mut prng)]),
+            1 => {
+                read_all(&[saved::packed(&files.each_ref().map(|it| ("a/b", &it[..])), &mut prng)])
+            }
+            2 => read_all(&files.map(|bytes| saved::gzip(&bytes))),
+            _ => read_all(&files),
+        };
+        assert!(found == expected, "seed {seed}\n{}\n{:?}", texts.concat(), found.problems);
+    }
+}
+
+/// These files contradict each other in stores, Regions, names and settings.
+#[test]
+fn the_order_of_the_files_never_matters() {
+    for seed in 0..40 {
+        let mut prng = Prng::new(seed);
+        let mut files = shapes::all();
+        files.push(facts::CONFIG.replace("2048", "0").replace("zone,host", "rack"));
+        files.push(shapes::RULES.replace("\"count\":2", "\"count\":1"));
+        files.push(shapes::SHOW.replace("10:46", "11:00"));
+        for _ in 0..2 {
+            let Sample { results, of_pd } = sample(&mut prng);
+            files.extend(
+                results.iter().map(|rows| saved::printed(rows, Form::Boxed)).chain([of_pd]),
+            );
+        }
+        files.retain(|_| prng.below(3) != 0);
+        let names: Vec<String> = (0..files.len()).map(|at| format!("file {at}")).collect();
+        let mut named: Vec<(&str, &[u8])> =
+            names.iter().zip(&files).map(|(name, text)| (&name[..], text.as_bytes())).collect();
+        let expected = read(&named);
+        shuffle(&mut named, &mut prng);
+        assert_eq!(read(&named), expected, "seed {seed}");
+    }
+}
+
+/// What a snapshot promises to have in full where it calls itself complete.
+fn members(snapshot: &Snapshot) -> impl PartialEq + std::fmt::Debug {
+    let states: Vec<_> = snapshot.stores.values().map(|it| (it.status, it.meta.engine)).collect();
+    let peers: Vec<_> = snapshot.regions.iter().map(|it| (&it.start, &it.end, &it.peers)).collect();
+    (states, peers, &snapshot.leaders, &snapshot.down_peers, &snapshot.pending_peers)
+}
+
+#[test]
+fn a_cut_result_never_looks_complete() {
+    for (seed, form) in FORMS.into_iter().enumerate() {
+        let mut prng = Prng::new(seed as u64);
+        let texts = sample(&mut prng).results.map(|rows| saved::printed(&rows, form));
+        let whole = read_all(&texts);
+        for (which, text) in texts.iter().enumerate() {
+            let is_tried = |at: &usize| text[..*at].ends_with('\n') || prng.below(30) == 0;
+            for at in (0..text.len()).filter(|at| text.is_char_boundary(*at)).filter(is_tried) {
+                for part in [&text[..at], &text[at..]] {
+                    let mut files = texts.each_ref().map(String::as_str);
+                    files[which] = part;
+                    let cut = read_all(&files);
+                    assert!(!cut.is_complete() || members(&cut) == members(&whole), "{part}");
+                    // Only these forms have an end that shows whether rows are missing.
+                    let has_end = matches!(form, Form::Boxed | Form::JsonRows | Form::JsonByQuery);
+                    let is_whole = cut.tiflash_replicas == whole.tiflash_replicas;
+                    assert!(!cut.has_tiflash_replicas || is_whole || !has_end, "{part}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_dropped_column_or_row_never_looks_complete() {
+    for seed in 0..4 {
+        let mut prng = Prng::new(seed);
+        let results = sample(&mut prng).results;
+        let mut snapshot = |results: &[Rows; 4]| {
+            read_all(
+                &results.each_ref().map(|it| saved::printed(it, FORMS[prng.below(FORMS.len())])),
+            )
+        };
+        let whole = snapshot(&results);
+        for (which, rows) in results.iter().enumerate() {
+            for (column, name) in rows[0].iter().enumerate() {
+                let mut fewer = results.clone();
+                fewer[which].iter_mut().for_each(|row| drop(row.remove(column)));
+                let found = snapshot(&fewer);
+                assert!(!found.is_complete() || members(&found) == members(&whole), "{name}");
+                let is_whole = found.tiflash_replicas == whole.tiflash_replicas;
+                assert!(!found.has_tiflash_replicas || is_whole, "{name}");
+                assert_eq!(
+                    found.stores.values().any(|it| it.has_labels),
+                    which != 0 || !["STORE_ID", "ADDRESS", "LABEL"].contains(&&name[..])
+                );
+            }
+            for row in (1..rows.len()).filter(|_| which < 3) {
+                let mut fewer = results.clone();
+                fewer[which].remove(row);
+                let is_empty_store = which == 0 && rows[row][6] == "0";
+                assert!(is_empty_store || !snapshot(&fewer).is_complete(), "{:?}", rows[row]);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_cut_or_changed_archive_is_named() {
+    let files = [("a", shapes::STORES.as_bytes()), ("b", logs::TIKV.as_bytes())];
+    let damaged = Problem::Archive { file: "it".to_owned(), fault: ArchiveFault::Damaged };
+    let tar = saved::tar(&files);
+    for (archive, shortest) in [(saved::gzip(&tar), 2), (saved::zip(&files), 4), (tar, 512)] {
+        assert_eq!(read_all(&[&archive]).problems, [Problem::NoRegions]);
+        for at in (shortest..archive.len()).filter(|at| at % 16 == 0 || archive.len() < at + 9) {
+            assert!(read_all(&[&archive[..at]]).problems.contains(&damaged), "{at}");
+        }
+    }
+    let mut zip = saved::zip(&files);
+    zip[60] ^= 1;
+    assert!(read_all(&[zip]).problems.contains(&damaged));
+}
+
+#[test]
+fn archives_have_limits() {
+    let fault = |archive: &[u8]| {
+        let Problem::Archive { fault, .. } = read_all(&[archive]).problems[0] else { return None };
+        Some(fault)
+    };
+    let layers = |count| (0..count).fold(b"text".to_vec(), |inner, _| saved::gzip(&inner));
+    assert_eq!([fault(&layers(4)), fault(&layers(5))], [None, Some(ArchiveFault::TooDeep)]);
+    let many = saved::tar(&vec![("._a", &b""[..]); 10_001]);
+    assert_eq!(fault(&many), Some(ArchiveFault::TooManyFiles));
+    let mut encrypted = saved::zip(&[("a", b"text")]);
+    let directory = encrypted.windows(4).position(|it| it == b"PK\x01\x02").expect("it has one");
+    encrypted[directory + 8] |= 1;
+    assert_eq!(fault(&encrypted), Some(ArchiveFault::Unsupported));
+}

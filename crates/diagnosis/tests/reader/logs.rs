@@ -1,0 +1,175 @@
+//! The messages in logs, and the later lines that end them.
+
+use cluster_files::{Message, Problem, Sighting};
+use sim::{RegionId, StoreId, TableId};
+
+use crate::read;
+
+pub(crate) const ALL: [&str; 2] = [TIKV, JSON];
+
+pub(crate) const TIKV: &str = concat!(
+    "[2025/05/06 10:04:41.004 +08:00] [INFO] [resolve.rs:121] [\"resolve store not found\"] ",
+    "[store_id=502]\n",
+    "[2025/05/06 10:04:41.004 +08:00] [ERROR] [raft_client.rs:836] [\"resolve store address ",
+    "failed\"] [err_code=KV:Unknown] [err=\"Other(\\\"[src/server/resolve.rs:124]: unknown error ",
+    "invalid store ID 502, not found\\\")\"] [store_id=502] [thread_id=7]\n",
+    "[2025/05/06 10:04:42.000 +08:00] [INFO] [raft.rs:894] [\"became leader at term 7\"]\n",
+);
+
+const JSON: &str = concat!(
+    r#"{"level":"ERROR","caller":"raft_client.rs:836","message":"resolve store address failed","#,
+    r#""time":"2025/05/05 21:04:41.004 -05:00","err":"invalid store ID 502, not found","#,
+    r#""store_id":502}"#,
+    "\n",
+    r#"{"time":"2025/05/06 02:04:42.000 +00:00","level":"INFO","caller":"a.rs:1","message":"x"}"#,
+    "\n",
+);
+
+/// The messages that hold after these lines, each a level, a source file and the rest.
+fn messages(lines: &[&str]) -> Vec<Message> {
+    let line = |line: &&str| {
+        let [level, source, rest] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
+        format!("[2025/05/06 10:04:41.004 +08:00] [{level}] [{source}:1] {rest}\n")
+    };
+    let snapshot = read(&[("it", lines.iter().map(line).collect::<String>().as_bytes())]);
+    assert_eq!(
+        (snapshot.logs_read, &snapshot.problems[..]),
+        (1, &[Problem::NoStores, Problem::NoRegions][..])
+    );
+    snapshot.sightings.iter().map(|sighting| sighting.message).collect()
+}
+
+#[test]
+fn each_format_gives_the_count_and_the_times() {
+    let wrapped = |line: &str| serde_json::json!({ "log": line }).to_string() + "\n";
+    let of_kubernetes: String = TIKV.lines().map(wrapped).collect();
+    let expected = Sighting {
+        message: Message::StoreNotFound(StoreId(502)),
+        file: "tikv.log".to_owned(),
+        count: 2,
+        last_ms: Some(1_746_497_081_004),
+        log_end_ms: Some(1_746_497_082_000),
+    };
+    for text in [TIKV, JSON, &of_kubernetes] {
+        let snapshot = read(&[("tikv.log", text.repeat(2).as_bytes())]);
+        assert_eq!(snapshot.sightings, std::slice::from_ref(&expected), "{text}");
+    }
+}
+
+#[test]
+fn each_message_is_seen_until_a_later_line_ends_it() {
+    let (store, region) = (StoreId(5), RegionId(9));
+    let [ready, welcome] =
+        [r#"INFO a.rs ["TiKV is ready to serve"]"#, r#"INFO a.rs ["Welcome to TiKV"]"#];
+    let resolved = r#"INFO a.rs ["resolve store address ok"] [addr=a:1] [store_id=5]"#;
+    let connected = r#"INFO a.rs ["connection established"] [store_id=5]"#;
+    let failed = |error: &str| {
+        format!(r#"ERROR a.rs ["resolve store address failed"] [err={error}] [store_id=5]"#)
+    };
+    let others = [ready, welcome, resolved, connected];
+    let lookup = &[ready, welcome, resolved][..];
+    let cases: [(&str, Message, &[&str]); 20] = [
+        (
+            r#"ERROR a.rs ["request failed"] [err="invalid store ID 5, not found"]"#,
+            Message::StoreNotFound(store),
+            lookup,
+        ),
+        (
+            r#"ERROR a.rs ["request failed"] [err="duplicated store address: id:7"]"#,
+            Message::DuplicateAddress,
+            &[ready],
+        ),
+        (&failed("StoreTombstone(5)"), Message::StoreTombstone(store), lookup),
+        (&failed("\"store 5 has been removed\""), Message::StoreTombstone(store), lookup),
+        (&failed("Grpc(RpcFailure)"), Message::ResolveFailed(store), lookup),
+        (
+            r#"INFO a.rs ["resolve store not found"] [store_id=5]"#,
+            Message::StoreNotFound(store),
+            lookup,
+        ),
+        (
+            r#"WARN a.rs ["store is not found in PD, retrying resolve"] [store_id=5]"#,
+            Message::StoreNotFound(store),
+            lookup,
+        ),
+        (
+            r#"ERROR a.rs ["wait connect timeout"] [store_id=5]"#,
+            Message::ConnectFailed(store),
+            &[ready, welcome, connected],
+        ),
+        (
+            r#"ERROR a.rs ["connection aborted"] [store_id=5] [to_store_id=6]"#,
+            Message::ConnectFailed(store),
+            &[ready, welcome, connected],
+        ),
+        (
+            r#"INFO a.rs ["tombstone peer receives a stale message"] [region_id=9]"#,
+            Message::DestroyedPeer(region),
+            &[],
+        ),
+        (
+            r#"INFO a.rs ["canceled generating snap"] [region_id=9]"#,
+            Message::SnapshotCanceled(region),
+            &[],
+        ),
+        (
+            r#"WARN a.rs ["disk usage Normal->AlmostFull, kv"]"#,
+            Message::DiskFull,
+            &[r#"WARN a.rs ["disk usage AlmostFull->Normal"]"#],
+        ),
+        (
+            r#"FATAL a.rs ["failed to start node: StoreTombstone(1)"]"#,
+            Message::RefusedAsTombstone,
+            &[ready],
+        ),
+        (
+            r#"FATAL a.rs ["failed to start node: duplicated store address"]"#,
+            Message::DuplicateAddress,
+            &[ready],
+        ),
+        (
+            r#"FATAL a.rs ["failed to bootstrap: cluster ID mismatch"]"#,
+            Message::ClusterIdMismatch,
+            &[ready],
+        ),
+        (r#"WARN a.rs ["validate PD endpoints failed"]"#, Message::PdUnreachable, &[ready]),
+        (r#"FATAL a.rs ["to_commit 9 is out of range"]"#, Message::Panic, &[ready]),
+        (r#"INFO a.go ["operator timeout"] [region-id=9]"#, Message::OperatorTimeout(region), &[]),
+        (
+            r#"WARN a.go ["skip removing tombstone"] [store="id:5 address:1"]"#,
+            Message::TombstoneKept(store),
+            &[],
+        ),
+        (
+            r#"INFO a.go ["Tiflash replica is not available"] [tableID=45]"#,
+            Message::TiflashNotReady(TableId(45)),
+            &[r#"INFO a.go ["Tiflash replica is available"] [tableID=45]"#],
+        ),
+    ];
+    for (line, message, ends) in cases {
+        for later in others.iter().chain(ends) {
+            let expected = if ends.contains(later) { vec![] } else { vec![message] };
+            assert_eq!(messages(&[line, later]), expected, "{line}\n{later}");
+            assert_eq!(messages(&[later, line]), [message], "{later}\n{line}");
+        }
+    }
+}
+
+#[test]
+fn a_message_within_another_line_is_not_seen() {
+    let lines = [
+        r#"INFO a.go ["CRUCIAL OPERATION"] [sql="operator timeout"] [region-id=9]"#,
+        r#"FATAL a.go ["run server failed"] [error="at lib.rs:7"]"#,
+    ];
+    assert_eq!(messages(&lines), []);
+}
+
+#[test]
+fn a_flood_of_one_message_is_bounded_and_hides_no_other() {
+    let line = |id| format!(r#"INFO a.rs ["canceled generating snap"] [region_id={id}]"#);
+    let flood: Vec<String> = (0..1_100).map(line).chain([r#"FATAL a.rs ["x"]"#.into()]).collect();
+    let seen = messages(&flood.iter().map(String::as_str).collect::<Vec<_>>());
+    assert_eq!((seen.len(), seen.last()), (1_001, Some(&Message::Panic)));
+}

@@ -1,0 +1,573 @@
+//! The shapes in which stores and Regions are given, release by release and damage by damage.
+
+use cluster_files::{LogPosition, Problem, RecoveryStage, Snapshot};
+use diagnosis::Plan;
+use sim::region::PeerRole;
+use sim::{RegionId, StoreId, TableId};
+
+use crate::{read, summary};
+
+pub(crate) const STORES: &str = r#"{
+  "count": 3,
+  "stores": [
+    {
+      "store": {
+        "id": 1,
+        "address": "10.0.1.1:20160",
+        "labels": [{"key": "zone", "value": "z1"}],
+        "version": "8.5.2",
+        "last_heartbeat": 1797504363604646275,
+        "state_name": "Down"
+      },
+      "status": {"capacity": "500GiB", "leader_count": 0, "region_count": 2}
+    },
+    {
+      "store": {
+        "id": 2,
+        "address": "10.0.1.2:20160",
+        "version": "8.5.2",
+        "last_heartbeat": 1797504386862436667,
+        "state_name": "Up"
+      },
+      "status": {"capacity": "500GiB", "leader_count": 2, "region_count": 2}
+    },
+    {
+      "store": {
+        "id": 70,
+        "address": "10.0.1.7:3930",
+        "labels": [{"key": "engine", "value": "tiflash"}],
+        "version": "v8.5.2",
+        "last_heartbeat": 1797504386862436667,
+        "state_name": "Up"
+      },
+      "status": {"capacity": "500GiB", "leader_count": 0, "region_count": 1}
+    }
+  ]
+}
+"#;
+
+/// On one line, in no order, as 8.x prints it.
+pub(crate) const REGIONS: &str = concat!(
+    r#"{"count":2,"regions":[{"id":12,"start_key":"7480000000000000FF2D00000000000000F8","#,
+    r#""end_key":"","epoch":{"conf_ver":5,"version":40},"peers":[{"role_name":"Voter","id":13,"#,
+    r#""store_id":1},{"role_name":"Voter","id":14,"store_id":2},{"role_name":"Learner","#,
+    r#""is_learner":true,"id":15,"store_id":70,"role":1}],"leader":{"role_name":"Voter","id":14,"#,
+    r#""store_id":2},"down_peers":[{"peer":{"role_name":"Voter","id":13,"store_id":1},"#,
+    r#""down_seconds":6}],"pending_peers":[{"role_name":"Learner","is_learner":true,"id":15,"#,
+    r#""store_id":70,"role":1}],"cpu_usage":0},{"id":10,"start_key":"","#,
+    r#""end_key":"7480000000000000FF2D00000000000000F8","epoch":{"conf_ver":1,"version":40},"#,
+    r#""peers":[{"role_name":"Voter","id":11,"store_id":2}],"leader":{"role_name":"Voter"}}]}"#,
+    "\n",
+);
+
+const BOTH: &str = "\
+store 1 Down 2 Regions 0 leaders
+store 2 Up 2 Regions 2 leaders
+store 70 TiFlash Up 1 Regions 0 leaders
+region 10: 2
+region 12: 1! 2* 70L?";
+
+/// A text of each kind that is read.
+pub(crate) fn all() -> Vec<String> {
+    let texts = [STORES, REGIONS, PEERS, TABLES, RULES, SHOW].map(str::to_owned);
+    let more = crate::facts::ALL.into_iter().chain(crate::logs::ALL).map(str::to_owned);
+    texts.into_iter().chain([dump(90), lines_of_jq(), small(1, "", "05", 7)]).chain(more).collect()
+}
+
+pub(crate) const WITNESS: &str = r#""peers":[{"role_name":"Voter","id":13,"store_id":1},
+    {"role_name":"Voter","id":14,"store_id":2,"is_witness":true}]"#;
+
+fn understood(text: &str) -> String {
+    summary(&read(&[("it", text.as_bytes())]))
+}
+
+/// One Region with the whole key space and these fields.
+pub(crate) fn region(fields: &str) -> String {
+    let range = r#""start_key":"","end_key":"","epoch":{"conf_ver":3,"version":9}"#;
+    format!("{{\"id\":12,{range},{fields}}}")
+}
+
+/// A Region with one voter on store 1. Keys are single bytes.
+fn small(id: u64, start: &str, end: &str, version: u64) -> String {
+    let epoch = format!(r#"{{"conf_ver":1,"version":{version}}}"#);
+    let peers = format!(r#"[{{"id":{},"store_id":1}}]"#, id + 1);
+    format!(
+        r#"{{"id":{id},"start_key":"{start}","end_key":"{end}","epoch":{epoch},"peers":{peers}}}"#
+    )
+}
+
+fn ids(snapshot: &Snapshot) -> Vec<u64> {
+    snapshot.regions.iter().map(|region| region.id.0).collect()
+}
+
+#[test]
+fn what_pd_ctl_prints_is_read_in_any_order_and_twice() {
+    assert_eq!(understood(&format!("{STORES}{REGIONS}")), BOTH);
+    let snapshot = read(&[("a", REGIONS.as_bytes()), ("b", STORES.as_bytes())]);
+    assert_eq!(summary(&snapshot), BOTH);
+    assert!(snapshot.is_complete());
+    assert_eq!(understood(&[REGIONS, STORES, REGIONS, STORES].concat()), BOTH);
+    let store = &snapshot.stores[&StoreId(1)];
+    assert_eq!((store.meta.label("zone"), store.version.as_str()), ("z1", "8.5.2"));
+    assert_eq!(store.last_heartbeat, Some(1_797_504_363_604));
+    assert_eq!(snapshot.stores[&StoreId(70)].version, "8.5.2");
+}
+
+#[test]
+fn roles_are_read_in_the_shapes_of_all_releases() {
+    for (release, learner) in [
+        ("4.0", r#"{"id":14,"store_id":2,"is_learner":true}"#),
+        ("5.0", r#"{"id":14,"store_id":2,"role":1}"#),
+        ("5.1", r#"{"id":14,"store_id":2,"role":1,"role_name":"Learner","is_learner":true}"#),
+        ("7.2", r#"{"role_name":"Learner","is_learner":true,"id":14,"store_id":2,"role":1}"#),
+        ("strings", r#"{"id":"14","store_id":"2","role":"1"}"#),
+        ("tikv-ctl", r#"{"id":14,"store_id":2,"role":"Learner"}"#),
+    ] {
+        let peers = format!(r#""peers":[{{"id":13,"store_id":1}},{learner}]"#);
+        assert_eq!(understood(&region(&peers)), "region 12: 1 2L", "{release}");
+    }
+    let joint = r#""peers":[{"id":13,"store_id":1,"role":2},{"id":14,"store_id":2,"role":3}]"#;
+    assert_eq!(understood(&region(joint)), "region 12: 1I 2D");
+    assert_eq!(understood(&region(WITNESS)), "region 12: 1 2W");
+}
+
+#[test]
+fn a_region_without_a_leader_has_none() {
+    for leader in ["", r#","leader":{"role_name":"Voter"}"#, r#","leader":{"role_name":""}"#] {
+        let text = region(&format!(r#""peers":[{{"id":13,"store_id":1}}]{leader}"#));
+        assert_eq!(understood(&text), "region 12: 1", "{leader}");
+    }
+}
+
+#[test]
+fn a_region_whose_members_are_not_certain_is_not_used() {
+    for peers in [
+        // What is cut, left out, of an unknown role, without a store, or twice on a store may
+        // decide about the majority.
+        r#""peers":[{"id":13,"store_id":1},{"id":14"#,
+        r#""peers":[{"id":13,"store_id":1},"#,
+        "\"peers\":[{\"id\":13,\"store_id\":1},\n...\n]",
+        r#""peers":[{"id":13,"store_id":1,"role_name":"Observer"}]"#,
+        r#""peers":[{"id":13,"store_id":1,"role":9}]"#,
+        r#""peers":[{"id":13}]"#,
+        r#""peers":[]"#,
+        // The leader, and who is down or pending, are members.
+        r#""peers":[{"id":13,"store_id":1}],"leader":{"id":14,"store_id":2}"#,
+        r#""peers":[{"id":13,"store_id":1}],"pending_peers":[{"id":14,"store_id":2}]"#,
+        r#""peers":[{"id":13,"store_id":0}]"#,
+        r#""peers":[{"id":13,"store_id":1},{"id":14,"store_id":1}]"#,
+    ] {
+        let snapshot = read(&[("it", region(peers).as_bytes())]);
+        assert_eq!(snapshot.regions, [], "{peers}");
+        let is_unreadable = |problem: &Problem| matches!(problem, Problem::Unreadable { .. });
+        assert!(snapshot.problems.iter().any(is_unreadable), "{peers}");
+        assert!(!snapshot.is_complete());
+    }
+}
+
+#[test]
+fn the_newest_epoch_of_a_region_counts() {
+    let (old, new) = (small(1, "", "05", 3), small(1, "", "", 4));
+    for text in [format!("{old}\n{new}"), format!("{new}\n{old}")] {
+        let snapshot = read(&[("it", text.as_bytes())]);
+        assert_eq!(snapshot.regions[0].epoch.version, 4);
+        assert_eq!(summary(&snapshot), "region 1: 1");
+    }
+}
+
+#[test]
+fn outdated_regions_that_overlap_newer_ones_are_dropped() {
+    let regions = [
+        small(1, "", "05", 7),
+        small(2, "03", "08", 6),
+        small(3, "05", "", 7),
+        // Newer than the one before, but outdated beside the first.
+        small(4, "02", "04", 6),
+    ];
+    let snapshot = read(&[("it", regions.join("\n").as_bytes())]);
+    assert_eq!(ids(&snapshot), [1, 3]);
+    let outdated = "! 2 outdated Regions are left out, since newer ones have their keys: 2, 4";
+    assert!(summary(&snapshot).ends_with(outdated), "{}", summary(&snapshot));
+}
+
+#[test]
+fn a_list_that_is_cut_is_never_complete() {
+    let whole =
+        format!(r#"{{"count":2,"regions":[{},{}]}}"#, small(1, "", "05", 1), small(2, "05", "", 1));
+    for (text, problem) in [
+        (whole.replace(r#""count":2"#, r#""count":"3""#), "it:1: this list says that it has 3"),
+        (whole.replace("05", "06").replacen("06", "05", 1), "One range of keys belongs to none"),
+        (format!("{}\n...", small(1, "", "", 1)), "it:2: this list of Regions is not complete"),
+        (small(1, "", "05", 1), "One range of keys belongs to none"),
+        (whole[..whole.len() - 4].to_owned(), "this list"),
+        (whole.replace("]}]}", "]},\n......\n]}"), "it:1: this list of Regions is not complete"),
+    ] {
+        let snapshot = read(&[("it", text.as_bytes())]);
+        assert!(!snapshot.is_complete(), "{text}");
+        assert!(summary(&snapshot).contains(problem), "{text}\n{}", summary(&snapshot));
+    }
+    assert!(read(&[("it", whole.as_bytes()), ("b", STORES.as_bytes())]).is_complete());
+}
+
+#[test]
+fn pastes_are_no_json() {
+    let fence = format!("Look at this:\n```\n{STORES}```\nand\n```json\n{REGIONS}```\n");
+    let quoted = |text: &str| text.lines().map(|line| format!("> {line}\n")).collect::<String>();
+    let coloured = REGIONS.replace('{', "\x1B[1;39m{\x1B[0m").replace(":\"", ":\x1B[0;32m\"");
+    for text in [
+        fence.clone(),
+        quoted(&fence),
+        format!("{STORES}{coloured}"),
+        format!("\u{FEFF}{STORES}\r\n{REGIONS}").replace('\n', "\r\n"),
+        format!("[root@pd-0 ~]# pd-ctl store\n{STORES}[root@pd-0 ~]# ./pd-ctl region\n{REGIONS}"),
+        format!("» store\n{STORES}\n» region{REGIONS}"),
+        STORES.replace("\"Up\"", "\"Up\" # 正常") + REGIONS,
+        STORES.replace("\n    }\n  ]\n}", "\n    },\n  ],\n") + REGIONS,
+        STORES.replace("20160\",\n", "20160\"\n") + REGIONS,
+        STORES.trim_start_matches("{\n  \"count\": 3,").to_owned() + REGIONS,
+        STORES.replace(": 1,", ": \"1\",") + REGIONS,
+        format!(
+            "{}{REGIONS}",
+            STORES.replacen(
+                "    {\n",
+                "[2026/12/17 10:45:52.000 +00:00] [WARN] [client.go:1] [\"slow\"]\n    {\n",
+                2
+            )
+        ),
+    ] {
+        assert_eq!(understood(&text), BOTH, "{text}");
+    }
+}
+
+fn lines_of_jq() -> String {
+    "{\"id\":12,\"peer_stores\":[1,2,70]}\n{\"id\":10,\"peer_stores\":[2]}\n".to_owned()
+}
+
+#[test]
+fn lines_of_jq_give_members_without_ranges() {
+    let lines = lines_of_jq();
+    let expected = "\
+region 10: 2
+region 12: 1 2 70L
+! 2 Regions were given without their keys. Their tables are not known, nor whether more Regions \
+are missing
+! 2 Regions list their stores, but not which of them vote. Those that are not TiFlash are taken \
+for voters";
+    let snapshot = read(&[("jq", lines.as_bytes()), ("store", STORES.as_bytes())]);
+    let text = summary(&snapshot);
+    assert!(text.ends_with(expected), "{text}");
+    assert_eq!((snapshot.without_range, snapshot.with_ranges().len()), (2, 0));
+    // What PD itself prints is known better, wherever it comes.
+    assert_eq!(understood(&format!("{REGIONS}{lines}{STORES}")), BOTH);
+}
+
+#[test]
+fn a_region_without_an_epoch_is_as_old_as_can_be() {
+    let peers = r#""peers":[{"id":2,"store_id":1}]"#;
+    let without = format!(r#"{{"id":1,"start_key":"","end_key":"",{peers}}}"#);
+    assert_eq!(understood(&without), "region 1: 1");
+    let newer = [small(3, "", "05", 1), small(4, "05", "", 1)].concat();
+    let snapshot = read(&[("it", format!("{without}{newer}").as_bytes())]);
+    assert_eq!(ids(&snapshot), [3, 4]);
+}
+
+#[test]
+fn regions_that_contradict_each_other_are_named() {
+    let lines = "{\"id\":12,\"peer_stores\":[1,2]}\n{\"id\":12,\"peer_stores\":[1,2,3]}\n";
+    let text = understood(lines);
+    assert!(text.starts_with("region 12: 1 2 3\n"), "{text}");
+    assert!(text.contains("more than once, with different peers: 12."), "{text}");
+}
+
+pub(crate) const PEERS: &str = "\
+mysql> SELECT * FROM information_schema.tikv_region_peers;
++-----------+---------+----------+------------+-----------+---------+--------------+
+| REGION_ID | PEER_ID | STORE_ID | IS_LEARNER | IS_LEADER | STATUS  | DOWN_SECONDS |
++-----------+---------+----------+------------+-----------+---------+--------------+
+|        12 |      13 |        1 |          0 |         0 | DOWN    |           60 |
+|        12 |      14 |        2 |          0 |         1 | NORMAL  |         NULL |
+|        12 |      15 |       70 |          1 |         0 | PENDING |         NULL |
++-----------+---------+----------+------------+-----------+---------+--------------+
+3 rows in set (0.01 sec)
+";
+
+#[test]
+fn tables_of_information_schema_are_read_as_mysql_prints_them() {
+    let cells = |line: &str| {
+        let cells = line.trim_matches('|').split('|').map(str::trim).collect::<Vec<_>>();
+        cells.into_iter().map(str::to_owned).collect::<Vec<_>>()
+    };
+    let rows: Vec<Vec<String>> =
+        PEERS.lines().filter(|line| line.starts_with('|')).map(cells).collect();
+    let with_tabs = rows.iter().map(|row| row.join("\t") + "\n").collect::<String>();
+    let stacked = rows[1..].iter().enumerate().map(|(at, row)| {
+        let cells = rows[0].iter().zip(row).map(|(name, cell)| format!("{name:>12}: {cell}\n"));
+        let border = "*".repeat(27);
+        format!("{border} {}. row {border}\n{}", at + 1, cells.collect::<String>())
+    });
+    for text in [PEERS.to_owned(), with_tabs, stacked.collect()] {
+        let read = understood(&text);
+        assert!(read.starts_with("region 12: 1! 2* 70L?\n"), "{read}\n{text}");
+    }
+}
+
+pub(crate) const TABLES: &str = "\
+TABLE_SCHEMA\tTABLE_NAME\tTIDB_TABLE_ID
+shop\torders\t45
++--------------+------------+----------------+-------------------+
+| TABLE_SCHEMA | TABLE_NAME | PARTITION_NAME | TIDB_PARTITION_ID |
++--------------+------------+----------------+-------------------+
+| shop         | orders     | p0             |                46 |
++--------------+------------+----------------+-------------------+
++--------------+------------+----------+---------------+-----------------+-----------+----------+
+| TABLE_SCHEMA | TABLE_NAME | TABLE_ID | REPLICA_COUNT | LOCATION_LABELS | AVAILABLE | PROGRESS |
++--------------+------------+----------+---------------+-----------------+-----------+----------+
+| shop         | carts      |       48 |             2 |                 |         0 |      0.5 |
++--------------+------------+----------+---------------+-----------------+-----------+----------+
+";
+
+#[test]
+fn labels_of_stores_are_json_in_a_table() {
+    let rows = "STORE_ID\tADDRESS\tSTORE_STATE_NAME\tLABEL\n\
+        1\t10.0.1.1:20160\tUp\t[{\"key\": \"zone\", \"value\": \"z1\"}]\n\
+        70\t10.0.1.7:3930\tDown\t[{\"key\": \"engine\", \"value\": \"tiflash\"}]\n";
+    let snapshot = read(&[("it", rows.as_bytes())]);
+    assert_eq!(summary(&snapshot), "store 1 Up\nstore 70 TiFlash Down");
+    assert_eq!(snapshot.stores[&StoreId(1)].meta.label("zone"), "z1");
+}
+
+#[test]
+fn tables_have_names_and_tiflash_replicas() {
+    let expected = "\
+table 45 shop.orders
+table 46 shop.orders p0
+table 48 shop.carts
+table 48: 2 TiFlash replicas wanted";
+    assert_eq!(understood(TABLES), expected);
+}
+
+pub(crate) const RULES: &str = r#"[
+      {"group_id":"tiflash","group_index":120,"group_override":true,"rules":[
+      {"group_id":"tiflash","id":"table-45-r","start_key":"7480000000000000ff2d5f720000000000fa",
+       "end_key":"7480000000000000ff2e00000000000000f8","role":"learner","count":2,
+       "label_constraints":[{"key":"engine","op":"in","values":["tiflash"]}]}]}]"#;
+
+#[test]
+fn placement_rules_tell_how_many_tiflash_replicas_are_wanted() {
+    let snapshot = read(&[("rules.json", RULES.as_bytes())]);
+    assert_eq!(snapshot.tiflash_replicas.get(&TableId(45)), Some(&2));
+    assert_eq!((snapshot.rules[0].group.index, snapshot.rules[0].group.overrides), (120, true));
+}
+
+/// What `tikv-ctl` prints of one Region.
+fn dump(index: u64) -> String {
+    let region = r#"{"id":12,"state":"Normal","start_key":"","end_key":"",
+        "region_epoch":{"conf_ver":5,"version":40},"peers":[{"id":13,"role":"Voter","store_id":1},
+        {"id":14,"role":"Voter","store_id":2}]}"#;
+    format!(
+        r#"{{"region_infos":{{"12":{{"raft_apply_state":{{"applied_index":{index}}},
+        "raft_local_state":{{"hard_state":{{"commit":{index},"term":7,"vote":0}},
+        "last_index":{index}}},"region_id":12,"region_local_state":{{"region":{region}}}}}}}}}"#
+    )
+}
+
+#[test]
+fn the_dump_of_a_store_says_how_far_its_logs_are() {
+    let snapshot = read(&[("tikv-2.json", dump(90).as_bytes())]);
+    let log = LogPosition { term: 7, last_index: 90, commit: 90, applied: 90 };
+    assert_eq!(snapshot.logs.get(&(RegionId(12), StoreId(2))), Some(&log));
+    // Each of the two has all Regions, and the file's name does not tell them apart.
+    let snapshot = read(&[("dump.json", dump(90).as_bytes())]);
+    assert!(snapshot.logs.is_empty());
+    let which =
+        Problem::WhichStore { file: "dump.json".to_owned(), stores: vec![StoreId(1), StoreId(2)] };
+    assert!(snapshot.problems.contains(&which), "{:?}", snapshot.problems);
+}
+
+pub(crate) const SHOW: &str = r#"» unsafe remove-failed-stores show
+[
+  {
+    "info": "Unsafe recovery enters collect report stage",
+    "time": "2026-12-17 10:46:27.580",
+    "details": [
+      "Failed stores 1, 4",
+    ]
+  },
+  {
+    "info": "Unsafe recovery enters force leader stage",
+    "time": "2026-12-17 10:46:28.881",
+    "actions": {
+      "store 2": [
+        "force leader on regions: 54, 64"
+      ]
+    }
+  }
+]"#;
+
+#[test]
+fn a_region_in_a_message_of_tikv_ctl_is_read() {
+    let message = "RegionInfo { region: id: 12 end_key: 7480000000000000FF0500000000000000F8 \
+        region_epoch { conf_ver: 1 version: 2 } peers { id: 13 store_id: 1 } \
+        peers { id: 14 store_id: 2 role: Learner }, leader: Some(id: 13 store_id: 1) }\n";
+    let snapshot = read(&[("it", message.as_bytes())]);
+    let text = summary(&snapshot);
+    assert!(text.starts_with("region 12: 1* 2L\n"), "{text}");
+    let region = &snapshot.regions[0];
+    assert_eq!((region.end.table(), region.epoch.version), (Some(TableId(5)), 2));
+    let cut = understood(&message[..message.len() - 5]);
+    assert!(cut.starts_with("! it:1: one entry in the list of Regions is cut"), "{cut}");
+}
+
+#[test]
+fn the_stages_of_a_recovery_are_read() {
+    let snapshot = read(&[("show", SHOW.as_bytes())]);
+    let [collect, force] = &snapshot.recovery[..] else { panic!("{:?}", snapshot.recovery) };
+    assert_eq!(collect.details, ["Failed stores 1, 4"]);
+    let expected = RecoveryStage {
+        info: "Unsafe recovery enters force leader stage".to_owned(),
+        time: "2026-12-17 10:46:28.881".to_owned(),
+        actions: [(StoreId(2), vec!["force leader on regions: 54, 64".to_owned()])].into(),
+        details: Vec::new(),
+    };
+    assert_eq!(*force, expected);
+}
+
+const OLD_LOG: &str = "2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7] is stale\n";
+
+#[test]
+fn what_is_of_another_kind_is_named() {
+    for (text, kind) in [
+        ("", "empty"),
+        (OLD_LOG, "a TiKV log whose lines are cut, or older than the unified log format"),
+        (
+            "[2026/12/17 10:46:27.580 +00:00] [INFO] [a.cpp:7] [\"x\"]\n",
+            "a log, but not of TiKV, PD or TiDB",
+        ),
+        ("global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.1\n", "YAML"),
+        ("[server]\nstatus-thread-pool-size = 1\n", "a configuration file (TOML)"),
+        ("{\"name\":\"pd\",\"member_id\":7}\n", "JSON of an unknown kind"),
+        ("\x1F\u{8B}\u{8}\0", "not text"),
+        ("BZh91AY", "compressed with another method than gzip or zip. Decompress it first"),
+        (
+            "[10:46:27] {\n[10:46:27]   \"count\": 3,\n",
+            "JSON with a time before each line, as some terminals record it. \
+            Save the output with `>`",
+        ),
+        (
+            "{\"regionscope\":{\"format\":3}}\n{\"stores\":[]}",
+            "a masked file of a later release of RegionScope. Upgrade to read it",
+        ),
+        ("Failed to get store: [500] no leader\n", "text of an unknown kind"),
+    ] {
+        assert_eq!(understood(text), format!("! it is not used: it is {kind}"), "{text}");
+    }
+}
+
+#[test]
+fn what_is_missing_is_said_with_the_command_that_helps() {
+    let first = |text: &str| read(&[("it", text.as_bytes())]).problems.remove(0);
+    assert_eq!(first(STORES), Problem::NoRegions);
+    assert_eq!(first(STORES).command(), Some("pd-ctl region"));
+    assert_eq!(first(REGIONS), Problem::NoStores);
+    assert_eq!(first(REGIONS).command(), Some("pd-ctl store"));
+    let on_unknown = REGIONS.replace("\"store_id\":1}", "\"store_id\":9}") + STORES;
+    assert_eq!(first(&on_unknown), Problem::UnknownStores { stores: vec![StoreId(9)] });
+    assert_eq!(first(&on_unknown).command(), Some("pd-ctl store check Tombstone"));
+}
+
+#[test]
+fn a_store_that_was_given_alone_says_nothing_of_the_others() {
+    let store = r#"{"store":{"id":1,"address":"10.0.1.1:20160","state_name":"Down"},"status":{}}"#;
+    let snapshot = read(&[("it", format!("{store}\n{REGIONS}").as_bytes())]);
+    assert_eq!(snapshot.stores[&StoreId(2)].status, None);
+    let problem = Problem::UnknownStates { stores: vec![StoreId(2), StoreId(70)] };
+    assert_eq!(snapshot.problems, [problem]);
+    assert!(!snapshot.is_complete());
+}
+
+#[test]
+fn one_command_is_named_that_would_help_most() {
+    let next = |text: &str| {
+        let snapshot = read(&[("it", text.as_bytes())]);
+        Plan::of(&snapshot, None).next_command(&snapshot)
+    };
+    assert_eq!(next(STORES).as_deref(), Some("pd-ctl region"));
+    let both = format!("{STORES}{REGIONS}");
+    assert!(next(&both).is_some_and(|command| command.starts_with("SELECT TABLE_SCHEMA")));
+    let logs = "tikv-ctl --host 10.0.1.2:20160 raft region --all-regions --skip-tombstone \
+        --limit 0 > 2.json";
+    let whole = format!("{both}{TABLES}");
+    assert_eq!(next(&whole).as_deref(), Some(logs));
+}
+
+#[test]
+fn files_of_the_same_kind_are_named_together() {
+    let text = summary(&read(&[("b.yaml", b"user: tidb"), ("a.yaml", b"user: tidb")]));
+    assert_eq!(text, "! a.yaml, b.yaml are not used: each is YAML");
+}
+
+#[test]
+fn learners_and_voters_are_distinguished() {
+    let snapshot = read(&[("it", REGIONS.as_bytes())]);
+    let roles: Vec<PeerRole> = snapshot.regions[1].peers.iter().map(|peer| peer.role).collect();
+    assert_eq!(roles, [PeerRole::Voter, PeerRole::Voter, PeerRole::Learner]);
+}
+
+#[test]
+fn no_rule_wants_more_replicas_than_a_region_can_have() {
+    for (count, is_read) in [("5", true), ("1000000000000", false), ("18446744073709551615", false)]
+    {
+        let rule = format!(
+            r#"[{{"group_id":"pd","id":"default","start_key":"","end_key":"","role":"voter",
+                "count":{count}}}]"#
+        );
+        assert_eq!(!read(&[("rules", rule.as_bytes())]).rules.is_empty(), is_read, "{count}");
+        let table = format!("TABLE_ID\tREPLICA_COUNT\n45\t{count}\n");
+        let wanted = read(&[("tables", table.as_bytes())]).tiflash_replicas;
+        assert_eq!(!wanted.is_empty(), is_read, "{count}");
+    }
+}
+
+/// A terminal would obey them.
+#[test]
+fn names_have_no_control_characters() {
+    let stores = r#"{"stores":[{"store":{"id":1,"address":"a\u001b[2J:1","state_name":"Up",
+        "labels":[{"key":"zone","value":"z\u009b1"}]}}]}"#;
+    let tables = "TABLE_SCHEMA\tTABLE_NAME\tTIDB_TABLE_ID\nshop\tor\x1B[2Jders\t45\n";
+    let peers = "STORE_ID\tADDRESS\tSTORE_STATE_NAME\n2\tb\x1B[2J:1\tUp\n";
+    let snapshot = read(&[("it", [stores, "\n", tables, peers].concat().as_bytes())]);
+    let addresses: Vec<&str> =
+        snapshot.stores.values().map(|store| store.meta.address.as_str()).collect();
+    assert_eq!(addresses, ["a\u{FFFD}[2J:1", "b\u{FFFD}[2J:1"]);
+    assert_eq!(snapshot.stores[&StoreId(1)].meta.label("zone"), "z\u{FFFD}1");
+    assert_eq!(snapshot.table_names[&TableId(45)], "shop.or\u{FFFD}[2Jders");
+}
+
+#[test]
+fn files_of_two_moments_are_named() {
+    let list = |version| format!(r#"{{"count":1,"regions":[{}]}}"#, small(1, "", "", version));
+    let (before, after) = (list(7), list(8));
+    let (before, after) = (("before.json", before.as_bytes()), ("after.json", after.as_bytes()));
+    let moments =
+        Problem::TwoMoments { files: ["before.json", "after.json"].map(str::to_owned), regions: 1 };
+    for (files, expected) in
+        [([before, after], true), ([after, before], true), ([after, after], false)]
+    {
+        assert_eq!(read(&files).problems.contains(&moments), expected);
+    }
+    // A store may know a Region as it was: that is no other moment.
+    let (dump, region) = (dump(90), region(r#""peers":[{"id":13,"store_id":1}]"#));
+    let both = read(&[("store-4.json", dump.as_bytes()), ("region.json", region.as_bytes())]);
+    assert!(!both.problems.iter().any(|problem| matches!(problem, Problem::TwoMoments { .. })));
+}
+
+#[test]
+fn a_region_that_is_cut_within_a_mark_is_read_and_called_cut() {
+    let text = r#"{"id":2,"epoch":{"conf_ver":1,"version":1},"peers":[{"id":3,"store_id":1}],
+        "pending_peers":[{"#;
+    let mut reader = cluster_files::Reader::default();
+    reader.read("paste", &mut text.as_bytes()).expect("it is in memory");
+    let snapshot = reader.finish();
+    assert_eq!(snapshot.regions.len(), 1);
+    assert!(snapshot.problems.iter().any(|problem| matches!(problem, Problem::Cut { .. })));
+}

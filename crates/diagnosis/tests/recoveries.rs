@@ -1,0 +1,131 @@
+//! The plan beside what PD did: recoveries of random clusters, recorded from PD itself. The plan is
+//! made of the two files that an operator could save before.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use cluster_files::{Problem, Reader, Snapshot};
+use diagnosis::Plan;
+use sim::region::{Key, Region};
+use sim::{RegionId, TableId};
+
+const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
+
+/// What PD did, as `unsafe remove-failed-stores show` told it.
+struct Course {
+    forced: BTreeSet<RegionId>,
+    /// The ranges of the Regions that it created, by their start keys.
+    created: BTreeSet<(Key, Key)>,
+    tables: BTreeSet<TableId>,
+}
+
+#[test]
+fn the_plan_names_what_pd_then_did() {
+    let mut folders: Vec<PathBuf> = fs::read_dir(RECORDED)
+        .expect("they are part of the project")
+        .map(|entry| entry.expect("a folder can be listed").path())
+        .collect();
+    folders.sort();
+    assert!(!folders.is_empty());
+    for folder in folders {
+        let name = folder.display();
+        let snapshot = snapshot(&folder);
+        assert_eq!(snapshot.problems, [], "{name}");
+        let plan = Plan::of(&snapshot, None);
+        let course = Course::read(&text(&folder, "commands.txt"));
+
+        let lost: BTreeSet<RegionId> =
+            plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
+        let emptied: BTreeSet<RegionId> = plan.emptied.iter().copied().collect();
+        assert_eq!(&lost - &emptied, course.forced, "{name}: leaders by force");
+        assert_eq!(ranges(&snapshot, &emptied), course.created, "{name}: empty ranges");
+
+        let hit = plan.tables.iter().filter(|table| 0 < table.hit).map(|table| table.id);
+        let hit: BTreeSet<TableId> = hit.collect();
+        assert!(course.tables.is_subset(&hit), "{name}: {:?} of {hit:?}", course.tables);
+        // PD's list lacks tables in the midst of an emptied range, and no others.
+        let is_emptied = |table: &TableId| {
+            let begins_in = |region: &&Region| region.start.table() == Some(*table);
+            let mut regions = snapshot.regions.iter().filter(begins_in);
+            regions.any(|region| emptied.contains(&region.id))
+        };
+        assert!((&hit - &course.tables).iter().all(is_emptied), "{name}: {hit:?}");
+    }
+}
+
+#[test]
+fn files_of_two_clusters_or_moments_are_not_believed() {
+    let read = |stores: &str, regions: &str| {
+        let mut reader = Reader::default();
+        for (folder, file) in [(stores, "store.json"), (regions, "region.json")] {
+            let text = text(&Path::new(RECORDED).join(folder), file);
+            reader.read(file, text.as_bytes()).expect("a text can be read");
+        }
+        reader.finish()
+    };
+    for (stores, regions) in [("12-7.1.6", "14-8.5.2"), ("12-7.1.6", "01-8.5.7")] {
+        let snapshot = read(stores, regions);
+        assert!(!snapshot.is_complete(), "{stores} and {regions}: {:?}", snapshot.problems);
+    }
+    // The list of stores was saved before they failed.
+    let folder = Path::new(RECORDED).join("14-8.5.2");
+    let stores = text(&folder, "store.json").replace("Disconnected", "Up").replace("Down", "Up");
+    let mut reader = Reader::default();
+    for (file, text) in [("store.json", stores), ("region.json", text(&folder, "region.json"))] {
+        reader.read(file, text.as_bytes()).expect("a text can be read");
+    }
+    let stale = reader.finish();
+    let is_outdated = |problem: &Problem| matches!(problem, Problem::ReportedDown { .. });
+    assert!(stale.problems.iter().any(is_outdated), "{:?}", stale.problems);
+}
+
+fn text(folder: &Path, file: &str) -> String {
+    fs::read_to_string(folder.join(file)).expect("each recovery has its three files")
+}
+
+fn snapshot(folder: &Path) -> Snapshot {
+    let mut reader = Reader::default();
+    for file in ["store.json", "region.json"] {
+        reader.read(file, text(folder, file).as_bytes()).expect("a text can be read");
+    }
+    reader.finish()
+}
+
+/// The ranges that these Regions cover, each as wide as it can be.
+fn ranges(snapshot: &Snapshot, regions: &BTreeSet<RegionId>) -> BTreeSet<(Key, Key)> {
+    let mut ranges: Vec<(Key, Key)> = Vec::new();
+    for region in snapshot.regions.iter().filter(|region| regions.contains(&region.id)) {
+        match ranges.last_mut().filter(|(_, end)| *end == region.start) {
+            Some((_, end)) => *end = region.end.clone(),
+            None => ranges.push((region.start.clone(), region.end.clone())),
+        }
+    }
+    ranges.into_iter().collect()
+}
+
+impl Course {
+    fn read(commands: &str) -> Course {
+        let created = commands.lines().filter(|line| line.contains("\"create region "));
+        Course {
+            forced: ids(commands, "force leader on regions:").map(RegionId).collect(),
+            created: created.map(|line| (key(line, "start_key"), key(line, "end_key"))).collect(),
+            tables: ids(commands, "affected table ids:").map(TableId).collect(),
+        }
+    }
+}
+
+/// The ids that PD lists after these words.
+fn ids<'a>(commands: &'a str, words: &'a str) -> impl Iterator<Item = u64> + 'a {
+    let lists = commands.lines().filter_map(move |line| line.split_once(words));
+    let ids = lists.flat_map(|(_, ids)| ids.trim_end_matches(['"', ',']).split(','));
+    ids.filter_map(|id| id.trim().parse().ok())
+}
+
+/// The key of this name in PD's words for a Region; an unbounded one is left out there.
+fn key(line: &str, name: &str) -> Key {
+    let Some((_, rest)) = line.split_once(&format!("{name}:\\\"")) else { return Key::default() };
+    let hex = rest.split('\\').next().unwrap_or_default();
+    let byte = |at| u8::from_str_radix(&hex[at..at + 2], 16).expect("PD prints keys as hex");
+    Key::new(&(0..hex.len()).step_by(2).map(byte).collect::<Vec<u8>>())
+}
