@@ -9,7 +9,7 @@ pub mod console;
 
 pub mod operator;
 
-pub mod judge;
+pub mod exam;
 
 pub mod drawing;
 
@@ -17,7 +17,7 @@ pub mod facts;
 
 pub mod golden;
 
-pub mod world;
+pub mod rig;
 
 pub mod named_stores;
 

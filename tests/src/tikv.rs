@@ -14,7 +14,7 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreState};
 use sim::{Cluster, Knobs, PeerId, Refusal, RegionId, Setup, StoreId};
 
-use crate::world::{self, command};
+use crate::rig::{self, command};
 
 /// One election timeout, in milliseconds.
 pub const ELECTION_MS: u64 = ELECTION_TICKS as u64 * TICK_MS;
@@ -106,13 +106,13 @@ impl TikvCluster {
     /// Lets time pass.
     #[track_caller]
     pub fn wait(&mut self, ms: u64) {
-        world::pass(&mut self.cluster, ms);
+        rig::pass(&mut self.cluster, ms);
     }
 
     /// Lets time pass until something is so, second by second. Returns whether it came to that.
     #[track_caller]
     pub fn comes_true(&mut self, within_ms: u64, holds: impl Fn(&Cluster) -> bool) -> bool {
-        world::comes_true(&mut self.cluster, within_ms, TICK_MS, holds)
+        rig::comes_true(&mut self.cluster, within_ms, TICK_MS, holds)
     }
 
     /// The same, of what has to come true.

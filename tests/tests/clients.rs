@@ -2,13 +2,13 @@
 
 use sim::ids::SECOND;
 use sim::{RegionId, Release};
-use tests::world::{ONE_REGION, World};
+use tests::rig::{ONE_REGION, Rig};
 use view::Lang;
 use view::inspect::{Focus, Tab, inspect};
 use view::words::phrases;
 
-fn started() -> World {
-    let mut world = World::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
+fn started() -> Rig {
+    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
     world.wait(5 * SECOND);
     world
 }

@@ -6,7 +6,7 @@ use std::fs;
 
 use anyhow::{Context, Result};
 use course::Lesson;
-use course::class::{Submission, Table, Verdict, split};
+use course::class::{Assessment, Submission, Table, split};
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
@@ -363,12 +363,12 @@ fn answers_of_89ff3086_keep_their_results() -> Result<()> {
     let mut answers = split(&fixture(WITH_COURSE, "hand-ins.txt"));
     answers.push(Submission::file("answer.scn", &fixture(WITH_COURSE, "hand-in-scale-in.scn")));
     let expected = [
-        ("scale-in", 2850, Verdict::Solved, 4, 0),
-        ("scale-out", 2850, Verdict::Solved, 3, 0),
-        ("bring-it-back", 2850, Verdict::Solved, 2, 2),
-        ("rolling-restart", 2850, Verdict::NotSolved, 1, 0),
-        ("drill-disks-lost", 7, Verdict::Solved, 1, 0),
-        ("scale-in", 2850, Verdict::Solved, 4, 0),
+        ("scale-in", 2850, Assessment::Solved, 4, 0),
+        ("scale-out", 2850, Assessment::Solved, 3, 0),
+        ("bring-it-back", 2850, Assessment::Solved, 2, 2),
+        ("rolling-restart", 2850, Assessment::NotSolved, 1, 0),
+        ("drill-disks-lost", 7, Assessment::Solved, 1, 0),
+        ("scale-in", 2850, Assessment::Solved, 4, 0),
     ];
     assert_eq!(answers.len(), expected.len());
     let mut table = Table::new(None);
@@ -394,6 +394,6 @@ fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
     let mut table = Table::new(Some(lesson));
     table.add(&split(&fixture(WITH_COURSE, "own-lesson-hand-in.txt"))[0]);
     let row = &table.rows()[0];
-    assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Verdict::Solved, 2));
+    assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Assessment::Solved, 2));
     Ok(())
 }

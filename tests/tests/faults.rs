@@ -2,12 +2,12 @@
 
 use sim::Release;
 use sim::ids::{MINUTE, SECOND};
-use tests::world::{ONE_REGION, World};
+use tests::rig::{ONE_REGION, Rig};
 use view::tools::log;
 
 /// The cluster 5 s after its start, with clients that write.
-fn written() -> World {
-    let mut world = World::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
+fn written() -> Rig {
+    let mut world = Rig::new(ONE_REGION, Release::V8_5_8.knobs(), 1);
     world.wait(5 * SECOND);
     world.ask("load test.t 10/s");
     world

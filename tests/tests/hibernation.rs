@@ -2,14 +2,14 @@
 
 use sim::ids::MINUTE;
 use sim::{EventKind, Release};
-use tests::world::World;
+use tests::rig::Rig;
 
 /// A follower's stale check can fall into the seconds after its leader's ping. TiKV forgets the
 /// ticks that were slept through at each message of the leader, so that nobody campaigns then.
 #[test]
 fn an_idle_cluster_keeps_its_leaders() {
     let mut world =
-        World::new("store 1,2,3 tikv\ntable db.t regions 600", Release::V8_5_8.knobs(), 1);
+        Rig::new("store 1,2,3 tikv\ntable db.t regions 600", Release::V8_5_8.knobs(), 1);
     world.ask("pd-ctl config set merge-schedule-limit 0");
     world.ask("pd-ctl config set leader-schedule-limit 0");
     world.wait(20 * MINUTE);

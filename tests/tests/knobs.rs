@@ -7,7 +7,7 @@ use sim::health::HealthIssue;
 use sim::ids::{MINUTE, SECOND};
 use sim::release::{LeaderChoice, NotFound, RaftQueue, ReplicaChange};
 use sim::{Cluster, EventKind, Knobs, Release, StoreId};
-use tests::world::World;
+use tests::rig::Rig;
 
 /// An incident after its last step.
 fn played(incident: &str, knobs: Knobs) -> Run {
@@ -33,7 +33,7 @@ store 2 tikv address 10.0.0.2:20160
 region 10 keys .. leader 1 voters 1 2 learners 4
 ";
     let knobs = Knobs { not_found: NotFound::Refresh, ..Release::V8_5_2.knobs() };
-    let mut world = World::new(lines, knobs, 1);
+    let mut world = Rig::new(lines, knobs, 1);
     world.wait(40 * MINUTE);
     let causes = causes(&world.cluster, |kind| {
         matches!(kind, EventKind::OperatorCreated { name: OperatorName::RemoveLostPeer, .. })
@@ -73,7 +73,7 @@ fn raft_queue_decides_how_many_regions_are_led_at_once_after_a_cold_start() {
         lines += &format!("region {id} keys {start}..{end} leader 1 voters 1 2\n");
     }
     let leaderless = |raft_queue| {
-        let mut world = World::new(&lines, Knobs { raft_queue, ..Release::V5_4_3.knobs() }, 1);
+        let mut world = Rig::new(&lines, Knobs { raft_queue, ..Release::V5_4_3.knobs() }, 1);
         world.wait(5 * SECOND);
         let regions = world.cluster.region_ids();
         regions.filter(|region| world.cluster.leader_of(*region).is_none()).count()

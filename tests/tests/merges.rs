@@ -6,7 +6,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::Region;
 use sim::{Release, StoreId, TableId};
-use tests::world::World;
+use tests::rig::Rig;
 
 /// The table that regions 20 and 30 are of.
 const TABLE: TableId = TableId(45);
@@ -25,14 +25,14 @@ region 40 after test.t voters 1 2 3
 ";
 
 /// The cluster 20 s after its start.
-fn started(seed: u64) -> World {
-    let mut world = World::new(CLUSTER, Release::V8_5_8.knobs(), seed);
+fn started(seed: u64) -> Rig {
+    let mut world = Rig::new(CLUSTER, Release::V8_5_8.knobs(), seed);
     world.wait(20 * SECOND);
     world
 }
 
 /// The regions of the table's rows that a running store has peers of, by range.
-fn regions_on(world: &World, store: u64) -> Vec<Region> {
+fn regions_on(world: &Rig, store: u64) -> Vec<Region> {
     let store = world.cluster.store(StoreId(store)).expect("it is there");
     let peers = store.peers().filter(|peer| peer.is_initialized());
     let mut regions: Vec<Region> = peers.map(|peer| (**peer.region()).clone()).collect();
@@ -42,7 +42,7 @@ fn regions_on(world: &World, store: u64) -> Vec<Region> {
 }
 
 /// Every store has the same regions; each has a leader, and none is being merged.
-fn assert_settled(world: &World, hint: &str) {
+fn assert_settled(world: &Rig, hint: &str) {
     let all = regions_on(world, 1);
     for store in [2, 3, 7] {
         assert_eq!(regions_on(world, store), all, "{hint}, store {store}");
@@ -57,7 +57,7 @@ fn assert_settled(world: &World, hint: &str) {
 }
 
 /// A command or a fault; many are refused.
-fn action(world: &World, prng: &mut Prng) -> String {
+fn action(world: &Rig, prng: &mut Prng) -> String {
     let known: Vec<u64> = world
         .cluster
         .pd()

@@ -7,7 +7,7 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::waits::Wait;
 use diagnosis::recovery::warning::Warning;
-use diagnosis::{Forecast, Options, Plan, Report, Sheet, Verdict};
+use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
 use scenario::{Run, Scenario};
 use sim::diagnosis::recovery::Obstacle;
 use sim::health::Scope;
@@ -306,7 +306,7 @@ fn nothing_is_to_be_typed_where_pd_would_refuse_it_or_no_region_needs_it() {
     let snapshot = snapshot(&mut run);
     assert_eq!(PlannedCommand::all(&snapshot, &Plan::of(&snapshot, None), None), []);
     let what_if = Plan::of(&snapshot, Some(&[1, 2].map(StoreId).into()));
-    assert_eq!(what_if.verdict(&snapshot), Verdict::MajorityLost);
+    assert_eq!(what_if.verdict(&snapshot), Majorities::MajorityLost);
     assert_eq!(PlannedCommand::all(&snapshot, &what_if, None), []);
     let answer = type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     assert!(answer.contains("store 2 is up and connected"), "{answer}");
@@ -350,7 +350,7 @@ fn recover(run: &mut Run) -> Vec<PlannedCommand> {
 fn recover_without(run: &mut Run, failed: Option<&BTreeSet<StoreId>>) -> Vec<PlannedCommand> {
     let before = snapshot(run);
     let plan = Plan::of(&before, failed);
-    assert_eq!(plan.verdict(&before), Verdict::MajorityLost);
+    assert_eq!(plan.verdict(&before), Majorities::MajorityLost);
     let release = run.worlds()[0].release.expect("it runs a release");
     let forecast = Forecast::of(&before, &plan, release);
     let steps = PlannedCommand::all(&before, &plan, forecast.as_ref());

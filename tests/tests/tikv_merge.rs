@@ -6,7 +6,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::message::PeerReport;
 use sim::region::PeerRole;
 use sim::{EventKind, RegionId, Release, StoreId};
-use tests::world::World;
+use tests::rig::Rig;
 
 /// Two neighbours and a third region on three stores, led from store 1.
 const CLUSTER: &str = "\
@@ -22,14 +22,14 @@ const LEFT: RegionId = RegionId(20);
 const RIGHT: RegionId = RegionId(30);
 
 /// The cluster 20 s after its start.
-fn three_nodes(release: Release) -> World {
-    let mut world = World::new(CLUSTER, release.knobs(), 1);
+fn three_nodes(release: Release) -> Rig {
+    let mut world = Rig::new(CLUSTER, release.knobs(), 1);
     world.wait(20 * SECOND);
     world
 }
 
 /// What a store reports of a region.
-fn report(world: &World, store: u64) -> Vec<PeerReport> {
+fn report(world: &Rig, store: u64) -> Vec<PeerReport> {
     let store = world.cluster.store(StoreId(store)).expect("known");
     let peers = store.peers().filter(|peer| [LEFT, RIGHT].contains(&peer.region_id()));
     peers.map(|peer| peer.report()).collect()
@@ -68,7 +68,7 @@ fn test_unsafe_recovery_during_merge() {
         world.ask("stop store 1,3");
         world.wait(40 * SECOND);
         world.ask("unsafe remove-failed-stores 1,3");
-        let stages = |world: &World| -> Vec<RecoveryStage> {
+        let stages = |world: &Rig| -> Vec<RecoveryStage> {
             let stage = |kind: &EventKind| {
                 if let EventKind::RecoveryStage { stage, .. } = kind { Some(*stage) } else { None }
             };

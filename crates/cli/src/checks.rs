@@ -12,7 +12,7 @@ pub(crate) struct Checks(BTreeMap<usize, Vec<LineCheck>>);
 
 /// The result of one check.
 #[derive(Clone, Debug, Serialize)]
-pub(crate) struct Verdict {
+pub(crate) struct CheckResult {
     pub(crate) line: usize,
     pub(crate) check: String,
     pub(crate) as_expected: bool,
@@ -43,7 +43,7 @@ impl Checks {
         answer: &str,
         failed: bool,
         cluster: &Cluster,
-    ) -> Vec<Verdict> {
+    ) -> Vec<CheckResult> {
         let Origin::Step { line, .. } = issued.origin else { return Vec::new() };
         let verdict = |check: &LineCheck| {
             let (holds, found) = match &check.claim {
@@ -60,7 +60,7 @@ impl Checks {
                     (lines.any(|line| contains(&line.without_time(), text)), None)
                 }
             };
-            Verdict {
+            CheckResult {
                 line: check.number,
                 check: check.to_string(),
                 as_expected: holds == check.holds,

@@ -8,7 +8,7 @@ use clap::Args;
 use cluster_files::Snapshot;
 use diagnosis::report::plan_json::PlanJson;
 use diagnosis::report::sheet::Printed;
-use diagnosis::{Report, Sheet, Verdict};
+use diagnosis::{Majorities, Report, Sheet};
 use sim::{Release, StoreId};
 use textwrap::core::display_width;
 use view::Lang;
@@ -66,9 +66,9 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     }
     out.flush()?;
     Ok(match report.plan_verdict() {
-        Verdict::NoMajorityLost => Ending::AsExpected,
-        Verdict::NotEnoughData => Ending::NotEnoughData,
-        Verdict::MajorityLost => Ending::NotAsExpected,
+        Majorities::NoMajorityLost => Ending::AsExpected,
+        Majorities::NotEnoughData => Ending::NotEnoughData,
+        Majorities::MajorityLost => Ending::NotAsExpected,
     })
 }
 

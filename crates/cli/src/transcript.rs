@@ -11,7 +11,7 @@ use view::tools::answer;
 use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 
-use crate::checks::{Checks, Verdict};
+use crate::checks::{CheckResult, Checks};
 use crate::jq_process;
 use crate::terminal::{BAD, BOLD, DIM, GOOD};
 
@@ -31,7 +31,7 @@ pub(crate) struct Exchange {
     pub(crate) hint: Option<String>,
     /// The results of the `check` lines after it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(crate) checks: Vec<Verdict>,
+    pub(crate) checks: Vec<CheckResult>,
     #[serde(skip)]
     pub(crate) origin: Origin,
 }
@@ -126,7 +126,7 @@ impl Exchange {
             writeln!(out, "{}", self.answer)?;
         }
         self.hint.as_ref().map_or(Ok(()), |hint| writeln!(out, "{DIM}{hint}{DIM:#}"))?;
-        self.checks.iter().try_for_each(|Verdict { check, as_expected, found, .. }| {
+        self.checks.iter().try_for_each(|CheckResult { check, as_expected, found, .. }| {
             let found = found.map_or(String::new(), |found| format!(" (found {found})"));
             match as_expected {
                 true => writeln!(out, "  {GOOD}as expected{GOOD:#}      {check}{found}"),

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use course::class::{self, COLUMNS, Submission, Table, Verdict};
+use course::class::{self, Assessment, COLUMNS, Submission, Table};
 use scenario::{Opened, Text};
 use textwrap::core::display_width;
 use view::Lang;
@@ -62,10 +62,10 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     }
     out.flush()?;
     let are_all = |result| table.rows().iter().all(|row| row.result == result);
-    if are_all(Verdict::Unreadable) {
+    if are_all(Assessment::Unreadable) {
         return Err(anyhow!("no run can be opened"));
     }
-    Ok(Ending::of(are_all(Verdict::Solved)))
+    Ok(Ending::of(are_all(Assessment::Solved)))
 }
 
 /// The answer in a file or link, or an incident as it begins.
@@ -111,7 +111,7 @@ fn print(table: &Table, lang: Lang, out: &mut impl Write) -> io::Result<()> {
     let plain =
         |cell: String| cell.lines().next().unwrap_or_default().replace(char::is_control, " ");
     let rows = table.rows().iter().map(|row| {
-        (if row.result == Verdict::Solved { GOOD } else { BAD }, row.cells(lang).map(plain))
+        (if row.result == Assessment::Solved { GOOD } else { BAD }, row.cells(lang).map(plain))
     });
     let lines = Vec::from_iter([(BOLD, class::headings(lang))].into_iter().chain(rows));
     let is_used = |column: &usize| lines[1..].iter().any(|(_, cells)| !cells[*column].is_empty());

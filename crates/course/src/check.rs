@@ -18,7 +18,7 @@ const OTHER_VARIANTS: usize = 3;
 
 /// A flaw of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct Flaw {
     /// The line of the file that it is about, from 1.
     pub line: usize,
     /// The first variant that has it.
@@ -28,8 +28,8 @@ pub struct Finding {
 }
 
 /// The flaws of a lesson in these variants. A line's flaws are reported for one variant only.
-pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Finding> {
-    let mut findings: Vec<Finding> = Vec::new();
+pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Flaw> {
+    let mut findings: Vec<Flaw> = Vec::new();
     for variant in variants.iter().copied().take(if lesson.varies() { usize::MAX } else { 1 }) {
         let mut checker = Checker { lesson, variant, findings: Vec::new() };
         match lesson.scenario(variant) {
@@ -70,12 +70,12 @@ fn requests(step: &Step) -> Vec<&Request> {
 struct Checker<'a> {
     lesson: &'a Lesson,
     variant: u32,
-    findings: Vec<Finding>,
+    findings: Vec<Flaw>,
 }
 
 impl Checker<'_> {
     fn report(&mut self, line: usize, message: impl Fn(Lang) -> String) {
-        self.findings.push(Finding { line, variant: self.variant, message: Text::of(message) });
+        self.findings.push(Flaw { line, variant: self.variant, message: Text::of(message) });
     }
 
     /// The first line of the file that contains a text and begins with a keyword.

@@ -12,7 +12,7 @@ mod lesson;
 mod outline;
 mod progress;
 
-pub use check::{Finding, check};
+pub use check::{Flaw, check};
 pub use drill::{Debrief, Drill, Score};
 pub use lesson::{Lesson, answer_file, answer_link, variant_of};
 pub use outline::{Entry, Part, next_lesson, parts};

@@ -15,7 +15,7 @@ pub mod before;
 pub mod report;
 
 pub use recovery::forecast::Forecast;
-pub use recovery::plan::{Plan, Verdict};
+pub use recovery::plan::{Majorities, Plan};
 pub use recovery::progress::Progress;
 pub use recovery::steps::{sets, start_again};
 pub use releases::{not_simulated, releases};

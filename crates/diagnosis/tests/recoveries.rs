@@ -13,7 +13,7 @@ use sim::{RegionId, TableId};
 const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
 
 /// What PD did, as `unsafe remove-failed-stores show` told it.
-struct Course {
+struct Playthrough {
     forced: BTreeSet<RegionId>,
     /// The ranges of the Regions that it created, by their start keys.
     created: BTreeSet<(Key, Key)>,
@@ -33,7 +33,7 @@ fn the_plan_names_what_pd_then_did() {
         let snapshot = snapshot(&folder);
         assert_eq!(snapshot.problems, [], "{name}");
         let plan = Plan::of(&snapshot, None);
-        let course = Course::read(&text(&folder, "commands.txt"));
+        let course = Playthrough::read(&text(&folder, "commands.txt"));
 
         let lost: BTreeSet<RegionId> =
             plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
@@ -104,10 +104,10 @@ fn ranges(snapshot: &Snapshot, regions: &BTreeSet<RegionId>) -> BTreeSet<(Key, K
     ranges.into_iter().collect()
 }
 
-impl Course {
-    fn read(commands: &str) -> Course {
+impl Playthrough {
+    fn read(commands: &str) -> Playthrough {
         let created = commands.lines().filter(|line| line.contains("\"create region "));
-        Course {
+        Playthrough {
             forced: ids(commands, "force leader on regions:").map(RegionId).collect(),
             created: created.map(|line| (key(line, "start_key"), key(line, "end_key"))).collect(),
             tables: ids(commands, "affected table ids:").map(TableId).collect(),

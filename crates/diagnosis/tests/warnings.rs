@@ -6,7 +6,7 @@ use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::recovery::rehearsal::TiflashRepair;
 use diagnosis::recovery::warning::Warning;
-use diagnosis::{Forecast, Options, Plan, Report, Sheet, Verdict};
+use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
 use sim::diagnosis::recovery::Obstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
@@ -38,7 +38,7 @@ fn snapshot(stores: &[(&str, u64)]) -> Snapshot {
 }
 
 /// What is warned of, and what the plan comes to.
-fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<Warning>, Verdict) {
+fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<Warning>, Majorities) {
     let snapshot = snapshot(stores);
     let failed: Option<BTreeSet<StoreId>> =
         failed.map(|failed| failed.iter().copied().map(StoreId).collect());
@@ -49,7 +49,7 @@ fn plan(stores: &[(&str, u64)], failed: Option<&[u64]>) -> (Vec<Warning>, Verdic
 #[test]
 fn a_healthy_cluster_needs_no_warning() {
     let healthy = [("Up", 0), ("Up", 9), ("Up", 3), ("Up", 0)];
-    assert_eq!(plan(&healthy, None), (vec![], Verdict::NoMajorityLost));
+    assert_eq!(plan(&healthy, None), (vec![], Majorities::NoMajorityLost));
 }
 
 #[test]
@@ -57,19 +57,19 @@ fn a_store_that_pd_calls_offline_may_be_dead() {
     let one = StoreId(1);
     let alive = [("Offline", 9), ("Up", 0), ("Up", 0), ("Up", 0)];
     let offline = vec![Warning::Offline(vec![one])];
-    assert_eq!(plan(&alive, None), (offline, Verdict::NoMajorityLost));
+    assert_eq!(plan(&alive, None), (offline, Majorities::NoMajorityLost));
     let dead = [("Offline", 90), ("Up", 0), ("Up", 0), ("Up", 0)];
     let silent = vec![Warning::SilentOffline(vec![one])];
-    assert_eq!(plan(&dead, None), (silent, Verdict::NotEnoughData));
-    assert_eq!(plan(&dead, Some(&[1])), (vec![], Verdict::NoMajorityLost));
+    assert_eq!(plan(&dead, None), (silent, Majorities::NotEnoughData));
+    assert_eq!(plan(&dead, Some(&[1])), (vec![], Majorities::NoMajorityLost));
 }
 
 #[test]
 fn a_store_that_goes_offline_alive_is_not_given_up() {
     let offline = |silence| [("Offline", silence), ("Down", 9_000), ("Up", 0), ("Up", 0)];
     let may_live = vec![Warning::Obstacle(Obstacle::OfflineNamed(vec![StoreId(1)]))];
-    assert_eq!(plan(&offline(9), Some(&[1, 2])), (may_live, Verdict::MajorityLost));
-    assert_eq!(plan(&offline(90), Some(&[1, 2])), (vec![], Verdict::MajorityLost));
+    assert_eq!(plan(&offline(9), Some(&[1, 2])), (may_live, Majorities::MajorityLost));
+    assert_eq!(plan(&offline(90), Some(&[1, 2])), (vec![], Majorities::MajorityLost));
     for (silence, has_commands) in [(9, false), (90, true)] {
         let snapshot = snapshot(&offline(silence));
         let plan = Plan::of(&snapshot, Some(&[1, 2].map(StoreId).into()));
@@ -84,19 +84,19 @@ fn a_store_that_goes_offline_alive_is_not_given_up() {
 #[test]
 fn what_is_named_is_compared_with_what_pd_knows() {
     let two_down = [("Down", 9_000), ("Disconnected", 60), ("Up", 0), ("Up", 0)];
-    assert_eq!(plan(&two_down, None), (vec![], Verdict::MajorityLost));
+    assert_eq!(plan(&two_down, None), (vec![], Majorities::MajorityLost));
     let not_named = vec![Warning::NotNamed(vec![StoreId(2)])];
-    assert_eq!(plan(&two_down, Some(&[1])), (not_named, Verdict::NotEnoughData));
+    assert_eq!(plan(&two_down, Some(&[1])), (not_named, Majorities::NotEnoughData));
     // The only Region has the definitions of all tables, too.
     let still_up = vec![
         Warning::Obstacle(Obstacle::MetadataLost),
         Warning::Obstacle(Obstacle::StillUp(vec![StoreId(3)])),
     ];
-    assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, Verdict::MajorityLost));
+    assert_eq!(plan(&two_down, Some(&[1, 2, 3])), (still_up, Majorities::MajorityLost));
     // A number that was mistyped must not look like good news.
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
     let no_record = vec![Warning::NoRecord(vec![StoreId(40)])];
-    assert_eq!(plan(&healthy, Some(&[40])), (no_record, Verdict::NotEnoughData));
+    assert_eq!(plan(&healthy, Some(&[40])), (no_record, Majorities::NotEnoughData));
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_dead_store_that_is_not_named_is_assumed_to_return() {
 fn what_no_return_can_mend_is_said() {
     let gone = [("Down", 60), ("Up", 0), ("Up", 0), ("Tombstone", 900)];
     let warnings = vec![Warning::Tombstones(vec![StoreId(4)]), Warning::BeyondReturn(1)];
-    assert_eq!(plan(&gone, None), (warnings, Verdict::MajorityLost));
+    assert_eq!(plan(&gone, None), (warnings, Majorities::MajorityLost));
 }
 
 #[test]
@@ -212,9 +212,10 @@ fn a_peer_that_is_down_on_a_living_store_may_cost_the_majority() {
     let healthy = [("Up", 0), ("Up", 0), ("Up", 0), ("Up", 0)];
     let one_down = [("Down", 60), ("Up", 0), ("Up", 0), ("Up", 0)];
     let in_doubt = vec![Warning::MajorityInDoubt(vec![RegionId(10)])];
-    for (stores, warnings, verdict) in
-        [(healthy, vec![], Verdict::NoMajorityLost), (one_down, in_doubt, Verdict::NotEnoughData)]
-    {
+    for (stores, warnings, verdict) in [
+        (healthy, vec![], Majorities::NoMajorityLost),
+        (one_down, in_doubt, Majorities::NotEnoughData),
+    ] {
         let mut snapshot = snapshot(&stores);
         snapshot.down_peers = [PeerId(12)].into_iter().collect();
         let plan = Plan::of(&snapshot, None);

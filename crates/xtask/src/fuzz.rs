@@ -1,4 +1,4 @@
-//! `cargo xtask fuzz` and `judge`: seeded tests of CI, in release and with many more seeds.
+//! `cargo xtask fuzz` and `exam`: seeded tests of CI, in release and with many more seeds.
 
 use anyhow::{Context, Result, bail};
 
@@ -18,8 +18,8 @@ pub(crate) const FUZZ: Seeded = Seeded {
     seeds: 100_000,
 };
 
-/// Lets the simulation judge the diagnosis of random clusters.
-pub(crate) const JUDGE: Seeded =
+/// Lets the simulation examine the diagnosis of random clusters.
+pub(crate) const EXAM: Seeded =
     Seeded { tests: &[["tests", "native", "diagnosis::random::"]], seeds: 10_000 };
 
 /// Tries as many seeds as `arguments` ask for: `--seeds N` and `--from S`.

@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask serve`, `test`, `build`, `bench`, `sweep`, `fuzz` and `judge`.
+//! The project's tasks: `cargo xtask serve`, `test`, `build`, `bench`, `sweep`, `fuzz` and `exam`.
 //!
 //! One program in Rust in place of scripts, so that each task is complete wherever rustup and a C
 //! compiler are: it adds the wasm target, binds and optimises the page, and finds the browser.
@@ -72,7 +72,7 @@ cargo xtask sweep [--seeds N] [--tikv 8.5.2] [--from S] [--scripts] [--table FID
                                  try random clusters and faults; name and shorten what fails
 cargo xtask fuzz [--seeds N] [--from S]
                                  damage everything that can be typed, linked or opened
-cargo xtask judge [--seeds N] [--from S]
+cargo xtask exam [--seeds N] [--from S]
                                  diagnose random clusters with faults, and try the advice";
 
 fn main() -> ExitCode {
@@ -118,7 +118,7 @@ fn run(arguments: &[String]) -> Result<()> {
         ["screenshots"] => pictures::screenshots(&workspace),
         ["animation"] => pictures::animation(&workspace),
         ["fuzz", arguments @ ..] => fuzz::run(&workspace, &fuzz::FUZZ, arguments),
-        ["judge", arguments @ ..] => fuzz::run(&workspace, &fuzz::JUDGE, arguments),
+        ["exam" | "judge", arguments @ ..] => fuzz::run(&workspace, &fuzz::EXAM, arguments),
         ["sweep", arguments @ ..] => sweep::run(&workspace, arguments),
         [] | ["help" | "--help" | "-h"] => {
             println!("{USAGE}");

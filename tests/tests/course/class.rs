@@ -1,7 +1,7 @@
 //! Answers in pasted text, and their table.
 
 use anyhow::Result;
-use course::class::{Submission, Table, Verdict, split};
+use course::class::{Assessment, Submission, Table, split};
 use course::{HandIn, Lesson, answer_file, answer_link};
 use scenario::Run;
 use tests::project;
@@ -58,7 +58,7 @@ fn honest_answers_of_the_last_release_pass() {
     let mut table = table(None, include_str!("../../compat/c5760fc/solved-links.txt"));
     let file = include_str!("../../compat/c5760fc/runs/solved-tikv-18440.scn");
     table.add(&Submission::file("solved.scn", file));
-    assert_eq!(Vec::from_iter(table.rows().iter().map(|row| row.result)), [Verdict::Solved; 4]);
+    assert_eq!(Vec::from_iter(table.rows().iter().map(|row| row.result)), [Assessment::Solved; 4]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use scenario::{Run, library};
 use sim::diagnosis::{Code, Health};
 use tests::console::type_line;
-use tests::judge::{self, Score, truth};
+use tests::exam::{self, Score, truth};
 use tests::operator::cluster;
 
 /// For each incident, the finding that its last step shows in the release with the bug, and the
@@ -58,11 +58,11 @@ fn each_incident_is_named_at_its_end_and_cured() {
     let (mut score, mut wrong) = (Score::default(), Vec::new());
     for (id, code, incident) in ENDINGS {
         let mut run = played(id, 0, steps(id));
-        let (_, findings) = judge::diagnose(&mut run);
+        let (_, findings) = exam::diagnose(&mut run);
         if !findings.iter().any(|it| (it.code, it.incident) == (code, Some(incident))) {
-            wrong.push(format!("{id} is not named: {:?}", judge::codes(&findings)));
+            wrong.push(format!("{id} is not named: {:?}", exam::codes(&findings)));
         }
-        let rounds = judge::treat(&mut run, id, &mut score);
+        let rounds = exam::treat(&mut run, id, &mut score);
         if rounds.is_err() != INCURABLE.contains(&id) {
             wrong.push(format!("{id}: {rounds:?}"));
         }
@@ -78,13 +78,13 @@ fn no_step_gets_a_false_all_clear_or_harmful_advice() {
         for step in 1..steps(id) + side {
             let (name, mut run) =
                 (format!("{id}, side {side}, step {step}"), played(id, side, step));
-            if judge::diagnose(&mut run).0 != Health::Healthy {
-                judge::treat_once(&mut run, &name, &mut score);
+            if exam::diagnose(&mut run).0 != Health::Healthy {
+                exam::treat_once(&mut run, &name, &mut score);
             } else if !truth::faults(cluster(&run)).is_empty() {
                 // The files cannot show a fault before PD has noticed it, or a log has it.
                 type_line(&mut run, "wait 12m");
                 let faults = truth::faults(cluster(&run));
-                let is_false = !faults.is_empty() && judge::diagnose(&mut run).0 == Health::Healthy;
+                let is_false = !faults.is_empty() && exam::diagnose(&mut run).0 == Health::Healthy;
                 score
                     .violations
                     .extend(is_false.then(|| format!("{name}: healthy despite {faults:?}")));

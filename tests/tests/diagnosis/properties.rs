@@ -7,7 +7,7 @@ use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::{Options, Report};
 use sim::diagnosis::{Code, Health, Severity, Subject};
 use sim::prng::Prng;
-use tests::judge::cases::Case;
+use tests::exam::cases::Case;
 use tests::operator;
 use view::Lang;
 

@@ -1,10 +1,10 @@
-//! Random clusters with a fault or none. `cargo xtask judge` runs many more seeds, and with
+//! Random clusters with a fault or none. `cargo xtask exam` runs many more seeds, and with
 //! `--seeds 1` prints the case as a scenario.
 
 use sim::diagnosis::{Code, Health};
 use sim::prng::Prng;
-use tests::judge::cases::Case;
-use tests::judge::{self, Score, gate, truth};
+use tests::exam::cases::Case;
+use tests::exam::{self, Score, gate, truth};
 use tests::operator::cluster;
 
 /// The promises that have to be kept in 95 % of the cases.
@@ -18,13 +18,13 @@ const PROMISES: [&str; 5] = [
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
-fn the_simulation_judges_the_diagnosis() {
+fn the_simulation_examines_the_diagnosis() {
     let setting = |name, default: u64| {
         std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
     };
     let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
     let mut score = Score::default();
-    (from..from + seeds).for_each(|seed| judge_seed(seed, &mut score));
+    (from..from + seeds).for_each(|seed| examine_seed(seed, &mut score));
     if seeds == 1 {
         println!("{}", Case::of(from).script());
     }
@@ -40,18 +40,18 @@ fn the_simulation_judges_the_diagnosis() {
 #[test]
 fn a_command_beside_another_fault_is_not_called_safe() {
     let mut score = Score::default();
-    [359, 435, 1837, 2855, 5048, 1194].into_iter().for_each(|seed| judge_seed(seed, &mut score));
+    [359, 435, 1837, 2855, 5048, 1194].into_iter().for_each(|seed| examine_seed(seed, &mut score));
     assert!(score.violations.is_empty(), "{score}");
     let (refused, unknown) = &score.rates["a harmful command is unsafe"];
     assert_eq!(refused + unknown.len(), 6, "these seeds no longer give those cases\n{score}");
 }
 
-fn judge_seed(seed: u64, score: &mut Score) {
+fn examine_seed(seed: u64, score: &mut Score) {
     let case = Case::of(seed);
     let (name, mut run) = (&case.name, case.run());
     let faults = truth::faults(cluster(&run));
-    let (health, findings) = judge::diagnose(&mut run);
-    let found = || format!("{name}: {health:?} {:?}", judge::codes(&findings));
+    let (health, findings) = exam::diagnose(&mut run);
+    let found = || format!("{name}: {health:?} {:?}", exam::codes(&findings));
     if faults.is_empty() {
         score.count(PROMISES[0], health == Health::Healthy, found);
     } else if health == Health::Healthy {
@@ -62,7 +62,7 @@ fn judge_seed(seed: u64, score: &mut Score) {
     let is_lost = findings.iter().any(|it| {
         it.code == Code::NoMajority && it.cures.iter().all(|cure| cure.gives_up.is_empty())
     }) && cluster(&run).stores().any(|store| store.has_lost_disk());
-    let rounds = judge::treat(&mut run, name, score);
+    let rounds = exam::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
     if !faults.is_empty() && !is_lost {
         score.count(PROMISES[3], rounds.is_ok(), || format!("{name}: {rounds:?}"));
@@ -70,7 +70,7 @@ fn judge_seed(seed: u64, score: &mut Score) {
     }
     let mut prng = Prng::new(!seed);
     match prng.once_in(8) {
-        true => judge::wait_out(&case, case.run(), &mut prng, score),
+        true => exam::wait_out(&case, case.run(), &mut prng, score),
         false => gate::check(&case, case.run(), &mut prng, score),
     }
 }

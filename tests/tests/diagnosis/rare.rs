@@ -1,9 +1,9 @@
 //! Faults and files that neither the incidents nor the random clusters have.
 
-use diagnosis::findings::Course;
+use diagnosis::findings::Prognosis;
 use sim::diagnosis::{Code, Health};
 use tests::console::type_line;
-use tests::judge::{self, Score};
+use tests::exam::{self, Score};
 use tests::operator;
 
 use super::situation::{FIVE, Situation};
@@ -14,7 +14,7 @@ fn a_table_whose_rule_is_lost_gets_its_tiflash_replica_back() {
     let mut lost = Situation::after(FIVE, &format!("{delete}; wait 2m"));
     assert_eq!(lost.finding(Code::TiflashMissing).tables, ["shop.orders"]);
     let mut score = Score::default();
-    assert_eq!(judge::treat(&mut lost.run, "lost rule", &mut score), Ok(1));
+    assert_eq!(exam::treat(&mut lost.run, "lost rule", &mut score), Ok(1));
     assert!(score.violations.is_empty(), "{score}");
 }
 
@@ -24,11 +24,11 @@ fn voters_that_share_a_zone_break_the_isolation_level() {
     let isolate = "pd-ctl config set location-labels zone; pd-ctl config set isolation-level zone";
     let mut shared = Situation::after(setup, &format!("{isolate}; wait 2m"));
     let finding = shared.finding(Code::RuleUnmet);
-    assert_eq!(finding.course, Course::Stays);
+    assert_eq!(finding.prognosis, Prognosis::Stays);
     assert!(finding.causes[0].contains("`isolation-level` zone"), "{finding:?}");
     operator::follow(&mut shared.run, &finding.cures[0].steps).expect("the steps can be typed");
     type_line(&mut shared.run, "wait 5m");
-    assert_eq!(judge::diagnose(&mut shared.run).0, Health::Healthy);
+    assert_eq!(exam::diagnose(&mut shared.run).0, Health::Healthy);
 }
 
 #[test]
@@ -79,8 +79,8 @@ fn a_recovery_names_the_tables_that_its_steps_cannot_check() {
 fn a_scale_in_ends_by_itself_only_among_fit_stores() {
     let course = |before| {
         let commands = format!("{before}; pd-ctl store delete 1; wait 1s");
-        Situation::after(FIVE, &commands).finding(Code::StoreOffline).course
+        Situation::after(FIVE, &commands).finding(Code::StoreOffline).prognosis
     };
-    assert_eq!(course("wait 15s"), Course::ByItself);
-    assert_eq!(course("fill disk of 2; wait 15s"), Course::Unknown);
+    assert_eq!(course("wait 15s"), Prognosis::ByItself);
+    assert_eq!(course("fill disk of 2; wait 15s"), Prognosis::Unknown);
 }

@@ -4,7 +4,7 @@ use std::fs;
 
 use diagnosis::{Options, Report};
 use expect_test::expect;
-use tests::{judge, operator, project};
+use tests::{exam, operator, project};
 
 #[test]
 fn each_recorded_recovery_has_its_verdicts() {
@@ -25,7 +25,7 @@ fn each_recorded_recovery_has_its_verdicts() {
             let report = Report::of(&input, &Options::default());
             let (folder, codes) = (
                 folder.file_name().expect("it has a name").display(),
-                judge::codes(&report.findings),
+                exam::codes(&report.findings),
             );
             verdicts +=
                 &format!("{folder} {}: {} {}\n", names[0], report.health.name(), codes.join(" "));

@@ -7,7 +7,7 @@ use sim::Release;
 use sim::diagnosis::{Code, Health};
 use tests::console::type_line;
 use tests::script::cluster_of;
-use tests::{judge, operator};
+use tests::{exam, operator};
 use view::Lang;
 
 /// Five TiKV stores and two TiFlash stores, each on a host of its own.
@@ -49,21 +49,21 @@ impl Situation {
     }
 
     pub(super) fn health(&self) -> Health {
-        judge::report(&operator::read(&self.files)).health
+        exam::report(&operator::read(&self.files)).health
     }
 
     #[track_caller]
     pub(super) fn finding(&self, code: Code) -> Finding {
-        let findings = judge::report(&operator::read(&self.files)).findings;
+        let findings = exam::report(&operator::read(&self.files)).findings;
         let found = findings.iter().find(|it| it.code == code);
-        found.unwrap_or_else(|| panic!("only {:?}", judge::codes(&findings))).clone()
+        found.unwrap_or_else(|| panic!("only {:?}", exam::codes(&findings))).clone()
     }
 
     /// Checks the answer about a command, and that one of its reasons has these words.
     #[track_caller]
     pub(super) fn answers(&self, command: &str, safety: Safety, words: &str) -> &Situation {
         let intent = Intent::parse(command, Lang::En).expect("it is one of the commands");
-        let gate = Gate::of(&judge::report(&operator::read(&self.files)), &intent);
+        let gate = Gate::of(&exam::report(&operator::read(&self.files)), &intent);
         assert_eq!(gate.safety, safety, "{gate:#?}");
         assert!(gate.reasons.iter().any(|it| it.text.contains(words)), "{gate:#?}");
         self

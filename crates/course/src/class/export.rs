@@ -3,7 +3,7 @@
 use csv_core::{QuoteStyle, Terminator, WriterBuilder};
 use text::Lang;
 
-use super::{Row, Table, Verdict};
+use super::{Assessment, Row, Table};
 
 /// The number of columns, without the replay.
 pub const COLUMNS: usize = 9;
@@ -27,7 +27,7 @@ pub fn headings(lang: Lang) -> [String; COLUMNS] {
 impl Row {
     /// The row as text.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
-        let is_read = self.result != Verdict::Unreadable;
+        let is_read = self.result != Assessment::Unreadable;
         let count = |count: usize| if is_read { count.to_string() } else { String::new() };
         let harms = Vec::from_iter(self.harms.iter().map(|harm| harm.get(lang)));
         let reason = self.reason.get(lang);

@@ -43,7 +43,7 @@ impl Submission {
 
 /// The result of an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Assessment {
     /// The learner's commands solve the exercise.
     Solved,
     /// The exercise is solved by its own solution, which was played.
@@ -55,14 +55,14 @@ pub enum Verdict {
     Unreadable,
 }
 
-impl Verdict {
+impl Assessment {
     /// A few words for a table.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Verdict::Solved => "class-solved",
-            Verdict::Played => "class-played",
-            Verdict::NotSolved => "class-not-solved",
-            Verdict::Unreadable => "class-unreadable",
+            Assessment::Solved => "class-solved",
+            Assessment::Played => "class-played",
+            Assessment::NotSolved => "class-not-solved",
+            Assessment::Unreadable => "class-unreadable",
         })
     }
 }
@@ -79,7 +79,7 @@ pub struct Row {
     /// The title of the scenario.
     pub exercise: Text,
     /// The result.
-    pub result: Verdict,
+    pub result: Assessment,
     /// Why it is not solved, or that the solution was shown.
     pub reason: Text,
     /// The commands that were carried out.
@@ -122,7 +122,7 @@ impl Table {
         let mut row = Row { number, line, name: submission.sender.clone(), ..Row::default() };
         match &submission.opened {
             Ok(opened) => self.judge(opened, &mut row),
-            Err(reason) => (row.result, row.reason) = (Verdict::Unreadable, reason.clone()),
+            Err(reason) => (row.result, row.reason) = (Assessment::Unreadable, reason.clone()),
         }
         self.rows.push(row);
     }
@@ -152,12 +152,12 @@ impl Table {
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
         row.harms = harms.map(|harm| Text::of(|lang| harm.text(lang))).collect();
         (row.result, row.reason) = match shortcoming(&run) {
-            Some(reason) => (Verdict::NotSolved, reason),
-            None if attempt.is_some_and(|it| it.is_played) => (Verdict::Played, Text::default()),
+            Some(reason) => (Assessment::NotSolved, reason),
+            None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
             None if hand_in.saw_solution => {
-                (Verdict::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
+                (Assessment::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
             }
-            None => (Verdict::Solved, Text::default()),
+            None => (Assessment::Solved, Text::default()),
         };
     }
 

@@ -40,7 +40,7 @@ impl Page<'_> {
         let Finding { code, stores, regions, tables, evidence, causes, fix, .. } = finding;
         let lang = self.lang;
         let is_note = code.severity() == Severity::Note;
-        let course = (!is_note).then(|| finding.course.text(lang).to_owned());
+        let course = (!is_note).then(|| finding.prognosis.text(lang).to_owned());
         let incident = finding.incident.map(|incident| {
             // The files are only in this tab.
             html! {

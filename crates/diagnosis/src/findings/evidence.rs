@@ -4,7 +4,7 @@ use crate::words::issue_words;
 use crate::words::roughly;
 use sim::StoreId;
 use sim::diagnosis::log::{Message, Sighting};
-use sim::diagnosis::{Code, Finding};
+use sim::diagnosis::{Code, Observation};
 use sim::disk::GIB;
 use sim::health::HealthIssue;
 use sim::tidb::PROGRESS_FULL;
@@ -19,7 +19,7 @@ const EXAMPLES: usize = 3;
 /// How many stores or tables get a line each.
 const MOST_LISTED: usize = 10;
 
-pub(super) fn of(context: Context<'_>, found: &Finding) -> Vec<String> {
+pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
     let Context { input, lang, .. } = context;
     let states = || found.stores.iter().filter_map(|store| state(context, *store));
     let mut lines: Vec<String> = match found.code {
@@ -118,7 +118,7 @@ fn slowness(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
 }
 
 /// The first down and pending peers. A million of them would take long to put into words.
-fn peers<'a>(context: Context<'a>, found: &'a Finding) -> impl Iterator<Item = String> + 'a {
+fn peers<'a>(context: Context<'a>, found: &'a Observation) -> impl Iterator<Item = String> + 'a {
     let members = context
         .regions(found)
         .flat_map(|it| it.region.peers.iter().map(|peer| (it.region.id, *peer)));
@@ -134,7 +134,7 @@ fn peers<'a>(context: Context<'a>, found: &'a Finding) -> impl Iterator<Item = S
 
 fn tables<'a>(
     input: &'a Snapshot,
-    found: &'a Finding,
+    found: &'a Observation,
     lang: Lang,
 ) -> impl Iterator<Item = String> + 'a {
     found.tables.iter().filter_map(move |id| {

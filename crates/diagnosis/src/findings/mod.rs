@@ -36,7 +36,7 @@ pub struct Finding {
     /// Why it is so in this cluster. [`crate::words::meaning`] says what it means in any.
     pub causes: Vec<String>,
     /// Whether it ends by itself.
-    pub course: Course,
+    pub prognosis: Prognosis,
     /// The ways to end it, the recommended one first.
     pub cures: Vec<Cure>,
     /// The release that fixes its cause, in a sentence.
@@ -49,7 +49,7 @@ pub struct Finding {
 
 /// Whether a finding ends by itself.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Course {
+pub enum Prognosis {
     /// Time is all that it takes.
     ByItself,
     /// Somebody has to act.
@@ -70,14 +70,14 @@ pub struct Cure {
     pub steps: Vec<PlannedCommand>,
 }
 
-impl Course {
+impl Prognosis {
     /// It in a sentence.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Course::ByItself => "ends-by-itself",
-            Course::Stays => "ends-not",
-            Course::WithOthers => "ends-with-others",
-            Course::Unknown => "ends-unknown",
+            Prognosis::ByItself => "ends-by-itself",
+            Prognosis::Stays => "ends-not",
+            Prognosis::WithOthers => "ends-with-others",
+            Prognosis::Unknown => "ends-unknown",
         })
     }
 }
@@ -117,14 +117,14 @@ pub(crate) struct Context<'a> {
 #[derive(Default)]
 struct Explanation {
     causes: Vec<String>,
-    course: Course,
+    prognosis: Prognosis,
     cures: Vec<Cure>,
     bug: Option<&'static Bug>,
 }
 
 impl Explanation {
-    fn new(course: Course) -> Explanation {
-        Explanation { course, ..Explanation::default() }
+    fn new(prognosis: Prognosis) -> Explanation {
+        Explanation { prognosis, ..Explanation::default() }
     }
 
     fn because(mut self, causes: impl IntoIterator<Item = String>) -> Explanation {
@@ -153,8 +153,8 @@ impl Explanation {
 
 impl<'a> Context<'a> {
     /// Explains a finding of the rules.
-    pub(crate) fn explain(self, found: &diagnosis::Finding) -> Finding {
-        let Explanation { causes, course, mut cures, bug } = self.explanation(found);
+    pub(crate) fn explain(self, found: &diagnosis::Observation) -> Finding {
+        let Explanation { causes, prognosis, mut cures, bug } = self.explanation(found);
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
         let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
         let is_held = self.facts.is_recovering() && !is_of_recovery.contains(&found.code);
@@ -171,7 +171,7 @@ impl<'a> Context<'a> {
             table_ids: found.tables.clone(),
             evidence: evidence::of(self, found),
             causes,
-            course: if is_held { Course::Unknown } else { course },
+            prognosis: if is_held { Prognosis::Unknown } else { prognosis },
             cures,
             fix: bug.and_then(|bug| bug.text(self.input, self.lang)),
             fixed_in: bug.and_then(|bug| bug.fixed_in_line(self.input)).map(|it| it.name()),
@@ -179,22 +179,22 @@ impl<'a> Context<'a> {
         }
     }
 
-    fn explanation(self, found: &diagnosis::Finding) -> Explanation {
+    fn explanation(self, found: &diagnosis::Observation) -> Explanation {
         match found.code {
             Code::RecoveryHangs => outages::recovery_hangs(self, found),
             Code::RecoveryRunning => {
-                Explanation::new(Course::ByItself).cured_by([PlannedCommand::show(self.input)])
+                Explanation::new(Prognosis::ByItself).cured_by([PlannedCommand::show(self.input)])
             }
             Code::RecoveryFailed => outages::recovery_failed(self),
             Code::NoMajority => outages::no_majority(self, found),
             Code::NoLeader => outages::no_leader(self),
             Code::RegionRefused => outages::region_refused(self, found),
             Code::RowsWithoutRegion | Code::StoreUnregistered | Code::StorePanic => {
-                Explanation::new(Course::Stays)
+                Explanation::new(Prognosis::Stays)
             }
-            Code::WritesRefused => Explanation::new(Course::WithOthers),
+            Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
             Code::PdUnavailable | Code::StartRefused => {
-                Explanation::new(Course::Stays).cured_by([PlannedCommand::Display])
+                Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::Display])
             }
             Code::DeadLearner => replicas::dead_learner(self, found),
             Code::TiflashMissing => replicas::tiflash_missing(self, found),
@@ -212,10 +212,10 @@ impl<'a> Context<'a> {
             Code::SchedulingHalted => settings::halted(),
             Code::LimitZero => settings::limits(self),
             Code::EvictLeader => settings::evict_leader(found),
-            Code::TombstoneKept => Explanation::new(Course::WithOthers),
-            Code::OperatorTimeout | Code::StoreSlow => Explanation::new(Course::Unknown),
+            Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
+            Code::OperatorTimeout | Code::StoreSlow => Explanation::new(Prognosis::Unknown),
             Code::RegionUnreported => outages::unreported(self, found),
-            Code::OperatorRunning | Code::PastErrors => Explanation::new(Course::ByItself),
+            Code::OperatorRunning | Code::PastErrors => Explanation::new(Prognosis::ByItself),
         }
     }
 
@@ -226,7 +226,7 @@ impl<'a> Context<'a> {
     /// The Regions of a finding. Both lists are in the order of the keys.
     fn regions(
         self,
-        found: &'a diagnosis::Finding,
+        found: &'a diagnosis::Observation,
     ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
         let mut ids = found.regions.iter().peekable();
         self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())

@@ -2,26 +2,26 @@
 
 use crate::words::{list, obstacle};
 use sim::StoreId;
-use sim::diagnosis::{Code, Finding};
+use sim::diagnosis::{Code, Observation};
 use sim::release::PdCommands;
 use sim::store::Engine;
 use text::text;
 
-use super::{Context, Course, Explanation, bugs};
+use super::{Context, Explanation, Prognosis, bugs};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::waits::Wait;
 use crate::recovery::steps::tombstones_by_mistake;
 use crate::recovery::warning::Warning;
 
 /// Stores come back first. A recovery is only for the case that their data is lost.
-pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, plan, lang, .. } = context;
     let can_return = |store: &&StoreId| {
         let is_destroyed = input.stores.get(store).is_some_and(|store| store.is_destroyed);
         plan.failed.contains(store) && !is_destroyed || plan.may_return.contains(store)
     };
     let returning: Vec<StoreId> = found.stores.iter().filter(can_return).copied().collect();
-    let mut explanation = Explanation::new(Course::Stays);
+    let mut explanation = Explanation::new(Prognosis::Stays);
     if !plan.may_return.is_empty() {
         let stores = list(lang, &plan.may_return);
         explanation.causes.push(text!(lang, "warn-may-return", stores));
@@ -59,15 +59,15 @@ pub(super) fn no_majority(context: Context<'_>, found: &Finding) -> Explanation 
 }
 
 /// Leaders report within a minute, unless a store became a Tombstone with their last voters.
-pub(super) fn unreported(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn unreported(context: Context<'_>, found: &Observation) -> Explanation {
     if found.stores.is_empty() {
-        return Explanation::new(Course::Unknown).cured_by([Wait::AllRegions.into()]);
+        return Explanation::new(Prognosis::Unknown).cured_by([Wait::AllRegions.into()]);
     }
     let stores = list(context.lang, &found.stores);
     let cause = text!(context.lang, "cause-maybe-tombstone-by-mistake", stores);
     // Without a refused start, these may be the Tombstones of an earlier scale-in.
     let is_confirmed = context.has(Code::StartRefused) && found.stores.len() == 1;
-    Explanation::new(if is_confirmed { Course::Stays } else { Course::Unknown })
+    Explanation::new(if is_confirmed { Prognosis::Stays } else { Prognosis::Unknown })
         .because([cause])
         .cured_by(if is_confirmed { readmit(context, &found.stores) } else { Vec::new() })
         .with_bug(&bugs::LIVE_TOMBSTONE)
@@ -87,26 +87,26 @@ pub(super) fn no_leader(context: Context<'_>) -> Explanation {
         .iter()
         .any(|it| context.has(*it))
     {
-        return Explanation::new(Course::WithOthers);
+        return Explanation::new(Prognosis::WithOthers);
     }
     let lacks_logs = context.facts.sightings.is_none();
     let search = "grep -E 'resolve store|connect' tikv.log > connections.log".to_owned();
-    Explanation::new(Course::Unknown)
+    Explanation::new(Prognosis::Unknown)
         .cured_by(lacks_logs.then_some(PlannedCommand::Save(search)))
         .with_bug(bugs::BLACKLIST.if_in(context.input))
 }
 
-pub(super) fn region_refused(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn region_refused(context: Context<'_>, found: &Observation) -> Explanation {
     let knobs = context.facts.knobs;
     let from_storage = knobs.is_none_or(|it| it.pd_commands >= PdCommands::DeleteStoredRegion);
     let forget = |region: &_| PlannedCommand::Forget { region: *region, from_storage };
-    Explanation::new(Course::Stays)
+    Explanation::new(Prognosis::Stays)
         .because([text!(context.lang, "cause-confirm-refused")])
         .cured_by(found.regions.iter().map(forget).chain([Wait::AllRegions.into()]))
         .with_bug(&bugs::STORED_REGION)
 }
 
-pub(super) fn recovery_hangs(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, plan, lang, .. } = context;
     let end = [PlannedCommand::ResignLeader, Wait::NoRecovery.into()];
     let dead: Vec<StoreId> =
@@ -119,7 +119,7 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Finding) -> Explanati
         let again = end.into_iter().chain(again).filter(|_| plan.recovery.obstacles.is_empty());
         let mut start = PlannedCommand::start(input, &dead);
         start.push(PlannedCommand::show(input));
-        return Explanation::new(Course::Stays)
+        return Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-silent", stores = list(lang, &dead))])
             .because(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)))
             .cured_by(start)
@@ -129,17 +129,17 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Finding) -> Explanati
     // What follows depends on the state after the recovery has ended.
     let save = PlannedCommand::Save("pd-ctl region > region.json".to_owned());
     match bugs::of_recovery(input) {
-        Some(bug) => Explanation::new(Course::Stays)
+        Some(bug) => Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-tiflash-ahead")])
             .cured_by(bug.upgrade(input).into_iter().chain([save]))
             .with_bug(bug),
-        None => Explanation::new(Course::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(input)),
+        None => Explanation::new(Prognosis::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(input)),
     }
 }
 
 pub(super) fn recovery_failed(context: Context<'_>) -> Explanation {
     let bug = bugs::of_recovery(context.input);
-    Explanation::new(Course::WithOthers)
+    Explanation::new(Prognosis::WithOthers)
         .because(bug.map(|_| text!(context.lang, "cause-tiflash-ahead")))
         .with_bug(bug.or(bugs::NEVER_REPORTS.if_in(context.input)))
 }

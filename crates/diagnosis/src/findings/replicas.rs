@@ -4,20 +4,20 @@ use std::collections::BTreeSet;
 
 use crate::words::list;
 use sim::diagnosis::placement::Shortfall;
-use sim::diagnosis::{Code, Finding, RegionFacts, Severity, StoreFacts};
+use sim::diagnosis::{Code, Observation, RegionFacts, Severity, StoreFacts};
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::placement::Blockage;
-use super::{Context, Course, Explanation, bugs, settings};
+use super::{Context, Explanation, Prognosis, bugs, settings};
 use crate::cure::commands::{NamedTable, PlannedCommand};
 use crate::cure::waits::Wait;
 
 /// Replaces the learners: by a reset where the table has no working TiFlash replica to lose, and
 /// else one by one.
-pub(super) fn dead_learner(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, lang, .. } = context;
     let is_dead =
         |peer: &&Peer| found.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
@@ -48,17 +48,18 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Finding) -> Explanation
     let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
     let doubt =
         (!is_proven && facts.sightings.is_none()).then(|| text!(lang, "cause-maybe-network"));
-    let explanation = Explanation::new(Course::Stays).because(doubt).with_bug(&bugs::DEAD_LEARNERS);
+    let explanation =
+        Explanation::new(Prognosis::Stays).because(doubt).with_bug(&bugs::DEAD_LEARNERS);
     match is_out(context) {
         true => explanation,
         false => explanation.cured_by(steps).cured_by(by_hand),
     }
 }
 
-pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
     let named = NamedTable::all(input, found.tables.iter().copied());
     let stores = tiflash_stores(context);
@@ -70,7 +71,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         .only(|it| it.rule.engine() == Engine::TiFlash && !is_only_silent(context, it));
     let is_leaving = |it: &Shortfall| it.leaving.iter().any(|id| facts.runs(*id) == Some(true));
     if !blockage.shortfalls.is_empty() && blockage.shortfalls.iter().all(is_leaving) {
-        return Explanation::new(Course::WithOthers).because(blockage.causes(facts, lang));
+        return Explanation::new(Prognosis::WithOthers).because(blockage.causes(facts, lang));
     }
     if !blockage.shortfalls.is_empty() {
         let too_many = named.iter().filter(|table| table.tiflash_replicas(input) > Some(stores));
@@ -78,7 +79,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         let more = PlannedCommand::scale_out(input, blockage.new_stores(facts));
         // Without any store, a smaller number would give up TiFlash altogether.
         let [first, second] = if stores > 0 { [fewer, more] } else { [more, fewer] };
-        let explanation = Explanation::new(Course::Stays).because(blockage.causes(facts, lang));
+        let explanation = Explanation::new(Prognosis::Stays).because(blockage.causes(facts, lang));
         return explanation.cured_by(first).cured_by(second);
     }
     let has_rule = |id: &TableId| {
@@ -92,7 +93,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         // TiDB ignores a statement that asks for the same number again, so it takes a reset.
         let reset = PlannedCommand::reset_tiflash(input, &unruled, stores);
         let waits = unruled.iter().filter_map(|table| until_ready(context, table));
-        return Explanation::new(Course::Unknown)
+        return Explanation::new(Prognosis::Unknown)
             .because([text!(lang, "cause-no-rule", tables = list(lang, &names))])
             .cured_by(reset.into_iter().chain(waits));
     }
@@ -101,7 +102,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
         return explanation;
     }
     let waits = ruled.iter().filter_map(|table| until_ready(context, table));
-    let explanation = Explanation::new(course(context)).cured_by(waits);
+    let explanation = Explanation::new(prognosis(context)).cured_by(waits);
     let is_offline = |peer: &Peer| {
         facts.stores.get(&peer.store).is_some_and(|it| it.status() == Some(StoreStatus::Offline))
     };
@@ -114,7 +115,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
                 let store = stores.find(|store| facts.region.peer_on(*store).is_none())?;
                 Some(PlannedCommand::AddLearner(facts.region.id, store))
             };
-            Explanation::new(Course::WithOthers)
+            Explanation::new(Prognosis::WithOthers)
                 .because([text!(lang, "cause-behind-offline")])
                 .cured_by(behind.into_iter().filter_map(add))
                 .with_bug(bug)
@@ -123,31 +124,31 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Finding) -> Explanat
     }
 }
 
-pub(super) fn voters_missing(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn voters_missing(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, lang, .. } = context;
     if !facts.knows_stores {
-        return Explanation::new(Course::Unknown);
+        return Explanation::new(Prognosis::Unknown);
     }
     let blockage = Blockage::of(facts, context.regions(found))
         .only(|it| it.rule.engine() == Engine::TiKv && !is_only_silent(context, it));
     if !blockage.shortfalls.is_empty() && !is_out(context) {
-        return Explanation::new(Course::Stays)
+        return Explanation::new(Prognosis::Stays)
             .because(blockage.causes(facts, lang))
             .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)));
     }
     waiting_for_others(context, &silent_stores(context, Engine::TiKv)).unwrap_or_else(|| {
         Explanation::new(if context.has(Code::DownPeer) {
-            Course::WithOthers
+            Prognosis::WithOthers
         } else {
-            course(context)
+            prognosis(context)
         })
     })
 }
 
-pub(super) fn dead_peer(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn dead_peer(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
     if let Some(explanation) = waiting_for_others(context, &[]) {
         return explanation;
@@ -170,31 +171,32 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Finding) -> Explanation {
     });
     match (kept.is_empty(), is_blocked) {
         (false, _) => {
-            Explanation::new(Course::Stays).because([text!(lang, "cause-kept")]).cured_by(
+            Explanation::new(Prognosis::Stays).because([text!(lang, "cause-kept")]).cured_by(
                 kept.into_iter().map(|(region, store)| PlannedCommand::RemovePeer(region, store)),
             )
         }
-        (true, true) => Explanation::new(Course::WithOthers),
-        (true, false) => Explanation::new(course(context)),
+        (true, true) => Explanation::new(Prognosis::WithOthers),
+        (true, false) => Explanation::new(prognosis(context)),
     }
 }
 
-pub(super) fn down_peer(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn down_peer(context: Context<'_>, found: &Observation) -> Explanation {
     if !context.facts.knows_stores {
-        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
     if context.has(Code::NetworkFault) || context.has(Code::StoreBlacklisted) {
-        return Explanation::new(Course::WithOthers);
+        return Explanation::new(Prognosis::WithOthers);
     }
     // The mark also stays for up to a minute after a store has returned.
-    Explanation::new(Course::Unknown).cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
+    Explanation::new(Prognosis::Unknown)
+        .cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
 }
 
-pub(super) fn pending_peer(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn pending_peer(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, .. } = context;
     let bug = bugs::SNAPSHOTS.if_in(input);
     if found.code == Code::SnapshotCanceled {
-        return Explanation::new(Course::Stays)
+        return Explanation::new(Prognosis::Stays)
             .cured_by([PlannedCommand::PauseWrites])
             .cured_by(bug.and_then(|bug| bug.upgrade(input)))
             .with_bug(&bugs::SNAPSHOTS);
@@ -202,12 +204,12 @@ pub(super) fn pending_peer(context: Context<'_>, found: &Finding) -> Explanation
     // The bug strikes members that return, and those are voters.
     let is_behind = |peer: &Peer| peer.role != PeerRole::Learner && facts.peer(peer.id).is_pending;
     let has_voter = context.regions(found).any(|it| it.region.peers.iter().any(is_behind));
-    Explanation::new(Course::Unknown).with_bug(bug.filter(|_| has_voter))
+    Explanation::new(Prognosis::Unknown).with_bug(bug.filter(|_| has_voter))
 }
 
 /// The course of a repair that PD's rule checker finds: certain only if all its inputs are known,
 /// and no store is unfit. An operator waits for a store that is silent, cut off or full.
-pub(super) fn course(context: Context<'_>) -> Course {
+pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
     let facts = context.facts;
     let is_awaited =
         |it: &StoreFacts<'_>| it.is_silent() && it.status() != Some(StoreStatus::Offline);
@@ -215,8 +217,8 @@ pub(super) fn course(context: Context<'_>) -> Course {
     let is_unfit =
         facts.stores.values().any(is_awaited) || faults.iter().any(|it| context.has(*it));
     match facts.knows_rules && facts.scheduling.replica_limit.is_some() && !is_unfit {
-        true => Course::ByItself,
-        false => Course::Unknown,
+        true => Prognosis::ByItself,
+        false => Prognosis::Unknown,
     }
 }
 
@@ -228,7 +230,7 @@ fn waiting_for_others(context: Context<'_>, silent: &[StoreId]) -> Option<Explan
         (!silent.is_empty()).then(|| text!(lang, "cause-silent", stores = list(lang, silent)));
     let causes: Vec<String> = setting.into_iter().chain(silent).collect();
     (!causes.is_empty() || is_out(context))
-        .then(|| Explanation::new(Course::WithOthers).because(causes))
+        .then(|| Explanation::new(Prognosis::WithOthers).because(causes))
 }
 
 /// Whether Regions lack a leader. That is cured first, and changes what else is needed.

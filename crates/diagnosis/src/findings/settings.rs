@@ -1,26 +1,26 @@
 //! Cures for settings and schedulers that hold PD back.
 
 use sim::ScheduleConfig;
-use sim::diagnosis::{Finding, Snapshot};
+use sim::diagnosis::{Observation, Snapshot};
 use text::{Lang, text};
 
-use super::{Context, Course, Explanation};
+use super::{Context, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 
 pub(super) fn halted() -> Explanation {
     let resume = PlannedCommand::Set("halt-scheduling", false.to_string());
-    Explanation::new(Course::Stays).cured_by([resume])
+    Explanation::new(Prognosis::Stays).cured_by([resume])
 }
 
 pub(super) fn limits(context: Context<'_>) -> Explanation {
     let restore = |(name, default): (_, u64)| PlannedCommand::Set(name, default.to_string());
-    Explanation::new(Course::Stays).cured_by(zero_limits(context.facts).map(restore))
+    Explanation::new(Prognosis::Stays).cured_by(zero_limits(context.facts).map(restore))
 }
 
-pub(super) fn evict_leader(found: &Finding) -> Explanation {
+pub(super) fn evict_leader(found: &Observation) -> Explanation {
     let stores = found.stores.iter().copied().map(Some);
     let stores = stores.chain(found.stores.is_empty().then_some(None));
-    Explanation::new(Course::Stays).cured_by(stores.map(PlannedCommand::RemoveEvictLeader))
+    Explanation::new(Prognosis::Stays).cured_by(stores.map(PlannedCommand::RemoveEvictLeader))
 }
 
 /// The limits that are 0, each with PD's default.

@@ -5,36 +5,40 @@ use std::collections::BTreeSet;
 use crate::words::list;
 use sim::diagnosis::log::Message;
 use sim::diagnosis::placement::Hindrance;
-use sim::diagnosis::{Code, Finding, Leader, RegionFacts};
+use sim::diagnosis::{Code, Leader, Observation, RegionFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::text;
 
 use super::placement::Blockage;
-use super::{Context, Course, Explanation, bugs, replicas, settings};
+use super::{Context, Explanation, Prognosis, bugs, replicas, settings};
 use crate::before;
 use crate::cure::commands::PlannedCommand;
 use crate::cure::shell;
 use crate::cure::waits::Wait;
 
-pub(super) fn disk(found: &Finding) -> Explanation {
-    Explanation::new(Course::Stays).cured_by([PlannedCommand::FreeDisk(found.stores.clone())])
+pub(super) fn disk(found: &Observation) -> Explanation {
+    Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::FreeDisk(found.stores.clone())])
 }
 
-pub(super) fn network(found: &Finding) -> Explanation {
-    Explanation::new(Course::Stays).cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
+pub(super) fn network(found: &Observation) -> Explanation {
+    Explanation::new(Prognosis::Stays)
+        .cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
 }
 
 /// Starts the stores. If they are lost, PD replaces their replicas.
-pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn down(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, plan, .. } = context;
     let store = |id: &StoreId| facts.stores.get(id);
     let startable =
         found.stores.iter().copied().filter(|id| store(id).is_some_and(|it| !it.is_destroyed));
     let startable: Vec<StoreId> = startable.collect();
-    let mut explanation =
-        Explanation::new(if startable.is_empty() { Course::WithOthers } else { Course::Stays });
+    let mut explanation = Explanation::new(if startable.is_empty() {
+        Prognosis::WithOthers
+    } else {
+        Prognosis::Stays
+    });
     explanation.causes.extend(without_tiflash(context, found));
     if !startable.is_empty() {
         explanation = explanation.cured_by(PlannedCommand::start(input, &startable));
@@ -58,7 +62,7 @@ pub(super) fn down(context: Context<'_>, found: &Finding) -> Explanation {
 }
 
 /// Names the tables whose only TiFlash replicas are on the silent stores. AVAILABLE stays 1.
-fn without_tiflash(context: Context<'_>, found: &Finding) -> Option<String> {
+fn without_tiflash(context: Context<'_>, found: &Observation) -> Option<String> {
     let Context { input, facts, lang, .. } = context;
     let is_lost = |peer: &Peer| {
         found.stores.contains(&peer.store) && facts.engine(peer.store) == Some(Engine::TiFlash)
@@ -75,18 +79,18 @@ fn without_tiflash(context: Context<'_>, found: &Finding) -> Option<String> {
 }
 
 /// Before a recovery, its own steps keep the store.
-pub(super) fn offline_at_risk(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn offline_at_risk(context: Context<'_>, found: &Observation) -> Explanation {
     let stores = found.stores.iter().filter(|_| context.facts.is_recovering());
-    Explanation::new(Course::WithOthers)
+    Explanation::new(Prognosis::WithOthers)
         .cured_by(stores.map(|store| PlannedCommand::cancel_delete(context.input, *store)))
         .with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
 /// Names the rule, label, disk or limit that keeps a store Offline.
-pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn offline(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, lang, .. } = context;
     if !facts.knows_stores || !facts.knows_regions {
-        return Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        return Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
     }
     let is_there = |it: &&RegionFacts<'_>| {
         it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))
@@ -103,14 +107,14 @@ pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
     if blockage.shortfalls.is_empty() {
         causes.extend((!blockage.kept.is_empty()).then(|| text!(lang, "cause-kept")));
         if !causes.is_empty() {
-            return Explanation::new(Course::WithOthers).because(causes);
+            return Explanation::new(Prognosis::WithOthers).because(causes);
         }
         if context.has(Code::OperatorTimeout) {
-            return Explanation::new(Course::Unknown)
+            return Explanation::new(Prognosis::Unknown)
                 .because([text!(lang, "cause-moves-time-out")]);
         }
         let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
-        return Explanation::new(replicas::course(context)).cured_by(waits);
+        return Explanation::new(replicas::prognosis(context)).cured_by(waits);
     }
     let stuck = blockage.shortfalls.iter().flat_map(|shortfall| &shortfall.leaving);
     let can_stay =
@@ -123,7 +127,7 @@ pub(super) fn offline(context: Context<'_>, found: &Finding) -> Explanation {
             .shortfalls
             .iter()
             .any(|it| it.hindrance == Hindrance::TooFewStores && it.rule.is_default());
-    Explanation::new(Course::Stays)
+    Explanation::new(Prognosis::Stays)
         .because(blockage.causes(facts, lang))
         .because(causes)
         .cured_by(keep)
@@ -136,21 +140,21 @@ pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
     // A rolling restart would wait for leaders that cannot move.
     let is_safe = before::is_rolling_restart_safe(context.facts);
     let restart = if is_safe { PlannedCommand::ReloadTikv } else { PlannedCommand::RestartTikv };
-    Explanation::new(Course::Stays)
+    Explanation::new(Prognosis::Stays)
         .cured_by(context.living(Engine::TiKv).map(restart))
         .with_bug(&bugs::BLACKLIST)
 }
 
 /// Only a restart ends a lookup loop, and only if no Region has a member on its target any more.
-pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
+pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation {
     let Context { input, facts, lang, .. } = context;
     let messages = || found.sightings.iter().map(|at| input.sightings[*at].message);
     if !facts.knows_stores || !facts.knows_regions {
-        let explanation = Explanation::new(Course::Unknown).cured_by(context.missing_answers());
+        let explanation = Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
     if messages().all(|message| matches!(message, Message::ResolveFailed(_))) {
-        return Explanation::new(Course::Unknown).cured_by([PlannedCommand::Display]);
+        return Explanation::new(Prognosis::Unknown).cured_by([PlannedCommand::Display]);
     }
     let is_erased = messages().any(|message| matches!(message, Message::StoreNotFound(_)));
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
@@ -159,7 +163,7 @@ pub(super) fn lookups(context: Context<'_>, found: &Finding) -> Explanation {
     };
     let members: Vec<RegionId> =
         facts.regions.iter().filter(is_there).map(|it| it.region.id).collect();
-    let mut explanation = Explanation::new(Course::Stays).with_bug(bug);
+    let mut explanation = Explanation::new(Prognosis::Stays).with_bug(bug);
     if !members.is_empty() {
         explanation.causes.push(text!(lang, "cause-members-left", regions = list(lang, &members)));
         // The cure of dead learners comes first, and frees PD to remove these members.

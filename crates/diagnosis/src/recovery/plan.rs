@@ -87,7 +87,7 @@ pub struct RegionCounts {
 
 /// What the plan comes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum Majorities {
     /// Every Region has its majority.
     NoMajorityLost,
     /// A Region has lost its majority.
@@ -255,20 +255,20 @@ impl Plan {
     }
 
     /// What it comes to.
-    pub fn verdict(&self, snapshot: &Snapshot) -> Verdict {
+    pub fn verdict(&self, snapshot: &Snapshot) -> Majorities {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
-            Verdict::NotEnoughData
+            Majorities::NotEnoughData
         } else if 0 < self.regions.lost() {
-            Verdict::MajorityLost
+            Majorities::MajorityLost
         } else if self.assumed_to_return.is_empty() && self.knows_all(snapshot) {
-            Verdict::NoMajorityLost
+            Majorities::NoMajorityLost
         } else {
-            Verdict::NotEnoughData
+            Majorities::NotEnoughData
         }
     }
 
     /// Whether every Region has its majority once the stores in [`Plan::assumed_to_return`] are
-    /// back. Until then the verdict is [`Verdict::NotEnoughData`].
+    /// back. Until then the verdict is [`Majorities::NotEnoughData`].
     pub fn has_majorities_after_return(&self, snapshot: &Snapshot) -> bool {
         !self.assumed_to_return.is_empty() && self.regions.lost() == 0 && self.knows_all(snapshot)
     }

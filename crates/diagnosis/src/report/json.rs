@@ -9,7 +9,7 @@ use text::Lang;
 use crate::Report;
 use crate::before::Gate;
 use crate::cure::commands::PlannedCommand;
-use crate::findings::{Course, Cure, Finding};
+use crate::findings::{Cure, Finding, Prognosis};
 
 /// The version of the format.
 const FORMAT: u32 = 1;
@@ -67,10 +67,10 @@ fn finding(finding: &Finding, lang: Lang) -> Value {
         "tables": finding.tables,
         "evidence": finding.evidence,
         "causes": finding.causes,
-        "ends_by_itself": match finding.course {
-            Course::ByItself => Some(true),
-            Course::Stays | Course::WithOthers => Some(false),
-            Course::Unknown => None,
+        "ends_by_itself": match finding.prognosis {
+            Prognosis::ByItself => Some(true),
+            Prognosis::Stays | Prognosis::WithOthers => Some(false),
+            Prognosis::Unknown => None,
         },
         "commands": Value::from_iter(commands.filter(|command| !command.is_empty())),
         "cures": Value::from_iter(finding.cures.iter().map(|it| cure(it, lang))),

@@ -140,7 +140,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     lines.list(lang.text("diagnosis-evidence"), &finding.evidence);
     lines.list(lang.text("diagnosis-why"), &finding.causes);
     if !is_note {
-        lines.labeled(lang.text("diagnosis-course"), finding.course.text(lang));
+        lines.labeled(lang.text("diagnosis-course"), finding.prognosis.text(lang));
     }
     lines.list(lang.text("diagnosis-release"), finding.fix.as_slice());
     if let Some(incident) = finding.incident {

@@ -14,7 +14,7 @@ use text::{Lang, text};
 
 use crate::cure::commands::PlannedCommand;
 use crate::findings::{Context, Finding};
-use crate::{Forecast, Plan, Verdict};
+use crate::{Forecast, Majorities, Plan};
 use cluster_files::Snapshot;
 
 /// What is asked beyond the files.
@@ -125,10 +125,10 @@ impl<'a> Report<'a> {
     }
 
     /// Whether a majority is lost. A file that could not be read may have shown that one is.
-    pub fn plan_verdict(&self) -> Verdict {
+    pub fn plan_verdict(&self) -> Majorities {
         let verdict = self.plan.verdict(self.input);
-        if verdict == Verdict::NoMajorityLost && !self.is_whole {
-            Verdict::NotEnoughData
+        if verdict == Majorities::NoMajorityLost && !self.is_whole {
+            Majorities::NotEnoughData
         } else {
             verdict
         }
@@ -138,7 +138,7 @@ impl<'a> Report<'a> {
     /// recovery would only do harm then.
     pub fn keeps_majorities(&self) -> bool {
         self.findings.iter().any(|finding| finding.code.severity() > Severity::Note)
-            && self.plan_verdict() == Verdict::NoMajorityLost
+            && self.plan_verdict() == Majorities::NoMajorityLost
     }
 }
 

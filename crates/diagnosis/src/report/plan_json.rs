@@ -12,7 +12,7 @@ use crate::recovery::rehearsal::TiflashRepair;
 use crate::recovery::tolerance::{Level, Loss};
 use crate::recovery::warning::Warning;
 use crate::report::json;
-use crate::{Progress, Report, Verdict};
+use crate::{Majorities, Progress, Report};
 
 /// The whole output.
 #[derive(Serialize)]
@@ -195,9 +195,9 @@ impl PlanJson<'_> {
         PlanJson {
             format: 1,
             verdict: match report.plan_verdict() {
-                Verdict::NoMajorityLost => "no-majority-lost",
-                Verdict::MajorityLost => "majority-lost",
-                Verdict::NotEnoughData => "not-enough-data",
+                Majorities::NoMajorityLost => "no-majority-lost",
+                Majorities::MajorityLost => "majority-lost",
+                Majorities::NotEnoughData => "not-enough-data",
             },
             health: report.health.name(),
             findings: json::findings(report),

@@ -23,7 +23,7 @@ use crate::recovery::tiflash::Resets;
 use crate::recovery::tolerance::{self, Level, Loss, Mislabeled};
 use crate::recovery::warning::Warning;
 use crate::releases::LATEST;
-use crate::{Plan, Progress, Report, Verdict};
+use crate::{Majorities, Plan, Progress, Report};
 use cluster_files::{Problem, Snapshot};
 pub use printed::Printed;
 
@@ -105,7 +105,7 @@ impl Sheet {
         let lines: Vec<Line> = lines.map(Line::from).collect();
         if !lines.is_empty() {
             // Where harm may be hidden, that is what has to be known first.
-            let is_first = plan.verdict(snapshot) == Verdict::NotEnoughData
+            let is_first = plan.verdict(snapshot) == Majorities::NotEnoughData
                 || snapshot.problems.len() < report.problems.len();
             let at = if is_first { 0 } else { facts.len() };
             facts.insert(at, Section { heading: lang.text("report-problems").to_owned(), lines });
@@ -159,7 +159,7 @@ pub fn remarks(report: &Report<'_>) -> Vec<Section> {
 fn what_if(report: &Report<'_>) -> Option<Section> {
     let (lang, living) = (report.lang, advice::living(report));
     let count = report.plan.regions.lost();
-    let is_known = 0 < count || report.plan_verdict() == Verdict::NoMajorityLost;
+    let is_known = 0 < count || report.plan_verdict() == Majorities::NoMajorityLost;
     let cost = is_known.then(|| text!(lang, "report-what-if-alive", count));
     let lines = cost.into_iter().chain([text!(lang, "report-what-if-scope")]);
     (!living.is_empty()).then(|| Section {
@@ -500,12 +500,12 @@ impl Page<'_> {
         let heading = match plan.verdict(snapshot) {
             _ if !plan.majority_in_doubt.is_empty() => "report-loss-in-doubt",
             _ if plan.has_majorities_after_return(snapshot) => "report-no-loss-then",
-            Verdict::NoMajorityLost => "report-no-loss",
+            Majorities::NoMajorityLost => "report-no-loss",
             _ if !plan.without_leader.is_empty() => "report-no-leader",
             _ if snapshot.is_complete() || snapshot.problems.iter().any(Problem::hides_stores) => {
                 "report-loss-in-doubt"
             }
-            Verdict::MajorityLost | Verdict::NotEnoughData => "report-no-loss-seen",
+            Majorities::MajorityLost | Majorities::NotEnoughData => "report-no-loss-seen",
         };
         let is_afterwards = self.finished().is_some();
         let lines = match plan.regions.degraded {

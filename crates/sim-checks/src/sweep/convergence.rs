@@ -19,8 +19,8 @@ use sim::{
     Cluster, Command, Halt, PdCommand, RecoveryOptions, ScheduleConfig, Scheduler, Setting, StoreId,
 };
 
+use super::anomaly::{Anomaly, Found, judge, recovery_counts_on_the_past};
 use super::detection::misled_recovery;
-use super::finding::{Finding, Found, judge, recovery_counts_on_the_past};
 use super::{Plan, SweepAction, advance};
 
 /// How long a cluster may take to converge: PD waits half an hour for a store and ten minutes for a
@@ -239,8 +239,8 @@ impl Convergence {
         if self.live(Engine::TiKv) == 0 {
             return;
         }
-        for finding in [Finding::RecoveryNeededRestart, Finding::RecoveryFailed] {
-            let is_second = finding == Finding::RecoveryFailed;
+        for finding in [Anomaly::RecoveryNeededRestart, Anomaly::RecoveryFailed] {
+            let is_second = finding == Anomaly::RecoveryFailed;
             let named = if stores.is_empty() { self.tombstones() } else { stores.to_vec() };
             let cannot_name = named.is_empty() || self.has_forgotten_one();
             let auto_detect = if is_second { cannot_name } else { auto_detect };
@@ -262,7 +262,7 @@ impl Convergence {
             let mute: Vec<StoreId> = mute.map(|(store, _)| store).collect();
             // One that had been given up tells of regions that are replaced already.
             let finding = match recovery_counts_on_the_past(&self.cluster) {
-                true => Finding::BuriedStoreReturned,
+                true => Anomaly::BuriedStoreReturned,
                 false => misled_recovery(&self.cluster).unwrap_or(finding),
             };
             self.failures.push(Found { finding, what });

@@ -5,21 +5,21 @@
 use sim::region::{Peer, PeerRole, Region};
 use sim::{Cluster, DeadReason, RegionId};
 
-use super::finding::Finding;
+use super::anomaly::Anomaly;
 
 /// Why the last recovery could not have opened any of the regions that nobody leads.
-pub(super) fn misled_recovery(cluster: &Cluster) -> Option<Finding> {
+pub(super) fn misled_recovery(cluster: &Cluster) -> Option<Anomaly> {
     unled_regions(cluster).find_map(|region| misled(cluster, region))
 }
 
 /// Why the last recovery could not have opened this region; `None` if the failed stores were named.
-pub(super) fn misled(cluster: &Cluster, region: RegionId) -> Option<Finding> {
+pub(super) fn misled(cluster: &Cluster, region: RegionId) -> Option<Anomaly> {
     let was_named = cluster.pd().recovery().failed_stores().next().is_some();
     let region = cluster.newest_region(region).filter(|_| !was_named)?;
     if has_only_to_leave_joint(cluster, region) {
-        return Some(Finding::JointUndetected);
+        return Some(Anomaly::JointUndetected);
     }
-    is_heard_by_orphans(cluster, region).then_some(Finding::OrphanCountsAsFailed)
+    is_heard_by_orphans(cluster, region).then_some(Anomaly::OrphanCountsAsFailed)
 }
 
 fn unled_regions(cluster: &Cluster) -> impl Iterator<Item = RegionId> {

@@ -1,18 +1,18 @@
 //! The ways in which TiKV and PD themselves fall short, so that the sweep need not fail for them:
 //! each with where it is reported, or the code that has it. A finding is recognised by what brings
-//! it about ([`super::finding`]), never by its seed.
+//! it about ([`super::anomaly`]), never by its seed.
 
 use sim::Knobs;
 use sim::release::{
     FailedStoresFrom, ForcedCommit, LearnersOnDemotion, LostPeerRemoval, NotFound, OrphanedPeers,
 };
 
-use super::finding::Finding;
+use super::anomaly::Anomaly;
 
 /// A way in which TiKV or PD themselves fall short, under the behaviours that bring it about.
 pub struct KnownLimit {
     /// What the sweep calls it.
-    pub finding: Finding,
+    pub finding: Anomaly,
     /// Whether these behaviours have it.
     pub applies: fn(&Knobs) -> bool,
     /// How sure it is that real clusters have it.
@@ -48,7 +48,7 @@ impl Evidence {
 /// Every finding that is no defect of this program.
 pub const KNOWN_LIMITS: [KnownLimit; 21] = [
     KnownLimit {
-        finding: Finding::TikvCtlMisused,
+        finding: Anomaly::TikvCtlMisused,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: src/server/debug.rs:set_region_tombstone_by_id, recreate_region",
@@ -56,7 +56,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    answers, and a recreated Region competes with the replicas that are left.",
     },
     KnownLimit {
-        finding: Finding::DeadAfterFailedRecovery,
+        finding: Anomaly::DeadAfterFailedRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, TombstoneTiFlashLearner",
@@ -64,7 +64,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    member of its region, on a live store that refuses it.",
     },
     KnownLimit {
-        finding: Finding::RemovalNotSent,
+        finding: Anomaly::RemovalNotSent,
         applies: |knobs| knobs.lost_peer_removal != LostPeerRemoval::AtOnce,
         evidence: Evidence::Reported,
         source: "pd#5279",
@@ -72,7 +72,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    Region heartbeat, and the operator times out before the next one.",
     },
     KnownLimit {
-        finding: Finding::DeadSurplusVoter,
+        finding: Anomaly::DeadSurplusVoter,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: rule_checker.go:fixOrphanPeers, builder.go:allowLeader; \
@@ -82,7 +82,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    other is on an Offline store. Dead members stay.",
     },
     KnownLimit {
-        finding: Finding::DrainedStoreBuried,
+        finding: Anomaly::DrainedStoreBuried,
         applies: |_| true,
         evidence: Evidence::Seen,
         source: "docs/findings/live-store-tombstone.md",
@@ -90,7 +90,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    looks empty and becomes a Tombstone with the peers it still has.",
     },
     KnownLimit {
-        finding: Finding::RecreatedRegionIgnored,
+        finding: Anomaly::RecreatedRegionIgnored,
         applies: |_| true,
         evidence: Evidence::Seen,
         source: "docs/findings/recovered-region-refused.md",
@@ -100,7 +100,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    hold all keys; or left behind by a split or merge that is lost.",
     },
     KnownLimit {
-        finding: Finding::OperatorDuringRecovery,
+        finding: Anomaly::OperatorDuringRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go:canElectLeader; operator_controller.go:Dispatch",
@@ -109,7 +109,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    recovery has destroyed stays a member.",
     },
     KnownLimit {
-        finding: Finding::MovedDuringRecovery,
+        finding: Anomaly::MovedDuringRecovery,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go:generateCreateEmptyRegionPlan; \
@@ -119,7 +119,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    reported, no report has the region: PD creates an empty one with its keys.",
     },
     KnownLimit {
-        finding: Finding::JudgedByLearner,
+        finding: Anomaly::JudgedByLearner,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, buildUpFromReports, canElectLeader",
@@ -128,7 +128,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    could elect a leader, which by what its voters know it cannot.",
     },
     KnownLimit {
-        finding: Finding::CountsOnDestroyed,
+        finding: Anomaly::CountsOnDestroyed,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, canElectLeader; tikv: fsm/store.rs:check_msg",
@@ -138,7 +138,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    under its id, and recovery leaves the region as it is.",
     },
     KnownLimit {
-        finding: Finding::JointUndetected,
+        finding: Anomaly::JointUndetected,
         applies: |knobs| knobs.failed_stores_from != FailedStoresFrom::Command,
         evidence: Evidence::Predicted,
         source: "pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
@@ -149,7 +149,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    leader, until the recovery times out. Naming the stores helps.",
     },
     KnownLimit {
-        finding: Finding::OrphanCountsAsFailed,
+        finding: Anomaly::OrphanCountsAsFailed,
         applies: |knobs| knobs.orphaned_peers == OrphanedPeers::List,
         evidence: Evidence::Predicted,
         source: "pd#9554; pd: unsafe_recovery_controller.go, getFailedPeers; tikv: fsm/peer.rs:\
@@ -160,7 +160,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    helps, if PD still knows them.",
     },
     KnownLimit {
-        finding: Finding::LeftoverUntold,
+        finding: Anomaly::LeftoverUntold,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/store.rs:{check_msg, maybe_create_peer}, worker/pd.rs:ValidatePeer",
@@ -170,7 +170,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    there.",
     },
     KnownLimit {
-        finding: Finding::NewerTombstone,
+        finding: Anomaly::NewerTombstone,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/store.rs:check_msg; pd: rule_checker.go:{fixRulePeer, fixOrphanPeers}",
@@ -179,7 +179,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    the Region's messages as stale, so a peer listed there is never created.",
     },
     KnownLimit {
-        finding: Finding::RecoveryNeededRestart,
+        finding: Anomaly::RecoveryNeededRestart,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: fsm/peer.rs:{check_force_leader, on_unsafe_recovery_wait_apply, \
@@ -190,7 +190,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    peer as its leader that never got any, and TiKV refuses; a restart removes it.",
     },
     KnownLimit {
-        finding: Finding::DeadLearner,
+        finding: Anomaly::DeadLearner,
         applies: |knobs| {
             knobs.learners_on_demotion == LearnersOnDemotion::Keep
                 || knobs.orphaned_peers == OrphanedPeers::Ignore
@@ -201,7 +201,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    live ones, among the members; PD cannot replace them.",
     },
     KnownLimit {
-        finding: Finding::BlacklistedLiveStore,
+        finding: Anomaly::BlacklistedLiveStore,
         applies: |knobs| knobs.not_found == NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#19980",
@@ -209,7 +209,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    also when it registers a moment later.",
     },
     KnownLimit {
-        finding: Finding::BuriedStoreReturned,
+        finding: Anomaly::BuriedStoreReturned,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv: src/server/raft_client.rs, tombstone_stores only grows",
@@ -219,7 +219,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    replaced.",
     },
     KnownLimit {
-        finding: Finding::RecoveryFailed,
+        finding: Anomaly::RecoveryFailed,
         applies: |knobs| knobs.forced_commit == ForcedCommit::AllPeers,
         evidence: Evidence::Reported,
         source: "tikv#18197",
@@ -227,7 +227,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    never reports, and recovery exceeds its timeout.",
     },
     KnownLimit {
-        finding: Finding::LoopForErasedStore,
+        finding: Anomaly::LoopForErasedStore,
         applies: |knobs| knobs.not_found != NotFound::Blacklist,
         evidence: Evidence::Reported,
         source: "tikv#17875",
@@ -235,7 +235,7 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
                    the process restarts.",
     },
     KnownLimit {
-        finding: Finding::ReturnedStorePanicked,
+        finding: Anomaly::ReturnedStorePanicked,
         applies: |_| true,
         evidence: Evidence::Predicted,
         source: "tikv/raft-rs: raft_log.rs:commit_to",
@@ -245,6 +245,6 @@ pub const KNOWN_LIMITS: [KnownLimit; 21] = [
 ];
 
 /// The known limit that a finding is under these behaviours; `None` for a failure.
-pub fn known(finding: Finding, knobs: &Knobs) -> Option<&'static KnownLimit> {
+pub fn known(finding: Anomaly, knobs: &Knobs) -> Option<&'static KnownLimit> {
     KNOWN_LIMITS.iter().find(|limit| limit.finding == finding && (limit.applies)(knobs))
 }

@@ -9,7 +9,7 @@
 
 mod detection;
 mod setup_generator;
-pub mod finding;
+pub mod anomaly;
 pub mod limits;
 pub mod convergence;
 mod script;

@@ -10,8 +10,8 @@ use sim::region::Key;
 use sim::setup::RegionSetup;
 use sim::{Command, Millis, PdCommand, Release, Setup, StoreId, TableId};
 
+use super::anomaly::Anomaly;
 use super::convergence::{CONVERGENCE_MS, SweepRun};
-use super::finding::Finding;
 use super::{Plan, SweepAction};
 
 /// How many shorter plans are tried at most.
@@ -19,7 +19,7 @@ const TRIES: usize = 600;
 
 /// The smallest plan found that still comes to this finding. A plan that does not come to it stays
 /// as it is.
-pub fn shrink(plan: &Plan, finding: Finding) -> Plan {
+pub fn shrink(plan: &Plan, finding: Anomaly) -> Plan {
     let mut shrinker = Shrinker { best: plan.clone(), finding, tries: 0 };
     shrinker.leave_out_actions();
     loop {
@@ -36,7 +36,7 @@ pub fn shrink(plan: &Plan, finding: Finding) -> Plan {
 
 struct Shrinker {
     best: Plan,
-    finding: Finding,
+    finding: Anomaly,
     tries: usize,
 }
 
@@ -195,7 +195,7 @@ fn names(action: &SweepAction, table: &str) -> bool {
 
 /// The plan and what operators did after it as a scenario that can be run, contrasted and read.
 /// A change to another release on the way has no words there and is left out.
-pub fn as_scenario(plan: &Plan, finding: Finding) -> Scenario {
+pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
     let sweep_run = SweepRun::of(plan);
     let of = |actions: &[SweepAction]| -> Vec<Line> {
         let requests = actions.iter().filter_map(|action| match action {

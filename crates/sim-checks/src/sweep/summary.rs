@@ -5,7 +5,7 @@ use std::fmt;
 
 use sim::{Knobs, Release};
 
-use super::finding::{Finding, Found};
+use super::anomaly::{Anomaly, Found};
 use super::limits::{KnownLimit, known};
 
 /// What runs under one release found.
@@ -14,7 +14,7 @@ pub struct Summary {
     release: Release,
     runs: u64,
     whole: u64,
-    counts: SortedMap<Finding, FindingCount>,
+    counts: SortedMap<Anomaly, FindingCount>,
 }
 
 /// One finding over all runs.
@@ -54,21 +54,21 @@ impl Summary {
     }
 
     /// Every finding, with how often it was made.
-    pub fn counts(&self) -> impl Iterator<Item = (Finding, &FindingCount)> {
+    pub fn counts(&self) -> impl Iterator<Item = (Anomaly, &FindingCount)> {
         self.counts.iter().map(|(finding, count)| (*finding, count))
     }
 
     /// In how many runs this was found.
-    pub fn trials_with(&self, finding: Finding) -> u64 {
+    pub fn trials_with(&self, finding: Anomaly) -> u64 {
         self.counts.get(&finding).map_or(0, |count| count.runs)
     }
 
     /// The findings that are no known limit of this release, with the first seed of each.
-    pub fn failures(&self) -> impl Iterator<Item = (Finding, &FindingCount)> {
+    pub fn failures(&self) -> impl Iterator<Item = (Anomaly, &FindingCount)> {
         self.counts().filter(|(finding, _)| self.limit(*finding).is_none())
     }
 
-    fn limit(&self, finding: Finding) -> Option<&'static KnownLimit> {
+    fn limit(&self, finding: Anomaly) -> Option<&'static KnownLimit> {
         let knobs: Knobs = self.release.knobs();
         known(finding, &knobs)
     }
@@ -88,7 +88,7 @@ pub fn table(summaries: &[Summary]) -> String {
     out += &row("---", summaries.iter().map(|_| "---".to_owned()).collect()).replace(' ', "");
     let whole = summaries.iter().map(|summary| summary.whole.to_string()).collect();
     out += &row("without a finding", whole);
-    let findings: SortedSet<Finding> =
+    let findings: SortedSet<Anomaly> =
         summaries.iter().flat_map(|summary| summary.counts.keys().copied()).collect();
     for finding in findings {
         let cell = |summary: &Summary| {

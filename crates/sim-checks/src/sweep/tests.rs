@@ -5,8 +5,8 @@ use sim::sorted::SortedSet;
 use scenario::{Run, Scenario};
 use sim::invariants::Invariant;
 
+use super::anomaly::{Anomaly, Found};
 use super::convergence::SweepRun;
-use super::finding::{Finding, Found};
 use super::limits::{KNOWN_LIMITS, known};
 use super::shrink::{as_scenario, shrink};
 use super::summary::Summary;
@@ -50,7 +50,7 @@ fn nothing_fails_under_8_5_8_but_what_is_listed() {
 
 #[test]
 fn dead_learners_are_found_under_8_5_2_and_not_under_8_5_8() {
-    let (seed, finding) = (first(Finding::DeadLearner, Release::V8_5_2), Finding::DeadLearner);
+    let (seed, finding) = (first(Anomaly::DeadLearner, Release::V8_5_2), Anomaly::DeadLearner);
     let comes_to = |release| {
         let found = SweepRun::of(&Plan::under(seed, release)).found;
         found.iter().any(|found| found.finding == finding)
@@ -60,9 +60,9 @@ fn dead_learners_are_found_under_8_5_2_and_not_under_8_5_8() {
 
 #[test]
 fn a_live_store_on_a_black_list_is_found_under_8_5_7_and_not_under_8_5_8() {
-    let seed = first(Finding::BlacklistedLiveStore, Release::V8_5_7);
+    let seed = first(Anomaly::BlacklistedLiveStore, Release::V8_5_7);
     let found = SweepRun::of(&Plan::under(seed, Release::V8_5_8)).found;
-    assert!(found.iter().all(|found| found.finding != Finding::BlacklistedLiveStore));
+    assert!(found.iter().all(|found| found.finding != Anomaly::BlacklistedLiveStore));
 }
 
 /// Rare enough to be looked for among thousands; other plans want other seeds here.
@@ -71,8 +71,8 @@ fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
     let found = |seed, release| SweepRun::of(&Plan::under(seed, release)).found;
     let (joint, orphan) = (found(883, Release::V8_5_8), found(903, Release::V8_5_7));
     for (found, finding, release) in [
-        (&joint, Finding::JointUndetected, Release::V8_5_8),
-        (&orphan, Finding::OrphanCountsAsFailed, Release::V8_5_7),
+        (&joint, Anomaly::JointUndetected, Release::V8_5_8),
+        (&orphan, Anomaly::OrphanCountsAsFailed, Release::V8_5_7),
     ] {
         assert!(found.iter().any(|found| found.finding == finding), "{found:?}");
         let knobs = release.knobs();
@@ -88,14 +88,14 @@ fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
         [(1938, Release::V8_5_2), (1938, Release::V8_5_8), (704, Release::V8_5_2)]
     {
         let found = SweepRun::of(&Plan::under(seed, release)).found;
-        assert!(found.iter().any(|found| found.finding == Finding::NewerTombstone), "{found:?}");
+        assert!(found.iter().any(|found| found.finding == Anomaly::NewerTombstone), "{found:?}");
         let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
         assert!(found.iter().all(is_known), "{found:?}");
     }
 }
 
 /// The first seed that comes to a finding, which has to be one of the first few hundred.
-fn first(finding: Finding, release: Release) -> u64 {
+fn first(finding: Anomaly, release: Release) -> u64 {
     let finds = |seed: &u64| {
         let found = SweepRun::of(&Plan::under(*seed, release)).found;
         found.iter().any(|found| found.finding == finding)
@@ -105,7 +105,7 @@ fn first(finding: Finding, release: Release) -> u64 {
 
 #[test]
 fn a_failing_seed_is_shortened_and_its_scenario_comes_to_the_same_end() {
-    let (finding, release) = (Finding::DeadLearner, Release::V8_5_2);
+    let (finding, release) = (Anomaly::DeadLearner, Release::V8_5_2);
     let plan = Plan::under(first(finding, release), release);
     let short = shrink(&plan, finding);
     assert!(short.actions.len() < plan.actions.len(), "{short}");
@@ -256,13 +256,13 @@ fn as_text(plan: &Plan) -> String {
 #[test]
 fn a_broken_invariant_is_never_a_known_limit() {
     let listed = KNOWN_LIMITS.iter().map(|limit| limit.finding);
-    assert!(listed.clone().all(|finding| !matches!(finding, Finding::BrokenInvariant(_))));
+    assert!(listed.clone().all(|finding| !matches!(finding, Anomaly::BrokenInvariant(_))));
     for limit in &KNOWN_LIMITS {
         assert!(!limit.source.is_empty() && !limit.sentence.is_empty());
         assert!(Release::ALL.iter().any(|release| (limit.applies)(&release.knobs())));
     }
     let knobs = Release::V8_5_8.knobs();
-    for finding in [Finding::DeadLearner, Finding::BlacklistedLiveStore, Finding::RecoveryFailed] {
+    for finding in [Anomaly::DeadLearner, Anomaly::BlacklistedLiveStore, Anomaly::RecoveryFailed] {
         assert!(known(finding, &knobs).is_none(), "8.5.8 has {finding:?}");
     }
 }
@@ -270,9 +270,9 @@ fn a_broken_invariant_is_never_a_known_limit() {
 #[test]
 fn a_summary_names_each_finding_once_a_trial_with_its_first_seed() {
     let found = |finding, what: &str| Found { finding, what: what.to_owned() };
-    let invariant = Finding::BrokenInvariant(Invariant::EpochMonotone);
+    let invariant = Anomaly::BrokenInvariant(Invariant::EpochMonotone);
     let mut summary = Summary::new(Release::V8_5_8);
-    summary.count(9, &[found(invariant, "late"), found(Finding::LoopForErasedStore, "a loop")]);
+    summary.count(9, &[found(invariant, "late"), found(Anomaly::LoopForErasedStore, "a loop")]);
     summary.count(4, &[found(invariant, "early"), found(invariant, "again")]);
     summary.count(5, &[]);
     assert_eq!(summary.trials_with(invariant), 2);

@@ -159,7 +159,7 @@ pub enum Subject {
 
 /// All cases of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct Observation {
     /// The kind.
     pub code: Code,
     /// The stores at fault, ascending.
@@ -181,7 +181,7 @@ pub struct Diagnosis {
     /// The verdict.
     pub health: Health,
     /// The findings in the order of their codes.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Observation>,
     /// The subjects that were not checked, each with whether that alone forbids
     /// [`Health::Healthy`].
     pub unchecked: Vec<(Subject, bool)>,
@@ -233,7 +233,7 @@ impl Diagnosis {
         rules::check(snapshot, &mut |case| {
             groups.entry(case.code).or_default().add(snapshot, &case);
         });
-        let findings: Vec<Finding> =
+        let findings: Vec<Observation> =
             groups.into_iter().map(|(code, group)| group.finish(code)).collect();
         let unchecked = unchecked(snapshot);
         // A log tells what happened, and not how the cluster is now.
@@ -250,7 +250,7 @@ impl Diagnosis {
     }
 
     /// The finding with this code.
-    pub fn get(&self, code: Code) -> Option<&Finding> {
+    pub fn get(&self, code: Code) -> Option<&Observation> {
         self.findings.iter().find(|finding| finding.code == code)
     }
 }
@@ -285,11 +285,11 @@ impl Group {
         }
     }
 
-    fn finish(mut self, code: Code) -> Finding {
+    fn finish(mut self, code: Code) -> Observation {
         if self.regions.is_empty() {
             self.regions.extend(self.logged);
         }
-        Finding {
+        Observation {
             code,
             stores: self.stores.into_iter().collect(),
             regions: self.regions,

@@ -4,7 +4,7 @@
 //! ([`Cluster::snapshot`](crate::Cluster::snapshot)) or from an operator's files, and a fact that
 //! was not given is unknown in its type. The rules report each case that they find:
 //!
-//! - [`Diagnosis::of`] groups the cases into [`Finding`]s, and gives the [`Health`];
+//! - [`Diagnosis::of`] groups the cases into [`Observation`]s, and gives the [`Health`];
 //! - [`Snapshot::issues`] picks those that speak against changing a table's replicas;
 //! - [`recovery`] says what unsafe recovery would do, and what forbids it;
 //! - [`placement`] runs PD's rule checker on the snapshot, to see what PD repairs by itself.
@@ -18,7 +18,7 @@ pub mod recovery;
 mod rules;
 mod snapshot;
 
-pub use finding::{Code, Diagnosis, Finding, Health, Severity, Subject};
+pub use finding::{Code, Diagnosis, Health, Observation, Severity, Subject};
 pub use snapshot::{
     InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts, Scheduling,
     Snapshot, Space, StoreFacts, TableFacts,

@@ -9,7 +9,7 @@ use sim::{Cluster, EventKind, Millis, StoreId};
 use text::text;
 
 use super::choice::usable;
-use super::verdict::{Finding, Health, Verdict};
+use super::verdict::{Health, Trouble, Verdict};
 use crate::state::cluster_view::{Lane, Standing, TableRow};
 use crate::state::links::LinkFault;
 use crate::state::marks::StoreMark;
@@ -108,7 +108,7 @@ fn timeout(cluster: &Cluster, view: &ClusterView, lane: &Lane) -> Option<Awaited
 /// Whether PD changes members, or has the stores to replace those that are missing.
 fn is_placing(view: &ClusterView, verdict: &Verdict) -> bool {
     let is_blocked = |name| {
-        let Finding::DeadLearners { tables, .. } = &verdict.leading else { return false };
+        let Trouble::DeadLearners { tables, .. } = &verdict.leading else { return false };
         tables.contains(name)
     };
     let room = usable(view, Engine::TiFlash);

@@ -8,7 +8,7 @@ use sim::{Event, EventId, EventKind, Millis, RegionId};
 use text::text;
 
 use super::sentence::{Sentence, awaits_replica};
-use super::verdict::{Finding, Health, Verdict, table_names};
+use super::verdict::{Health, Trouble, Verdict, table_names};
 use crate::state::cluster_view::{AskState, Lane, Standing};
 use crate::why::Question;
 use crate::{ClusterView, Lang};
@@ -174,27 +174,27 @@ fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
     let finding = &verdict.leading;
     let plain = || verdict.finding(lang);
     match *finding {
-        Finding::Hopeless => state(Rank::Hopeless, plain(), Vec::new()),
+        Trouble::Hopeless => state(Rank::Hopeless, plain(), Vec::new()),
         // The action is the recovery itself.
-        Finding::Recovering => state(Rank::Recovering, plain(), Vec::new()),
-        Finding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+        Trouble::Recovering => state(Rank::Recovering, plain(), Vec::new()),
+        Trouble::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
             state(Rank::NoMajority, text!(lang, "state-recovery-failed"), Vec::new())
         }
-        Finding::NoMajority { count, region } => state(
+        Trouble::NoMajority { count, region } => state(
             Rank::NoMajority,
             text!(lang, "state-no-majority", count),
             stopped_voters(view, region),
         ),
-        Finding::NoLeader { count, region } => {
+        Trouble::NoLeader { count, region } => {
             let clause = text!(lang, "state-no-leader", count, region);
             state(Rank::Electing, clause, vec![Question::Leader(region)])
         }
-        Finding::PdSilent => {
+        Trouble::PdSilent => {
             state(Rank::Outage, text!(lang, "state-pd-silent"), vec![Question::Pd])
         }
-        Finding::Unregistered(store) => state(Rank::Outage, plain(), vec![Question::Record(store)]),
-        Finding::NoSpace { .. } | Finding::Gap => state(Rank::Outage, plain(), Vec::new()),
-        Finding::DeadLearners { ref tables, .. } if awaits_replica(view, finding) => {
+        Trouble::Unregistered(store) => state(Rank::Outage, plain(), vec![Question::Record(store)]),
+        Trouble::NoSpace { .. } | Trouble::Gap => state(Rank::Outage, plain(), Vec::new()),
+        Trouble::DeadLearners { ref tables, .. } if awaits_replica(view, finding) => {
             let (count, tables) = (tables.len(), table_names(tables, lang));
             state(Rank::Blocked, text!(lang, "state-blocked", tables, count), Vec::new())
         }
@@ -203,29 +203,29 @@ fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
             let (from, to) = endless.map(|arc| (arc.from, arc.to)).expect("the guard has seen it");
             state(Rank::Lookups, text!(lang, "state-lookups", from, to), Vec::new())
         }
-        Finding::DeadLearners { region, store, .. } => {
+        Trouble::DeadLearners { region, store, .. } => {
             let causes = vec![Question::Member(region, store)];
             state(Rank::DeadLearners, text!(lang, "state-dead-learners"), causes)
         }
-        Finding::FewReplicas { count, wanted, region } => {
+        Trouble::FewReplicas { count, wanted, region } => {
             let causes = region.map(|region| stopped_voters(view, region)).unwrap_or_default();
             state(Rank::Degraded, text!(lang, "state-few-replicas", count, wanted), causes)
         }
-        Finding::StoppedMembers { count } => {
+        Trouble::StoppedMembers { count } => {
             let causes = stopped(view, |lane| !lane.is_gone());
             state(Rank::Degraded, text!(lang, "state-stopped-members", count), causes)
         }
-        Finding::Cut => state(Rank::Degraded, text!(lang, "state-cut"), Vec::new()),
-        Finding::None => state(Rank::Healthy, text!(lang, "state-healthy"), Vec::new()),
-        Finding::DiskFull(_)
-        | Finding::LowSpace(_)
-        | Finding::TiflashMissing { .. }
-        | Finding::DeadMembers { .. }
-        | Finding::Offline(_)
-        | Finding::OutOfService(_)
-        | Finding::Behind { .. }
-        | Finding::Lookups { .. }
-        | Finding::Unreported { .. }
-        | Finding::Other(_) => state(Rank::Degraded, plain(), Vec::new()),
+        Trouble::Cut => state(Rank::Degraded, text!(lang, "state-cut"), Vec::new()),
+        Trouble::None => state(Rank::Healthy, text!(lang, "state-healthy"), Vec::new()),
+        Trouble::DiskFull(_)
+        | Trouble::LowSpace(_)
+        | Trouble::TiflashMissing { .. }
+        | Trouble::DeadMembers { .. }
+        | Trouble::Offline(_)
+        | Trouble::OutOfService(_)
+        | Trouble::Behind { .. }
+        | Trouble::Lookups { .. }
+        | Trouble::Unreported { .. }
+        | Trouble::Other(_) => state(Rank::Degraded, plain(), Vec::new()),
     }
 }

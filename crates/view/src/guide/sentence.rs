@@ -9,7 +9,7 @@ use text::text;
 
 use super::choice::usable;
 use super::narrator::stopped_voters;
-use super::verdict::{Finding, Health, Verdict, short_name, table_names};
+use super::verdict::{Health, Trouble, Verdict, short_name, table_names};
 use crate::state::cluster_view::{AskState, PlanProgress, Standing};
 use crate::state::links::LinkFault;
 use crate::why::Question;
@@ -39,7 +39,7 @@ impl Sentence {
         let finding = &verdict.leading;
         let told = if verdict.health == Health::Unavailable || awaits_replica(view, finding) {
             None
-        } else if *finding == Finding::None {
+        } else if *finding == Trouble::None {
             // Only a healthy cluster has time for news. Any other keeps to its fault.
             recent.find_map(|(at, event)| {
                 let why = (!event.causes.is_empty()).then_some(Question::Event(EventId(at as u64)));
@@ -109,23 +109,23 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     Some(asking(text, Question::Resolve(store, target)))
 }
 
-fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) -> Sentence {
+fn explain(view: &ClusterView, finding: &Trouble, events: &[Event], lang: Lang) -> Sentence {
     match finding {
-        Finding::Hopeless => plain(text!(lang, "now-hopeless")),
-        Finding::Recovering => asking(stage(view, lang), Question::Recovery),
-        Finding::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
+        Trouble::Hopeless => plain(text!(lang, "now-hopeless")),
+        Trouble::Recovering => asking(stage(view, lang), Question::Recovery),
+        Trouble::NoMajority { .. } if view.pd.recovery.stage == RecoveryStage::Failed => {
             asking(text!(lang, "now-recovery-failed"), Question::Recovery)
         }
-        Finding::NoMajority { region, .. } => no_majority(view, *region, events, lang),
-        Finding::NoLeader { region, .. } => {
+        Trouble::NoMajority { region, .. } => no_majority(view, *region, events, lang),
+        Trouble::NoLeader { region, .. } => {
             asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
         }
-        Finding::NoSpace { .. } => plain(text!(lang, "now-no-space")),
-        Finding::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),
-        Finding::LowSpace(store) => plain(text!(lang, "now-low-space", store)),
-        Finding::Gap => plain(text!(lang, "now-gap")),
-        Finding::PdSilent => asking(text!(lang, "now-pd-silent"), Question::Pd),
-        Finding::DeadLearners { tables, region, store } => {
+        Trouble::NoSpace { .. } => plain(text!(lang, "now-no-space")),
+        Trouble::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),
+        Trouble::LowSpace(store) => plain(text!(lang, "now-low-space", store)),
+        Trouble::Gap => plain(text!(lang, "now-gap")),
+        Trouble::PdSilent => asking(text!(lang, "now-pd-silent"), Question::Pd),
+        Trouble::DeadLearners { tables, region, store } => {
             let is_left = has_destroyed_learners(view) && !awaits_replica(view, finding);
             let tables = table_names(tables, lang);
             let text = match is_left {
@@ -134,30 +134,30 @@ fn explain(view: &ClusterView, finding: &Finding, events: &[Event], lang: Lang) 
             };
             asking(text, Question::Member(*region, *store))
         }
-        Finding::TiflashMissing { first, .. } => {
+        Trouble::TiflashMissing { first, .. } => {
             asking(missing_tiflash(view, *first, lang), Question::Table(*first))
         }
-        Finding::FewReplicas { .. }
-        | Finding::DeadMembers { .. }
-        | Finding::StoppedMembers { .. } => lost_members(view, lang),
-        Finding::Offline(store) => {
+        Trouble::FewReplicas { .. }
+        | Trouble::DeadMembers { .. }
+        | Trouble::StoppedMembers { .. } => lost_members(view, lang),
+        Trouble::Offline(store) => {
             asking(text!(lang, "now-offline", store), Question::Record(*store))
         }
-        Finding::Unregistered(store) => {
+        Trouble::Unregistered(store) => {
             asking(text!(lang, "now-unregistered", store), Question::Record(*store))
         }
-        Finding::OutOfService(store) => plain(text!(lang, "now-store-out", store)),
-        Finding::Cut => plain(text!(lang, "now-cut")),
-        Finding::Behind { .. } => plain(text!(lang, "now-behind")),
-        Finding::Lookups { from, to } => {
+        Trouble::OutOfService(store) => plain(text!(lang, "now-store-out", store)),
+        Trouble::Cut => plain(text!(lang, "now-cut")),
+        Trouble::Behind { .. } => plain(text!(lang, "now-behind")),
+        Trouble::Lookups { from, to } => {
             asking(text!(lang, "now-no-address", from, to), Question::Resolve(*from, *to))
         }
-        Finding::Unreported { .. } => plain(text!(lang, "now-unreported")),
-        Finding::Other(code) => plain(diagnosis::words::meaning(*code, lang).to_owned()),
-        Finding::None if view.matrix.lanes.iter().any(|lane| lane.is_gone()) => {
+        Trouble::Unreported { .. } => plain(text!(lang, "now-unreported")),
+        Trouble::Other(code) => plain(diagnosis::words::meaning(*code, lang).to_owned()),
+        Trouble::None if view.matrix.lanes.iter().any(|lane| lane.is_gone()) => {
             plain(text!(lang, "now-repaired"))
         }
-        Finding::None => plain(text!(lang, "now-healthy")),
+        Trouble::None => plain(text!(lang, "now-healthy")),
     }
 }
 
@@ -183,8 +183,8 @@ fn no_majority(view: &ClusterView, region: RegionId, events: &[Event], lang: Lan
 
 /// Whether a replica that dead learners block was set after they died: AVAILABLE never returns to 0
 /// by itself.
-pub(super) fn awaits_replica(view: &ClusterView, finding: &Finding) -> bool {
-    let Finding::DeadLearners { tables, .. } = finding else { return false };
+pub(super) fn awaits_replica(view: &ClusterView, finding: &Trouble) -> bool {
+    let Trouble::DeadLearners { tables, .. } = finding else { return false };
     view.tables.iter().any(|table| !table.available && tables.contains(&table.name))
 }
 

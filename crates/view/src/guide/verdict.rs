@@ -34,12 +34,12 @@ pub struct Verdict {
     pub lost_writes: u64,
     /// Regions of tables that unsafe recovery has created empty.
     pub emptied_regions: usize,
-    pub(super) leading: Finding,
+    pub(super) leading: Trouble,
 }
 
 /// The leading finding. `region` and `store` name its first case.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Finding {
+pub(super) enum Trouble {
     Hopeless,
     Recovering,
     NoMajority { count: usize, region: RegionId },
@@ -86,9 +86,9 @@ impl Verdict {
         let first = first.filter(|it| it.code <= Code::TiflashMissing).or(last_replica).or(first);
         let health = findings.health;
         let leading = match first {
-            _ if is_hopeless(view) => Finding::Hopeless,
-            Some(row) => told(view, row).unwrap_or(Finding::Other(row.code)),
-            None => Finding::None,
+            _ if is_hopeless(view) => Trouble::Hopeless,
+            Some(row) => told(view, row).unwrap_or(Trouble::Other(row.code)),
+            None => Trouble::None,
         };
         let emptied_regions = view.affected.iter().map(|table| table.empty_regions).sum();
         Verdict { health, lost_writes: view.headline.lost, emptied_regions, leading }
@@ -97,19 +97,19 @@ impl Verdict {
     /// The leading finding, as a clause without a full stop.
     pub fn finding(&self, lang: Lang) -> String {
         match &self.leading {
-            Finding::Hopeless => text!(lang, "verdict-hopeless"),
-            Finding::Recovering => text!(lang, "verdict-recovering"),
-            Finding::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
-            Finding::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
-            Finding::NoSpace { count } => text!(lang, "verdict-no-space", count),
-            Finding::DiskFull(store) => text!(lang, "verdict-disk-full", store),
-            Finding::LowSpace(store) => text!(lang, "verdict-low-space", store),
-            Finding::Gap => text!(lang, "verdict-gap"),
-            Finding::PdSilent => text!(lang, "verdict-pd-silent"),
-            Finding::DeadLearners { tables, .. } => {
+            Trouble::Hopeless => text!(lang, "verdict-hopeless"),
+            Trouble::Recovering => text!(lang, "verdict-recovering"),
+            Trouble::NoMajority { count, .. } => text!(lang, "verdict-no-majority", count),
+            Trouble::NoLeader { count, .. } => text!(lang, "verdict-no-leader", count),
+            Trouble::NoSpace { count } => text!(lang, "verdict-no-space", count),
+            Trouble::DiskFull(store) => text!(lang, "verdict-disk-full", store),
+            Trouble::LowSpace(store) => text!(lang, "verdict-low-space", store),
+            Trouble::Gap => text!(lang, "verdict-gap"),
+            Trouble::PdSilent => text!(lang, "verdict-pd-silent"),
+            Trouble::DeadLearners { tables, .. } => {
                 text!(lang, "verdict-dead-learners", tables = table_names(tables, lang))
             }
-            Finding::TiflashMissing { tables, shortage, .. } => {
+            Trouble::TiflashMissing { tables, shortage, .. } => {
                 let tables = table_names(tables, lang);
                 match shortage {
                     Shortage::FewStores { count: 0, .. } => text!(lang, "verdict-tiflash-no-store"),
@@ -121,20 +121,20 @@ impl Verdict {
                     Shortage::Missing => text!(lang, "verdict-tiflash", tables),
                 }
             }
-            Finding::FewReplicas { count, wanted, .. } => {
+            Trouble::FewReplicas { count, wanted, .. } => {
                 text!(lang, "verdict-few-replicas", count, wanted)
             }
-            Finding::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
-            Finding::StoppedMembers { count } => text!(lang, "verdict-stopped-members", count),
-            Finding::OutOfService(store) => text!(lang, "verdict-store", store),
-            Finding::Offline(store) => text!(lang, "verdict-offline", store),
-            Finding::Unregistered(store) => text!(lang, "verdict-unregistered", store),
-            Finding::Cut => text!(lang, "verdict-cut"),
-            Finding::Behind { count } => text!(lang, "verdict-behind", count),
-            Finding::Lookups { from, to } => text!(lang, "verdict-lookups", from, to),
-            Finding::Unreported { count } => text!(lang, "verdict-unreported", count),
-            Finding::Other(code) => diagnosis::words::name(*code, lang).to_owned(),
-            Finding::None => text!(lang, "verdict-no-findings"),
+            Trouble::DeadMembers { count } => text!(lang, "verdict-dead-members", count),
+            Trouble::StoppedMembers { count } => text!(lang, "verdict-stopped-members", count),
+            Trouble::OutOfService(store) => text!(lang, "verdict-store", store),
+            Trouble::Offline(store) => text!(lang, "verdict-offline", store),
+            Trouble::Unregistered(store) => text!(lang, "verdict-unregistered", store),
+            Trouble::Cut => text!(lang, "verdict-cut"),
+            Trouble::Behind { count } => text!(lang, "verdict-behind", count),
+            Trouble::Lookups { from, to } => text!(lang, "verdict-lookups", from, to),
+            Trouble::Unreported { count } => text!(lang, "verdict-unreported", count),
+            Trouble::Other(code) => diagnosis::words::name(*code, lang).to_owned(),
+            Trouble::None => text!(lang, "verdict-no-findings"),
         }
     }
 
@@ -145,12 +145,12 @@ impl Verdict {
 
     /// Whether no action can bring the data back.
     pub fn is_hopeless(&self) -> bool {
-        self.leading == Finding::Hopeless
+        self.leading == Trouble::Hopeless
     }
 
     /// Whether Regions have a majority, and have yet to elect a leader.
     pub fn is_electing(&self) -> bool {
-        matches!(self.leading, Finding::NoLeader { .. })
+        matches!(self.leading, Trouble::NoLeader { .. })
     }
 
     /// The data that is lost, if any is.
@@ -183,30 +183,30 @@ pub(super) fn table_names(tables: &[Rc<str>], lang: Lang) -> String {
 }
 
 /// A finding with the details that it is told with; `None` if its name has to do.
-fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
+fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
     let (count, store) = (row.regions, row.stores.first().copied());
     let tables = || view.tables.iter().filter(|table| row.tables.contains(&table.id));
     let names = || tables().map(|table| table.name.clone()).collect();
     Some(match row.code {
-        Code::RecoveryHangs | Code::RecoveryRunning => Finding::Recovering,
-        Code::NoMajority => Finding::NoMajority { count, region: row.region? },
-        Code::WritesRefused => Finding::NoSpace { count },
-        Code::NoLeader => Finding::NoLeader { count, region: row.region? },
-        Code::RowsWithoutRegion => Finding::Gap,
-        Code::PdUnavailable => Finding::PdSilent,
-        Code::StoreUnregistered => Finding::Unregistered(store?),
+        Code::RecoveryHangs | Code::RecoveryRunning => Trouble::Recovering,
+        Code::NoMajority => Trouble::NoMajority { count, region: row.region? },
+        Code::WritesRefused => Trouble::NoSpace { count },
+        Code::NoLeader => Trouble::NoLeader { count, region: row.region? },
+        Code::RowsWithoutRegion => Trouble::Gap,
+        Code::PdUnavailable => Trouble::PdSilent,
+        Code::StoreUnregistered => Trouble::Unregistered(store?),
         Code::DeadLearner => {
-            Finding::DeadLearners { tables: names(), region: row.region?, store: store? }
+            Trouble::DeadLearners { tables: names(), region: row.region?, store: store? }
         }
-        Code::TiflashMissing => Finding::TiflashMissing {
+        Code::TiflashMissing => Trouble::TiflashMissing {
             tables: names(),
             first: tables().next()?.id,
             shortage: shortage(view, tables())?,
         },
-        Code::RegionUnreported => Finding::Unreported { count },
-        Code::DiskFull => Finding::DiskFull(store?),
-        Code::LowSpace => Finding::LowSpace(store?),
-        Code::FewReplicas => row.voters.map(|(count, wanted)| Finding::FewReplicas {
+        Code::RegionUnreported => Trouble::Unreported { count },
+        Code::DiskFull => Trouble::DiskFull(store?),
+        Code::LowSpace => Trouble::LowSpace(store?),
+        Code::FewReplicas => row.voters.map(|(count, wanted)| Trouble::FewReplicas {
             count,
             wanted,
             region: row.region,
@@ -214,18 +214,18 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Finding> {
         Code::StoreDown | Code::DeadPeer if view.headline.dead_peers > 0 => {
             let count = view.headline.dead_peers;
             match view.findings.get(Code::DeadPeer) {
-                Some(_) => Finding::DeadMembers { count },
-                None => Finding::StoppedMembers { count },
+                Some(_) => Trouble::DeadMembers { count },
+                None => Trouble::StoppedMembers { count },
             }
         }
-        Code::StoreDown => Finding::OutOfService(store?),
-        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Finding::Behind { count },
-        Code::OfflineAtRisk | Code::StoreOffline => Finding::Offline(store?),
-        Code::NetworkFault => Finding::Cut,
+        Code::StoreDown => Trouble::OutOfService(store?),
+        Code::DownPeer | Code::SnapshotCanceled | Code::PendingPeer => Trouble::Behind { count },
+        Code::OfflineAtRisk | Code::StoreOffline => Trouble::Offline(store?),
+        Code::NetworkFault => Trouble::Cut,
         Code::StoreBlacklisted | Code::AddressLookup => view
             .matrix
             .failing_lookup()
-            .map(|arc| Finding::Lookups { from: arc.from, to: arc.to })?,
+            .map(|arc| Trouble::Lookups { from: arc.from, to: arc.to })?,
         Code::RegionRefused
         | Code::RecoveryFailed
         | Code::DeadPeer

@@ -1,6 +1,6 @@
 //! The trainer's page: the link to hand out, and the table of the answers.
 
-use course::class::{self, Row, Verdict};
+use course::class::{self, Assessment, Row};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
@@ -101,7 +101,7 @@ fn answers(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
 
 fn table(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
     let (lang, rows) = (model.lang, trainer.table.rows());
-    let solved = rows.iter().filter(|row| row.result == Verdict::Solved).count();
+    let solved = rows.iter().filter(|row| row.result == Assessment::Solved).count();
     let status = match (trainer.queue.len(), rows.len()) {
         _ if !trainer.is_checked => String::new(),
         (0, 0) => lang.text("trainer-no-answers").to_owned(),
@@ -141,9 +141,9 @@ fn table(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
 fn row(model: &Model, row: &Row, lab: &str) -> Html {
     let (lang, result) = (model.lang, row.result.text(model.lang));
     let tone = match row.result {
-        Verdict::Solved => "met",
-        Verdict::Played => "open",
-        Verdict::NotSolved | Verdict::Unreadable => "bad",
+        Assessment::Solved => "met",
+        Assessment::Played => "open",
+        Assessment::NotSolved | Assessment::Unreadable => "bad",
     };
     html! {
         <tr>

@@ -2,7 +2,7 @@
 //! wrong with it. The preview is an embedded lesson in a frame.
 
 use course::author::Draft;
-use course::{Finding, Lesson};
+use course::{Flaw, Lesson};
 use scenario::story::InputMode;
 use scenario::{Check, Opened, ParseError, Run, Text};
 use view::Lang;
@@ -62,7 +62,7 @@ pub(crate) enum EditorMsg {
 pub(crate) enum Checked {
     No,
     Running,
-    Found(Vec<Finding>),
+    Found(Vec<Flaw>),
 }
 
 /// A text that is a lesson.

@@ -1,6 +1,6 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
-use course::class::Verdict;
+use course::class::Assessment;
 use course::{Lesson, Progress, Status};
 use scenario::story::InputMode;
 use view::guide::{fitting, switch};
@@ -302,7 +302,7 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let Some(Page::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
     assert_eq!(trainer.link("course/"), format!("course/?class#{}", example_link()));
     let rows = Vec::from_iter(trainer.table.rows().iter().map(|it| (it.name.as_str(), it.result)));
-    assert_eq!(rows, [("Li Ming", Verdict::NotSolved), ("Li Ming", Verdict::Solved)]);
+    assert_eq!(rows, [("Li Ming", Assessment::NotSolved), ("Li Ming", Assessment::Solved)]);
 }
 
 fn editor(model: &Model) -> &Editor {

@@ -11,7 +11,7 @@
 
 mod cast;
 mod class;
-mod course;
+mod playthrough;
 mod order;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,11 +23,11 @@ use sim::{Release, StoreId};
 use cast::Representative;
 use class::{Class, KnownStores};
 use cluster_files::Snapshot;
-use course::{Course, Data, RegionOutcome};
 use order::Order;
+use playthrough::{Data, Playthrough, RegionOutcome};
 use sim::diagnosis::quorum::{self, Standing};
 
-pub use course::TiflashRepair;
+pub use playthrough::TiflashRepair;
 
 /// The most Regions of a simulated cluster. Where classes are left out, they have the fewest
 /// Regions.
@@ -102,7 +102,8 @@ pub fn rehearse(
     let stores = KnownStores::of(snapshot, failed);
     let cast = Cast::of(snapshot, &stores);
     let all = cast.representatives(|_| true);
-    let run = |cast: &[Representative<'_>]| Course::run(snapshot, &stores, failed, cast, release);
+    let run =
+        |cast: &[Representative<'_>]| Playthrough::run(snapshot, &stores, failed, cast, release);
     let mut course = run(&all)?;
     let mut fails = if course.finished { Chance::Never } else { Chance::Always };
     let mut played = all;

@@ -14,7 +14,7 @@ use crate::findings::Cure;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::rehearsal::Chance;
 use crate::recovery::warning::Warning;
-use crate::{Progress, Report, Verdict};
+use crate::{Majorities, Progress, Report};
 
 /// How many sets of stores the advice names.
 const MOST_SETS: usize = 3;
@@ -93,7 +93,7 @@ pub fn fails(report: &Report<'_>) -> bool {
 /// Whether every Region is known to have its majority, once the stores are back that the plan
 /// assumes to return.
 pub fn has_majorities(report: &Report<'_>) -> bool {
-    report.plan_verdict() == Verdict::NoMajorityLost
+    report.plan_verdict() == Majorities::NoMajorityLost
         || report.plan.has_majorities_after_return(report.input)
 }
 

@@ -35,7 +35,7 @@ pub use pd::{
     replication_status, rule_groups, rules_of_region, schedulers, without_pd,
 };
 
-pub use precheck::{Finding, Precheck, precheck};
+pub use precheck::{IssueText, Precheck, precheck};
 pub use refused::refused;
 pub use region::{
     region, region_of_key, regions, regions_by_key, regions_on, regions_with, siblings, top_regions,

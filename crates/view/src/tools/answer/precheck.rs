@@ -21,7 +21,7 @@ pub struct Precheck {
     /// Whether nothing speaks against changing its replicas now.
     pub healthy: bool,
     /// What does.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<IssueText>,
     /// What to do about it: see [`Precheck::advise`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub advice: Option<Vec<AdviceText>>,
@@ -32,7 +32,7 @@ pub struct Precheck {
 
 /// An issue, in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Finding {
+pub struct IssueText {
     /// Which kind of issue, e.g. `store_not_up`.
     pub kind: &'static str,
     /// The region it is about.
@@ -63,7 +63,7 @@ impl Precheck {
     pub fn of(cluster: &Cluster, table: &str, lang: Lang) -> Result<Precheck, String> {
         let issues = cluster.health(table);
         let issues = issues.ok_or_else(|| Refusal::UnknownTable(table.to_owned()).to_string())?;
-        let finding = |issue: &HealthIssue| Finding {
+        let finding = |issue: &HealthIssue| IssueText {
             kind: kind(issue),
             region: issue.region().map(|region| region.0),
             store: issue.store().map(|store| store.0),
@@ -105,7 +105,7 @@ impl Precheck {
             0 => text!(lang, "precheck-healthy", table),
             _ => text!(lang, "precheck-unhealthy", table, count),
         };
-        for Finding { what, .. } in &self.findings {
+        for IssueText { what, .. } in &self.findings {
             answer += &format!("\n  {what}");
         }
         if let Some(advice) = &self.advice {

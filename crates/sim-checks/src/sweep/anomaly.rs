@@ -17,7 +17,7 @@ use super::detection::misled;
 
 /// Something that is not as it should be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Finding {
+pub enum Anomaly {
     /// A safety invariant was broken: a defect of this program.
     BrokenInvariant(Invariant),
     /// A store's process ended on a log that cannot be right, though nobody had come back.
@@ -87,40 +87,40 @@ pub enum Finding {
     LoopForErasedStore,
 }
 
-impl Finding {
+impl Anomaly {
     /// Its name, as the sweep prints it.
     pub fn name(self) -> &'static str {
         match self {
-            Finding::BrokenInvariant(invariant) => invariant.name(),
-            Finding::Panicked => "store panicked",
-            Finding::ReturnedStorePanicked => "returned store panicked",
-            Finding::DeadLearner => "dead learner",
-            Finding::DeadAfterFailedRecovery => "dead learner after a failed recovery",
-            Finding::DeadPeer => "dead peer",
-            Finding::DeadSurplusVoter => "dead surplus voter",
-            Finding::RemovalNotSent => "removal of a lost peer not sent",
-            Finding::BlacklistedLiveStore => "running store blacklisted",
-            Finding::BuriedStoreReturned => "returned store blacklisted",
-            Finding::RecoveryNeededRestart => "recovery needed a restart",
-            Finding::RecoveryFailed => "recovery failed",
-            Finding::DrainedStoreBuried => "Offline store became Tombstone with peers",
-            Finding::RecreatedRegionIgnored => "recovered Region rejected by PD",
-            Finding::OperatorDuringRecovery => "operator finished during recovery",
-            Finding::MovedDuringRecovery => "Region moved during recovery and replaced",
-            Finding::JudgedByLearner => "Region judged by a learner",
-            Finding::CountsOnDestroyed => "destroyed voter counted in the quorum",
-            Finding::JointUndetected => "joint state not detected",
-            Finding::OrphanCountsAsFailed => "running store counted as failed",
-            Finding::LeftoverUntold => "stale peer not removed",
-            Finding::NewerTombstone => "recovered Region older than a tombstone",
-            Finding::TikvCtlMisused => "tikv-ctl used on a live Region",
-            Finding::RecoveryStuck => "recovery stuck",
-            Finding::TableUnavailable => "table unavailable",
-            Finding::KeysWithoutLeader => "keys without leader",
-            Finding::KnownStoreUnresolved => "known store unresolved",
-            Finding::OperatorStuck => "operator stuck",
-            Finding::RegionAsleep => "region asleep",
-            Finding::LoopForErasedStore => "loop for an erased store",
+            Anomaly::BrokenInvariant(invariant) => invariant.name(),
+            Anomaly::Panicked => "store panicked",
+            Anomaly::ReturnedStorePanicked => "returned store panicked",
+            Anomaly::DeadLearner => "dead learner",
+            Anomaly::DeadAfterFailedRecovery => "dead learner after a failed recovery",
+            Anomaly::DeadPeer => "dead peer",
+            Anomaly::DeadSurplusVoter => "dead surplus voter",
+            Anomaly::RemovalNotSent => "removal of a lost peer not sent",
+            Anomaly::BlacklistedLiveStore => "running store blacklisted",
+            Anomaly::BuriedStoreReturned => "returned store blacklisted",
+            Anomaly::RecoveryNeededRestart => "recovery needed a restart",
+            Anomaly::RecoveryFailed => "recovery failed",
+            Anomaly::DrainedStoreBuried => "Offline store became Tombstone with peers",
+            Anomaly::RecreatedRegionIgnored => "recovered Region rejected by PD",
+            Anomaly::OperatorDuringRecovery => "operator finished during recovery",
+            Anomaly::MovedDuringRecovery => "Region moved during recovery and replaced",
+            Anomaly::JudgedByLearner => "Region judged by a learner",
+            Anomaly::CountsOnDestroyed => "destroyed voter counted in the quorum",
+            Anomaly::JointUndetected => "joint state not detected",
+            Anomaly::OrphanCountsAsFailed => "running store counted as failed",
+            Anomaly::LeftoverUntold => "stale peer not removed",
+            Anomaly::NewerTombstone => "recovered Region older than a tombstone",
+            Anomaly::TikvCtlMisused => "tikv-ctl used on a live Region",
+            Anomaly::RecoveryStuck => "recovery stuck",
+            Anomaly::TableUnavailable => "table unavailable",
+            Anomaly::KeysWithoutLeader => "keys without leader",
+            Anomaly::KnownStoreUnresolved => "known store unresolved",
+            Anomaly::OperatorStuck => "operator stuck",
+            Anomaly::RegionAsleep => "region asleep",
+            Anomaly::LoopForErasedStore => "loop for an erased store",
         }
     }
 }
@@ -129,7 +129,7 @@ impl Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     /// What it is.
-    pub finding: Finding,
+    pub finding: Anomaly,
     /// The witness, e.g. `region 10 keeps 13 on store 4, which is a Tombstone`.
     pub what: String,
 }
@@ -150,7 +150,7 @@ pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
     let broken = cluster.broken_invariants().iter();
     let mut found: Vec<Found> = broken
         .map(|broken| Found {
-            finding: Finding::BrokenInvariant(broken.invariant),
+            finding: Anomaly::BrokenInvariant(broken.invariant),
             what: broken.to_string(),
         })
         .collect();
@@ -169,9 +169,9 @@ pub(super) fn judge(cluster: &Cluster) -> Vec<Found> {
     found.extend(loops_for_erased(cluster));
     found.extend(invariants::replaced_while_moved(cluster).into_iter().map(|[a, b]| Found {
         finding: match roots.outlived.contains(&a) || roots.outlived.contains(&b) {
-            _ if cluster.is_edited(a) || cluster.is_edited(b) => Finding::TikvCtlMisused,
-            true => Finding::BuriedStoreReturned,
-            false => Finding::MovedDuringRecovery,
+            _ if cluster.is_edited(a) || cluster.is_edited(b) => Anomaly::TikvCtlMisused,
+            true => Anomaly::BuriedStoreReturned,
+            false => Anomaly::MovedDuringRecovery,
         },
         what: format!("regions {a} and {b} share keys"),
     }));
@@ -189,36 +189,36 @@ fn is_removal_unsent(cluster: &Cluster, broken: &Broken) -> bool {
     })
 }
 
-fn finding_of(broken: &Broken, cluster: &Cluster) -> Finding {
+fn finding_of(broken: &Broken, cluster: &Cluster) -> Anomaly {
     match broken.invariant {
         Invariant::NoDeadPeers if was_repaired_by_operator(cluster, broken.region) => {
-            Finding::OperatorDuringRecovery
+            Anomaly::OperatorDuringRecovery
         }
-        Invariant::NoDeadPeers if is_removal_unsent(cluster, broken) => Finding::RemovalNotSent,
+        Invariant::NoDeadPeers if is_removal_unsent(cluster, broken) => Anomaly::RemovalNotSent,
         Invariant::NoDeadPeers if has_dead_surplus_voter(cluster, broken.region) => {
-            Finding::DeadSurplusVoter
+            Anomaly::DeadSurplusVoter
         }
-        Invariant::NoDeadPeers if is_kept_away(cluster, broken) => Finding::LeftoverUntold,
+        Invariant::NoDeadPeers if is_kept_away(cluster, broken) => Anomaly::LeftoverUntold,
         Invariant::NoDeadPeers if is_tiflash(cluster, broken.store) => {
             match a_recovery_failed(cluster) {
-                true => Finding::DeadAfterFailedRecovery,
-                false => Finding::DeadLearner,
+                true => Anomaly::DeadAfterFailedRecovery,
+                false => Anomaly::DeadLearner,
             }
         }
         Invariant::NoDeadPeers if meets_newer_tombstone(cluster, broken.region) => {
-            Finding::NewerTombstone
+            Anomaly::NewerTombstone
         }
-        Invariant::NoDeadPeers => Finding::DeadPeer,
-        Invariant::TablesAvailable => Finding::TableUnavailable,
+        Invariant::NoDeadPeers => Anomaly::DeadPeer,
+        Invariant::TablesAvailable => Anomaly::TableUnavailable,
         Invariant::EveryKeyLed => why_unled(cluster, broken.region),
-        Invariant::KnownStoresResolve => Finding::KnownStoreUnresolved,
+        Invariant::KnownStoresResolve => Anomaly::KnownStoreUnresolved,
         Invariant::NoLiveStoreBlacklisted => match broken.store {
             Some(store) => not_dialled(cluster, store),
-            None => Finding::BuriedStoreReturned,
+            None => Anomaly::BuriedStoreReturned,
         },
-        Invariant::OperatorsEnd => Finding::OperatorStuck,
-        Invariant::SleepersWake => Finding::RegionAsleep,
-        Invariant::RecoveryEnds => Finding::RecoveryStuck,
+        Invariant::OperatorsEnd => Anomaly::OperatorStuck,
+        Invariant::SleepersWake => Anomaly::RegionAsleep,
+        Invariant::RecoveryEnds => Anomaly::RecoveryStuck,
         Invariant::OneLeaderPerTerm
         | Invariant::LeaderCompleteness
         | Invariant::StateMachineSafety
@@ -230,18 +230,18 @@ fn finding_of(broken: &Broken, cluster: &Cluster) -> Finding {
         | Invariant::JointByConfChange
         | Invariant::DestroyedStaysAway
         | Invariant::PdNotAhead
-        | Invariant::AcknowledgedKept => Finding::BrokenInvariant(broken.invariant),
+        | Invariant::AcknowledgedKept => Anomaly::BrokenInvariant(broken.invariant),
     }
 }
 
-fn why_unled(cluster: &Cluster, region: Option<RegionId>) -> Finding {
+fn why_unled(cluster: &Cluster, region: Option<RegionId>) -> Anomaly {
     if is_judged_by_learner(cluster, region) {
-        return Finding::JudgedByLearner;
+        return Anomaly::JudgedByLearner;
     }
     if counts_on_destroyed(cluster, region) {
-        return Finding::CountsOnDestroyed;
+        return Anomaly::CountsOnDestroyed;
     }
-    region.and_then(|id| misled(cluster, id)).unwrap_or(Finding::KeysWithoutLeader)
+    region.and_then(|id| misled(cluster, id)).unwrap_or(Anomaly::KeysWithoutLeader)
 }
 
 fn is_tiflash(cluster: &Cluster, store: Option<StoreId>) -> bool {
@@ -369,10 +369,10 @@ fn was_unknown(cluster: &Cluster, dead: StoreId) -> bool {
 }
 
 /// Why a store that runs is on a blacklist.
-fn not_dialled(cluster: &Cluster, store: StoreId) -> Finding {
+fn not_dialled(cluster: &Cluster, store: StoreId) -> Anomaly {
     match was_unknown(cluster, store) {
-        true => Finding::BlacklistedLiveStore,
-        false => Finding::BuriedStoreReturned,
+        true => Anomaly::BlacklistedLiveStore,
+        false => Anomaly::BuriedStoreReturned,
     }
 }
 
@@ -412,7 +412,7 @@ struct Roots {
 /// Why a failure needs no name of its own.
 enum Explained {
     /// It is one of the ways in which a known limit shows.
-    By(Finding),
+    By(Anomaly),
     /// It follows from a failure that is found as well.
     ByAnother,
 }
@@ -462,12 +462,12 @@ impl Roots {
             return follows.then_some(Explained::ByAnother);
         };
         if cluster.is_edited(region) {
-            return Some(Explained::By(Finding::TikvCtlMisused));
+            return Some(Explained::By(Anomaly::TikvCtlMisused));
         }
         // Only PD still has this region of the table.
         let is_lost = is_of_table && cluster.newest_region(region).is_none();
         if (broken.invariant == Invariant::EveryKeyLed || is_lost) && self.failed_with_returned {
-            return Some(Explained::By(Finding::BuriedStoreReturned));
+            return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
         let members = cluster.newest_region(region).map(|region| region.peers.clone());
         let members = members.unwrap_or_default();
@@ -480,13 +480,13 @@ impl Roots {
         }
         let is_brought_back = !self.returned.is_empty() && cluster.may_have_two_leaders(region);
         if is_on(&self.returned) || is_brought_back || is_contested(cluster, region) {
-            return Some(Explained::By(Finding::BuriedStoreReturned));
+            return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
         if self.ignored.contains(&region) {
-            return Some(Explained::By(Finding::RecreatedRegionIgnored));
+            return Some(Explained::By(Anomaly::RecreatedRegionIgnored));
         }
         if self.outlived.contains(&region) {
-            return Some(Explained::By(Finding::BuriedStoreReturned));
+            return Some(Explained::By(Anomaly::BuriedStoreReturned));
         }
         if broken.invariant == Invariant::NoDeadPeers && self.waits_for_learner(cluster, broken) {
             return Some(Explained::ByAnother);
@@ -497,13 +497,13 @@ impl Roots {
 
     /// Why PD does not know a region that is led: it prefers others of its keys, which were brought
     /// back, be it for a while only, or which it had kept.
-    fn drives_out(&self, cluster: &Cluster) -> Option<Finding> {
+    fn drives_out(&self, cluster: &Cluster) -> Option<Anomaly> {
         let led = cluster.region_ids().filter(|id| cluster.leader_of(*id).is_some());
         let mut unknown = led.filter(|id| cluster.pd().region(*id).is_none());
         unknown.find_map(|id| match self.ignored.contains(&id) {
-            true if self.returned.is_empty() => Some(Finding::RecreatedRegionIgnored),
-            true => Some(Finding::BuriedStoreReturned),
-            false => is_contested(cluster, id).then_some(Finding::BuriedStoreReturned),
+            true if self.returned.is_empty() => Some(Anomaly::RecreatedRegionIgnored),
+            true => Some(Anomaly::BuriedStoreReturned),
+            false => is_contested(cluster, id).then_some(Anomaly::BuriedStoreReturned),
         })
     }
 
@@ -584,9 +584,9 @@ fn panics(cluster: &Cluster) -> Vec<Found> {
     for event in cluster.events() {
         if let EventKind::StorePanicked { store, region, .. } = &event.kind {
             let finding = match cluster.may_have_two_leaders(*region) {
-                true if cluster.is_edited(*region) => Finding::TikvCtlMisused,
-                true => Finding::ReturnedStorePanicked,
-                false => Finding::Panicked,
+                true if cluster.is_edited(*region) => Anomaly::TikvCtlMisused,
+                true => Anomaly::ReturnedStorePanicked,
+                false => Anomaly::Panicked,
             };
             let what = format!("store {store} ended on the log of region {region}");
             found.push(Found { finding, what });
@@ -609,7 +609,7 @@ fn tombstone_while_drained(cluster: &Cluster) -> Vec<Found> {
                 to: StoreStatus::Tombstone,
             } if cache_is_empty_since.is_some_and(|at| event.at.since(at) < REFILL_MS) => {
                 let what = format!("store {store} became a Tombstone before it was empty");
-                found.push(Found { finding: Finding::DrainedStoreBuried, what });
+                found.push(Found { finding: Anomaly::DrainedStoreBuried, what });
             }
             _ => {}
         }
@@ -661,7 +661,7 @@ fn loops_for_erased(cluster: &Cluster) -> Vec<Found> {
             let target = id.target;
             if 0 < connection.failures && !cluster.pd().stores().contains_key(&target) {
                 let what = format!("store {} goes on to resolve {target}", store.id());
-                found.push(Found { finding: Finding::LoopForErasedStore, what });
+                found.push(Found { finding: Anomaly::LoopForErasedStore, what });
             }
         }
     }

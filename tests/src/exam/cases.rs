@@ -98,7 +98,7 @@ impl Case {
     /// The cluster after the fault has settled.
     pub fn run(&self) -> Run {
         let worlds = [(Some(self.release), self.release.knobs())];
-        let run = Run::new(cluster_of("judge", &self.setup), &worlds, Some(self.seed));
+        let run = Run::new(cluster_of("exam", &self.setup), &worlds, Some(self.seed));
         let mut run = run.expect("the cluster is whole");
         self.lines.iter().for_each(|line| drop(type_line(&mut run, line)));
         run
@@ -108,7 +108,7 @@ impl Case {
     pub fn script(&self) -> String {
         let Case { seed, release, setup, lines, .. } = self;
         let lines = lines.join("\n    ");
-        format!("scenario judge\nseed {seed}\nreleases {release}\n{setup}\nstep\n    {lines}\n")
+        format!("scenario exam\nseed {seed}\nreleases {release}\n{setup}\nstep\n    {lines}\n")
     }
 
     /// Commands that give PD work, with `; ` between them. They end before PD has done it.

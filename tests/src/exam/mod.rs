@@ -1,4 +1,4 @@
-//! The simulation judges the diagnosis. It prints what an operator's tools would print, has that
+//! The simulation examines the diagnosis. It prints what an operator's tools would print, has that
 //! text alone diagnosed, types the advice into the same cluster, and checks each promise.
 //!
 //! The truth comes from reads, writes and the stores' own state ([`truth`]), never from the rules.
@@ -12,7 +12,7 @@ use std::fmt;
 
 use cluster_files::Snapshot;
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::findings::{Course, Cure, Finding};
+use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Options, Report};
 use scenario::Run;
 use sim::diagnosis::{Code, Health};
@@ -128,7 +128,7 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     work.split("; ").for_each(|line| drop(type_line(&mut run, line)));
     let (_, findings) = diagnose(&mut run);
     let is_promised =
-        |it: &&Finding| it.course == Course::ByItself && it.code < Code::OperatorRunning;
+        |it: &&Finding| it.prognosis == Prognosis::ByItself && it.code < Code::OperatorRunning;
     let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
     if promised.is_empty() {
         return;

@@ -19,20 +19,20 @@ region 10 table test.t rows .. leader 1 voters 1 2 3 learners 7
 ";
 
 /// A cluster that is asked for things in the words people type.
-pub struct World {
+pub struct Rig {
     /// The cluster itself.
     pub cluster: Cluster,
 }
 
-impl World {
+impl Rig {
     /// The cluster that these lines describe, as in scenario files.
     ///
     /// # Panics
     /// If the lines are wrong.
-    pub fn new(lines: &str, knobs: Knobs, seed: u64) -> World {
+    pub fn new(lines: &str, knobs: Knobs, seed: u64) -> Rig {
         let scenario = script::cluster_of("world", lines);
         let cluster = Cluster::new(&scenario.setup, knobs, seed);
-        World { cluster: cluster.expect("the parser has checked it") }
+        Rig { cluster: cluster.expect("the parser has checked it") }
     }
 
     /// Carries out a command.

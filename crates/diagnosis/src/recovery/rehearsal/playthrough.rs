@@ -33,7 +33,7 @@ const FIRST_NEW_STORE: u64 = 1 << 40;
 
 /// How a recovery went.
 #[derive(Clone, Debug)]
-pub(super) struct Course {
+pub(super) struct Playthrough {
     pub(super) finished: bool,
     pub(super) took_ms: u64,
     /// What became of the representatives, in their order.
@@ -80,7 +80,7 @@ pub enum TiflashRepair {
     NotSimulated,
 }
 
-impl Course {
+impl Playthrough {
     /// Lets the recovery happen; `None` if there can be no such cluster, or PD refuses the command.
     pub(super) fn run(
         snapshot: &Snapshot,
@@ -88,7 +88,7 @@ impl Course {
         failed: &BTreeSet<StoreId>,
         representatives: &[Representative<'_>],
         release: Release,
-    ) -> Option<Course> {
+    ) -> Option<Playthrough> {
         let (setup, regions) = cast::setup(snapshot, stores, representatives)?;
         let cluster = Cluster::new(&setup, release.knobs(), SEED).ok()?;
         let (tables, max_replicas) = (setup.tables, setup.max_replicas);
@@ -122,7 +122,7 @@ impl Course {
         let took_ms = stage.cluster.now().since(begun);
         let finished = stage.cluster.pd().recovery().stage() == RecoveryStage::Finished;
         let regions: Vec<_> = representatives.iter().copied().zip(regions).collect();
-        Some(Course { finished, took_ms, outcomes: stage.outcomes(&regions) })
+        Some(Playthrough { finished, took_ms, outcomes: stage.outcomes(&regions) })
     }
 }
 
