@@ -77,11 +77,18 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             let (name, address) =
                 (format!("ADDRESS_OF_STORE_{}", store.id()), &store.meta().address);
             line = replace_word(&line, &name, address);
+            let directory = format!("DATA_DIR_OF_STORE_{}", store.id());
+            line = replace_word(&line, &directory, &format!("/tikv/{}/data", store.id()));
         }
         match (step, step.until()) {
             (_, Some(until)) => wait(run, &line, until)?,
-            // The simulation has no indexes to compare, and no shell that saves files.
-            (PlannedCommand::CheckTable(_) | PlannedCommand::Save(_), _) => {}
+            // The simulation has no indexes to compare, no shell that saves files, and no mounts.
+            (
+                PlannedCommand::CheckTable(_)
+                | PlannedCommand::Save(_)
+                | PlannedCommand::CheckMount,
+                _,
+            ) => {}
             (PlannedCommand::FreeDisk(stores), _) => {
                 stores.iter().try_for_each(|id| enter(run, &format!("fill disk of {id} to 0%")))?;
             }

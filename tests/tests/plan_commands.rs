@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::cure::commands::{NewStore, PlannedCommand};
+use diagnosis::cure::deploy::Task;
 use diagnosis::cure::waits::Wait;
 use diagnosis::recovery::warning::Warning;
 use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
@@ -43,8 +44,8 @@ fn every_failed_store_is_named() {
 fn a_store_that_comes_back_is_started_before_the_others_are_given_up() {
     let mut run = after(CLUSTER, Release::V8_5_7, &["stop store 1,2,3", "wait 30s"]);
     let steps = recover_without(&mut run, Some(&[1, 2].map(StoreId).into()));
-    let command = "tiup cluster start CLUSTER_NAME -N 10.0.0.3:20160".to_owned();
-    assert_eq!(steps[0], PlannedCommand::StartStores { stores: vec![StoreId(3)], command });
+    let command = "tiup cluster start CLUSTER_NAME -N 10.0.0.3:20160";
+    assert_eq!(steps[0].command(), command);
     assert!(steps.contains(&PlannedCommand::RemoveFailedStores([1, 2].map(StoreId).into())));
 }
 
@@ -53,7 +54,10 @@ fn a_store_that_is_being_taken_offline_is_kept_until_the_recovery_is_over() {
     let mut run =
         after(CLUSTER, Release::V8_5_7, &["pd-ctl store delete 6", "stop store 1,2", "wait 30s"]);
     let steps = recover(&mut run);
-    assert_eq!(steps[0], PlannedCommand::CancelDelete { store: StoreId(6), has_command: true });
+    assert_eq!(
+        steps[0],
+        PlannedCommand::CancelDelete { store: StoreId(6), has_command: true, is_kubernetes: false }
+    );
     let state = run.worlds()[0].cluster.pd().stores()[&StoreId(6)].state;
     assert_eq!(state, StoreState::Up);
 }
@@ -120,7 +124,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::AutoDetect,
             PlannedCommand::Show(ShowWords::Capitals),
             PlannedCommand::DescribeStores(vec![tikv()]),
-            PlannedCommand::ScaleOut,
+            Task::ScaleOut(Engine::TiKv, 1).on(&Snapshot::default()),
             Wait::UpCount(4).into(),
         ]
     );
@@ -146,8 +150,12 @@ region 30 after test.t leader 3 voters 3 4 5";
     for release in [Release::V8_5_2, Release::V8_5_8] {
         let mut run = after(cluster, release, &["stop store 1,2,70", "wait 30s"]);
         let steps = recover(&mut run);
-        let set =
-            PlannedCommand::SetTiflashReplica { table: "test.t".to_owned(), count: 1, before: 2 };
+        let set = PlannedCommand::SetTiflashReplica {
+            table: "test.t".to_owned(),
+            count: 1,
+            before: 2,
+            labels: Vec::new(),
+        };
         assert!(steps.contains(&set), "{steps:?}");
         assert!(steps.contains(&PlannedCommand::CheckTable("test.t".to_owned())), "{steps:?}");
         assert_eq!(run.worlds()[0].cluster.health_of(table), [], "{release:?}, {steps:?}");

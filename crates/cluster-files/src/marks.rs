@@ -1,7 +1,7 @@
 //! The lines of a masked file that no tool of TiKV prints, such as `{"regionscope":…}`.
 //! The names of the variants and fields, also those of [`Problem`], are part of the stored format.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId, TableId};
@@ -10,7 +10,10 @@ use crate::read::Stated;
 use crate::{Message, Problem, Sighting};
 
 /// The version of masked files. The first one had no mark.
-pub(crate) const FORMAT: u64 = 2;
+pub(crate) const FORMAT: u64 = 3;
+
+/// The first version with a mark. Later ones only add notices, messages and fields.
+pub(crate) const FIRST_MARKED: u64 = 2;
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -33,6 +36,8 @@ pub(crate) struct End {
     pub(crate) settings: Stated,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) pd_members: BTreeMap<String, bool>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) listed_pd_members: BTreeSet<String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -46,7 +51,7 @@ pub(crate) struct StoredSighting {
 }
 
 /// Each message about the store, Region or table with this ID, by its stored name.
-fn messages(id: u64) -> [(&'static str, Message); 15] {
+fn messages(id: u64) -> [(&'static str, Message); 21] {
     [
         ("store-not-found", Message::StoreNotFound(StoreId(id))),
         ("store-tombstone", Message::StoreTombstone(StoreId(id))),
@@ -57,6 +62,12 @@ fn messages(id: u64) -> [(&'static str, Message); 15] {
         ("disk-full", Message::DiskFull),
         ("refused-as-tombstone", Message::RefusedAsTombstone),
         ("duplicate-address", Message::DuplicateAddress),
+        ("address-held", Message::AddressHeld(StoreId(id))),
+        ("refused-for-labels", Message::RefusedForLabels),
+        ("refused-for-release", Message::RefusedForRelease),
+        ("refused-without-rules", Message::RefusedWithoutRules),
+        ("heartbeat-refused", Message::HeartbeatRefused(StoreId(id))),
+        ("write-refused", Message::WriteRefused(StoreId(id))),
         ("cluster-id-mismatch", Message::ClusterIdMismatch),
         ("pd-unreachable", Message::PdUnreachable),
         ("panic", Message::Panic),
@@ -75,6 +86,9 @@ impl StoredSighting {
             | Message::ResolveFailed(StoreId(id))
             | Message::ConnectFailed(StoreId(id))
             | Message::TombstoneKept(StoreId(id))
+            | Message::AddressHeld(StoreId(id))
+            | Message::HeartbeatRefused(StoreId(id))
+            | Message::WriteRefused(StoreId(id))
             | Message::DestroyedPeer(RegionId(id))
             | Message::SnapshotCanceled(RegionId(id))
             | Message::OperatorTimeout(RegionId(id))
@@ -82,6 +96,9 @@ impl StoredSighting {
             Message::DiskFull
             | Message::RefusedAsTombstone
             | Message::DuplicateAddress
+            | Message::RefusedForLabels
+            | Message::RefusedForRelease
+            | Message::RefusedWithoutRules
             | Message::ClusterIdMismatch
             | Message::PdUnreachable
             | Message::Panic => 0,

@@ -59,6 +59,7 @@ impl Snapshot {
     /// their tables.
     #[must_use]
     pub fn masked(mut self) -> Snapshot {
+        self.cluster_name = None;
         self.mask_recovery();
         self.mask_pd_members();
         self.mask_stores();
@@ -92,14 +93,19 @@ impl Snapshot {
 
     /// A member on the machine of a store keeps a host in common with it.
     fn mask_pd_members(&mut self) {
-        let mask = |((id, is_up), nth): ((&String, &bool), u64)| {
+        let all = BTreeSet::from_iter(self.pd_members.keys().chain(&self.listed_pd_members));
+        let mask = |id: &String| {
             let (host, port) = host_and_port(id);
             let port = port.parse::<u16>().unwrap_or_default();
             let store = self.stores.values().find(|it| host_and_port(&it.meta.address).0 == host);
-            let host = store.map(|store| format!("HOST_OF_STORE_{}", store.meta.id));
-            (format!("{}:{port}", host.unwrap_or_else(|| format!("HOST_OF_PD_{nth}"))), *is_up)
+            match store {
+                Some(store) => format!("HOST_OF_STORE_{}:{port}", store.meta.id),
+                None => format!("HOST_OF_PD_{}:{port}", all.range::<&String, _>(..=id).count()),
+            }
         };
-        self.pd_members = self.pd_members.iter().zip(1..).map(mask).collect();
+        let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
+        let listed = self.listed_pd_members.iter().map(mask).collect();
+        (self.pd_members, self.listed_pd_members) = (members, listed);
     }
 
     /// A table and its partitions keep a name in common, which has the table's ID if that is known.
@@ -278,11 +284,14 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::Cut { place, .. }
         | Problem::Damaged { place, .. }
         | Problem::Unreadable { place, .. } => slice::from_mut(&mut place.file),
-        Problem::WhichStore { file, .. } | Problem::Archive { file, .. } => slice::from_mut(file),
+        Problem::WhichStore { file, .. }
+        | Problem::Archive { file, .. }
+        | Problem::Dropped { file } => slice::from_mut(file),
         Problem::NotUsed { files, .. } => files,
         Problem::TwoMoments { files, .. } => files,
         Problem::NoStores
         | Problem::NoRegions
+        | Problem::NewLeader { .. }
         | Problem::Gaps { .. }
         | Problem::NoRanges { .. }
         | Problem::NoRoles { .. }

@@ -101,6 +101,19 @@ pub enum Problem {
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
+    /// PD's leader may be new, and has not heard from everybody yet.
+    NewLeader {
+        /// The stores that it shows as Disconnected, and that may run all the same.
+        #[serde(with = "store_ids")]
+        stores: Vec<StoreId>,
+        /// How many Regions have their majority, and have not reported.
+        regions: usize,
+    },
+    /// Part of a file was left out: at a limit, or because a list of PD's members is cut.
+    Dropped {
+        /// The file's name.
+        file: String,
+    },
     /// Nobody gave the states of these stores, so they may be dead.
     UnknownStates {
         /// The stores.
@@ -280,6 +293,8 @@ impl Problem {
             Problem::UnknownStores { stores } => {
                 text!(lang, "plan-unknown-stores", stores = list(lang, stores))
             }
+            Problem::NewLeader { .. } => text!(lang, "plan-new-leader"),
+            Problem::Dropped { file } => text!(lang, "plan-dropped", file),
             Problem::UnknownStates { stores } => {
                 text!(lang, "plan-unknown-states", stores = list(lang, stores))
             }
@@ -352,6 +367,8 @@ impl Problem {
             | Problem::RegionsDiffer { .. } => Some("pd-ctl region"),
             Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
             Problem::Archive { .. }
+            | Problem::NewLeader { .. }
+            | Problem::Dropped { .. }
             | Problem::Damaged { .. }
             | Problem::TwoMoments { .. }
             | Problem::Outdated { .. }
@@ -380,6 +397,7 @@ impl Problem {
                 self,
                 Problem::NoStores
                     | Problem::UnknownStates { .. }
+                    | Problem::NewLeader { .. }
                     | Problem::StatesConflict { .. }
                     | Problem::NoRoles { .. }
                     | Problem::Damaged { cause: Cause::Wrapped, .. }
@@ -394,6 +412,7 @@ impl Problem {
                 self.cuts(ListOf::Stores) || self.cuts(ListOf::Regions)
             }
             Problem::Archive { .. }
+            | Problem::NewLeader { .. }
             | Problem::NoStores
             | Problem::NoRegions
             | Problem::NoMarks { .. }
@@ -409,6 +428,7 @@ impl Problem {
             | Problem::RegionsDiffer { .. } => true,
             // The entries that the damage has cost are a problem of their own.
             Problem::Damaged { .. }
+            | Problem::Dropped { .. }
             | Problem::UnknownStores { .. }
             | Problem::StoresDiffer { .. }
             | Problem::TwoMoments { .. }

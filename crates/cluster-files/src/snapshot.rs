@@ -24,6 +24,10 @@ pub struct Snapshot {
     pub has_tombstones: bool,
     /// PD's own members by TiUP's node ID, and whether each is Up. Empty if they were not given.
     pub pd_members: BTreeMap<String, bool>,
+    /// The members of PD that were listed without their health, as `pd-ctl member` does.
+    pub listed_pd_members: BTreeSet<String>,
+    /// The name that TiUP knows the cluster by.
+    pub cluster_name: Option<String>,
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.
     pub now_ms: Option<u64>,
     /// The Regions in the order of their keys. None overlaps another: of those that did, the one
@@ -34,6 +38,9 @@ pub struct Snapshot {
     pub without_range: usize,
     /// The peer that leads each Region, as PD last heard.
     pub leaders: SortedMap<RegionId, PeerId>,
+    /// The Regions whose `approximate_size` is 0. A new leader of PD shows that until a Region
+    /// reports, and knows none of its down and pending peers until then.
+    pub unreported: SortedSet<RegionId>,
     /// Peers that their leader has not heard from for some time.
     pub down_peers: SortedSet<PeerId>,
     /// For how many seconds each of them has been down, where that was given.
@@ -54,6 +61,8 @@ pub struct Snapshot {
     pub partitions: BTreeMap<TableId, String>,
     /// How many TiFlash replicas each table shall have.
     pub tiflash_replicas: BTreeMap<TableId, u64>,
+    /// The `LOCATION LABELS` of the tables that have any.
+    pub tiflash_labels: BTreeMap<TableId, Vec<String>>,
     /// Whether an uncut result of `information_schema.tiflash_replica` was read.
     pub has_tiflash_replicas: bool,
     /// What that result says of each table, by the row's `TABLE_ID`.
@@ -115,6 +124,10 @@ pub struct Store {
     pub started_ms: Option<u64>,
     /// TiKV's measure of its disk's latency, from 1 to 100.
     pub slow_score: Option<u64>,
+    /// Whether it has not reported to PD's present leader, which then shows the capacity `0B`.
+    pub is_unreported: bool,
+    /// PD's `is_busy`: it is catching up on its logs after a start, or is overloaded.
+    pub is_busy: bool,
 }
 
 impl Store {
@@ -135,6 +148,8 @@ impl Store {
             space: None,
             started_ms: None,
             slow_score: None,
+            is_unreported: false,
+            is_busy: false,
         }
     }
 }
@@ -172,6 +187,9 @@ pub struct Config {
     pub max_store_down_ms: Option<u64>,
     /// `halt-scheduling`. PD omits it where it is off.
     pub is_halted: Option<bool>,
+    /// Whether `replication-mode` is `dr-auto-sync`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub is_dr_auto_sync: Option<bool>,
 }
 
 /// How far a replica's log is: what PD compares to choose who becomes the leader by force.

@@ -53,6 +53,7 @@ impl Snapshot {
             logs_read: self.logs_read.try_into().unwrap_or(u32::MAX),
             settings: Stated::of(self),
             pd_members: self.pd_members.clone(),
+            listed_pd_members: self.listed_pd_members.clone(),
         };
         write_mark(out, Mark::End(Box::new(end)))
     }
@@ -68,6 +69,7 @@ impl Snapshot {
                 "TABLE_NAME": name.map(|(_, table)| table),
                 "PARTITION_NAME": self.partitions.get(id),
                 "REPLICA_COUNT": self.tiflash_replicas.get(id),
+                "LOCATION_LABELS": self.tiflash_labels.get(id).map(|labels| labels.join(",")),
                 "AVAILABLE": progress.map(|it| it.is_available),
                 "PROGRESS": progress.map(|it| fraction(it.progress_bp)),
             });
@@ -108,6 +110,7 @@ impl Snapshot {
                 })
                 .collect(),
             pending_peers: marked(&self.pending_peers),
+            approximate_size: self.unreported.contains(&region.id).then_some(0),
         }
     }
 
@@ -150,8 +153,11 @@ impl Snapshot {
             "state_name": store.status.map(StoreStatus::name),
         });
         let size = |mib: fn(DiskSpace) -> u64| store.space.map(|it| format!("{}MiB", mib(it)));
+        let capacity =
+            if store.is_unreported { Some("0B".to_owned()) } else { size(|it| it.capacity_mib) };
         let status = json!({
-            "capacity": size(|space| space.capacity_mib),
+            "capacity": capacity,
+            "is_busy": store.is_busy.then_some(true),
             "available": size(|space| space.available_mib),
             "used_size": size(|space| space.used_mib),
             "leader_count": store.leader_count,
@@ -185,9 +191,11 @@ fn is_of_the_files(problem: &Problem) -> bool {
         | Problem::TwoMoments { .. }
         | Problem::Outdated { .. }
         | Problem::WhichStore { .. }
+        | Problem::Dropped { .. }
         | Problem::NotUsed { .. } => true,
         Problem::NoStores
         | Problem::NoRegions
+        | Problem::NewLeader { .. }
         | Problem::Gaps { .. }
         | Problem::NoRanges { .. }
         | Problem::UnknownStores { .. }
@@ -239,6 +247,8 @@ struct RegionJson {
     down_peers: Vec<DownJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pending_peers: Vec<PeerJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    approximate_size: Option<u64>,
 }
 
 #[derive(Serialize)]

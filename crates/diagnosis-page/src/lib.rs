@@ -22,6 +22,7 @@ pub struct Planner {
     reader: Reader,
     snapshot: Snapshot,
     failed: Option<BTreeSet<StoreId>>,
+    now_ms: u64,
 }
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
@@ -50,6 +51,11 @@ impl Planner {
     pub fn set_failed(&mut self, stores: &str) {
         let ids = stores.split(',').filter_map(|id| id.parse().ok());
         self.failed = Some(ids.map(StoreId).collect());
+    }
+
+    /// Sets the present, in milliseconds since the Unix epoch, by which the files can be old.
+    pub fn set_now(&mut self, now_ms: f64) {
+        self.now_ms = now_ms as u64;
     }
 
     /// The report in HTML.
@@ -88,7 +94,10 @@ impl Planner {
 impl Planner {
     fn report<'a>(&self, snapshot: &'a Snapshot) -> Report<'a> {
         let failed = self.failed.clone();
-        Report::of(snapshot, &Options { failed, lang: self.lang, ..Options::default() })
+        let options = Options { failed, lang: self.lang, ..Options::default() };
+        let mut report = Report::of(snapshot, &options);
+        report.note_age(self.now_ms);
+        report
     }
 
     /// The cluster for tickets and runs, which can leave the machine.

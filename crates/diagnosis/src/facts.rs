@@ -6,11 +6,13 @@ use std::collections::BTreeMap;
 use sim::diagnosis::{
     self, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
 };
+use sim::disk::{DiskSpace, GIB};
 use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
+use sim::region::{Peer, PeerRole, Region};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::store::StoreStatus;
+use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, TableId};
 
@@ -28,6 +30,8 @@ pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
         knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
         now_ms: input.now_ms,
         is_pd_serving: has_answers.then_some(true),
+        pd_members: pd_members(input),
+        is_pd_new: is_pd_new(input),
         stores: input.stores.iter().map(|(id, it)| (*id, store_facts(input, it, latest))).collect(),
         knows_stores: !input.problems.iter().any(Problem::hides_stores),
         knows_tombstones: input.has_tombstones,
@@ -35,7 +39,8 @@ pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
         knows_regions: input.is_complete(),
         has_only_gaps: !input.is_complete() && input.problems.iter().all(is_gap_or_harmless),
         peers: peer_facts(input),
-        knows_tiflash: input.has_tiflash_replicas || input.has_all_rules,
+        knows_tiflash: input.has_all_rules
+            || input.has_tiflash_replicas && !has_unexplained_learners(input, &tables),
         rules: Cow::Owned(rule_set(input, &tables)),
         knows_rules: knows_rules(input),
         definitions: input.definitions(tables.iter().map(|table| table.id)),
@@ -47,6 +52,37 @@ pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
         lookups: Vec::new(),
         sightings: (input.logs_read > 0).then_some(&input.sightings),
     }
+}
+
+fn pd_members(input: &Snapshot) -> Option<(usize, usize)> {
+    let up = input.pd_members.values().filter(|is_up| **is_up).count();
+    (!input.pd_members.is_empty()).then_some((up, input.pd_members.len()))
+}
+
+fn is_pd_new(input: &Snapshot) -> bool {
+    input.problems.iter().any(|problem| matches!(problem, Problem::NewLeader { .. }))
+}
+
+/// Whether a Region has a TiFlash learner that none of its tables is known to want. TiDB leaves out
+/// the tables that the user may not see, without a word. TiDB: `dataForTableTiFlashReplica`.
+fn has_unexplained_learners(input: &Snapshot, tables: &[TableFacts]) -> bool {
+    let is_on_tiflash = |peer: &Peer| {
+        let store = input.stores.get(&peer.store);
+        store.is_some_and(|it| {
+            it.meta.engine == Engine::TiFlash && it.status == Some(StoreStatus::Up)
+        })
+    };
+    let is_wanted = |region: &Region| {
+        let from = &tables[tables.partition_point(|table| table.end <= region.start)..];
+        let mut own = from.iter().take_while(|it| region.end.is_empty() || it.start < region.end);
+        own.any(|table| table.tiflash_replicas.is_some())
+    };
+    // The rows of a partitioned table are under IDs that `tiflash_replica` does not list.
+    let is_placed = |id: &TableId| {
+        input.with_ranges().binary_search_by(|it| it.start.cmp(&input.table_prefix(*id))).is_ok()
+    };
+    input.tiflash_replicas.keys().all(is_placed)
+        && input.with_ranges().iter().any(|it| it.peers.iter().any(is_on_tiflash) && !is_wanted(it))
 }
 
 /// PD's `low-space-ratio` in thousandths, or else its default.
@@ -66,14 +102,20 @@ fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> S
         Some(StoreStatus::Offline) => input.is_heard(store),
         Some(StoreStatus::Tombstone) | None => None,
     };
-    let space = |disk| {
+    let space = |disk: DiskSpace| {
         // PD makes an exception for a store with few Regions. That must not be assumed.
         let regions = || store.region_count.unwrap_or(u64::MAX);
-        Space::of(disk, store.meta.engine, is_low_space(disk, low_space_ratio(input), regions))
+        let is_low = is_low_space(disk, low_space_ratio(input), regions);
+        // The default reserve of 5 GiB would take most of so small a disk, so it has been lowered.
+        if disk.capacity_mib <= 10 * GIB && 20 * disk.available_mib > disk.capacity_mib {
+            return if is_low { Space::Low } else { Space::Enough };
+        }
+        Space::of(disk, store.meta.engine, is_low)
     };
     let heartbeat = store.last_heartbeat.filter(|at| *at > 0);
     StoreFacts {
         meta: &store.meta,
+        version: Some(store.version.as_str()).filter(|version| !version.is_empty()),
         is_compute: store.is_compute,
         record: store.status.map_or(Record::Unknown, Record::Status),
         is_heard,
@@ -87,13 +129,13 @@ fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> S
 }
 
 fn region_facts(input: &Snapshot) -> Vec<RegionFacts<'_>> {
-    let with_ranges = input.with_ranges().len();
+    let (with_ranges, is_pd_new) = (input.with_ranges().len(), is_pd_new(input));
     let has_marks = !input.problems.iter().any(|it| matches!(it, Problem::NoMarks { .. }));
     let regions = input.regions.iter().enumerate().map(|(at, region)| {
         let has_range = at < with_ranges;
         let leader = match input.leaders.get(&region.id).and_then(|peer| region.peer(*peer)) {
             Some(leader) => Leader::Reported(leader.store),
-            None if has_range && has_marks => Leader::Unreported,
+            None if has_range && has_marks && !is_pd_new => Leader::Unreported,
             None => Leader::Unknown,
         };
         let has_operator = input.operators.as_ref().is_some_and(|all| all.contains_key(&region.id));
@@ -109,8 +151,25 @@ fn peer_facts(input: &Snapshot) -> SortedMap<PeerId, PeerFacts> {
         peers.entry(*peer).or_default().down_s = Some(seconds);
     }
     input.pending_peers.iter().for_each(|peer| peers.entry(*peer).or_default().is_pending = true);
+    if !input.pending_peers.is_empty() {
+        for region in input.regions.iter().filter(|region| has_just_split(input, region)) {
+            for peer in &region.peers {
+                peers.entry(peer.id).and_modify(|marks| marks.is_pending = false);
+            }
+        }
+    }
     input.witnesses.iter().for_each(|peer| peers.entry(*peer).or_default().is_witness = true);
     peers.into_iter().collect()
+}
+
+/// Whether every follower is pending. A leader compacts only committed entries, which some follower
+/// has, so that is the first heartbeat after a split. TiKV: `peer.rs:collect_pending_peers`.
+fn has_just_split(input: &Snapshot, region: &Region) -> bool {
+    let Some(leader) = input.leaders.get(&region.id) else { return false };
+    let others = || region.peers.iter().filter(|peer| peer.id != *leader);
+    others().filter(|peer| peer.role == PeerRole::Voter).count() > 1
+        && others()
+            .all(|it| input.pending_peers.contains(&it.id) && !input.down_peers.contains(&it.id))
 }
 
 fn table_facts(input: &Snapshot) -> Vec<TableFacts> {

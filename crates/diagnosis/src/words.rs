@@ -21,6 +21,14 @@ pub fn meaning(code: Code, lang: Lang) -> &'static str {
 
 fn keys(code: Code) -> (&'static str, &'static str) {
     match code {
+        Code::PdNoMajority => ("code-pd-no-majority", "means-pd-no-majority"),
+        Code::PdMemberDown => ("code-pd-member-down", "means-pd-member-down"),
+        Code::AddressUnusable => ("code-address-unusable", "means-address-unusable"),
+        Code::PdLeaderNew => ("code-pd-leader-new", "means-pd-leader-new"),
+        Code::StoreRestarted => ("code-store-restarted", "means-store-restarted"),
+        Code::MixedReleases => ("code-mixed-releases", "means-mixed-releases"),
+        Code::SharedMachine => ("code-shared-machine", "means-shared-machine"),
+        Code::RecoveryDamage => ("code-recovery-damage", "means-recovery-damage"),
         Code::RecoveryHangs => ("code-recovery-hangs", "means-recovery-hangs"),
         Code::RecoveryRunning => ("code-recovery-running", "means-recovery-running"),
         Code::NoMajority => ("code-no-majority", "means-no-majority"),

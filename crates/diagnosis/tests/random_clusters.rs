@@ -1,7 +1,8 @@
 //! The plan beside a judge that counts in another way, on random clusters. Each is written as PD
 //! prints it, and read.
 //!
-//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-diagnosis --test random_clusters` searches further.
+//! To search further:
+//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-diagnosis --test random_clusters`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -31,6 +31,7 @@ const take = async (added, again, lang) => {
 const carryOut = async ({ task, lang, added, again, failed, cure }) => {
   await loaded;
   if (added) await take(added, again, lang);
+  planner.set_now(Date.now());
   if (failed !== undefined) planner.set_failed(failed);
   if (task === "cure") return planner.cure(cure);
   return { html: () => planner.html(), live: () => planner.live(), ticket: () => planner.ticket() }[task]();

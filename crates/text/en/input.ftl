@@ -33,3 +33,5 @@ input-kind-compressed = compressed with another method than gzip or zip. Decompr
 input-kind-empty-answer = an empty answer that does not say to which question. Keep the command above it, or name the file after it, such as tiflash_replica.txt or operators.json
 input-kind-stamped = JSON with a time before each line, as some terminals record it. Save the output with `>`
 input-kind-newer-format = a masked file of a later release of RegionScope. Upgrade to read it
+plan-new-leader = PD seems to have a new leader, which has not heard from every store and Region yet. Save the files again in two minutes
+plan-dropped = Part of { $file } was not used: it is cut, or has more than 1,000 stores, Regions or tables in one kind of message. Give a shorter, whole part of it

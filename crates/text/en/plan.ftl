@@ -374,6 +374,7 @@ plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $ver
 plan-page-start-again = To start a store again
 plan-page-copy = Copy
 
+plan-pods-down = Kubernetes restarts Pods by itself. This shows why these are not running (TiDB Operator, not simulated)
 ## A real cluster in the lab
 
 live-title = Your cluster

@@ -24,3 +24,5 @@ input-kind-compressed = 文件使用了 gzip 和 zip 以外的压缩方法，请
 input-kind-empty-answer = 这是空结果，看不出对应哪条命令。请保留其上方的命令，或按命令给文件命名，例如 tiflash_replica.txt 或 operators.json
 input-kind-stamped = 这是每行前都带有时间的 JSON，可能是终端记录所致。请用 `>` 保存输出
 input-kind-newer-format = 这是更高版本的 RegionScope 生成的脱敏文件，请升级后再读取
+plan-new-leader = PD 似乎刚切换了 Leader，新 Leader 尚未收到所有 store 和 Region 的心跳。请在两分钟后重新保存这些文件
+plan-dropped = { $file } 有一部分未被使用：文件被截断，或同一类消息涉及的 store、Region 或表超过 1,000 个。请提供较短且完整的一段

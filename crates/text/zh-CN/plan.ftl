@@ -270,6 +270,7 @@ plan-page-tiup-ctl = 如果集群由 TiUP 部署，请用 `tiup ctl:v{ $version 
 plan-page-start-again = 重新启动 store
 plan-page-copy = 复制
 
+plan-pods-down = Kubernetes 会自动重启 Pod。以下命令可查看这些 Pod 没有运行的原因（TiDB Operator，未经模拟）
 ## A real cluster in the lab
 
 live-title = 你的集群

@@ -1,8 +1,7 @@
 //! `cargo xtask bench`: the budgets beside what this machine measures.
 //!
-//! What the simulation takes is measured by the example `bench` of the crate `sim-checks`, in release,
-//! and what the plan takes by `plan_bench` of `diagnosis`. They print one line for each row they know,
-//! `ROW<tab>MEASURED`, where ROW is a `row` below.
+//! The example `bench` of `sim-checks` measures the simulation, and `plan_bench` of `diagnosis` the
+//! plan, both in release. They print `ROW<tab>MEASURED` for each `row` below that they know.
 
 use std::collections::BTreeMap;
 use std::process::{Command, Stdio};

@@ -1,5 +1,5 @@
-//! `cargo xtask sweep`: random runs of the simulation, in release, as the crate `sim-checks`'s example
-//! `sweep` plays them. What it prints and how it ends is the example's.
+//! `cargo xtask sweep`: random runs of the simulation, in release. The example `sweep` of
+//! `sim-checks` plays them, and decides the output and the exit status.
 
 use anyhow::Result;
 

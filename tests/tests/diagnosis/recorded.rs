@@ -33,20 +33,20 @@ fn each_recorded_recovery_has_its_verdicts() {
         }
     }
     expect![[r#"
-        01-8.5.7 store.json: unavailable no-majority few-replicas store-down
-        01-8.5.7 store-after.json: degraded few-replicas dead-peer
+        01-8.5.7 store.json: unavailable no-majority store-down few-replicas
+        01-8.5.7 store-after.json: degraded few-replicas dead-peer recovery-damage
         02-8.5.7 store.json: unavailable no-majority store-down
-        02-8.5.7 store-after.json: degraded dead-peer
-        04-8.5.7 store.json: unavailable no-majority few-replicas store-down
-        04-8.5.7 store-after.json: degraded dead-peer
-        06-8.5.7 store.json: unavailable no-majority few-replicas store-down
-        06-8.5.7 store-after.json: degraded few-replicas dead-peer
-        09-6.5.12 store.json: unavailable no-majority few-replicas store-down
-        09-6.5.12 store-after.json: degraded few-replicas dead-peer
-        12-7.1.6 store.json: unavailable no-majority few-replicas store-down
-        12-7.1.6 store-after.json: degraded few-replicas dead-peer
-        14-8.5.2 store.json: unavailable no-majority few-replicas store-down
-        14-8.5.2 store-after.json: degraded few-replicas dead-peer
+        02-8.5.7 store-after.json: degraded dead-peer recovery-damage
+        04-8.5.7 store.json: unavailable no-majority store-down few-replicas
+        04-8.5.7 store-after.json: degraded dead-peer recovery-damage
+        06-8.5.7 store.json: unavailable no-majority store-down few-replicas
+        06-8.5.7 store-after.json: degraded few-replicas dead-peer recovery-damage
+        09-6.5.12 store.json: unavailable no-majority store-down few-replicas
+        09-6.5.12 store-after.json: degraded few-replicas dead-peer recovery-damage
+        12-7.1.6 store.json: unavailable no-majority store-down few-replicas
+        12-7.1.6 store-after.json: degraded few-replicas dead-peer recovery-damage
+        14-8.5.2 store.json: unavailable no-majority store-down few-replicas
+        14-8.5.2 store-after.json: degraded few-replicas dead-peer recovery-damage
     "#]]
     .assert_eq(&verdicts);
 }

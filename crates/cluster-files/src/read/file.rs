@@ -23,7 +23,7 @@ use crate::{Problem, RecoveryStage};
 
 /// What one file has shown so far.
 pub(super) struct File<'a> {
-    name: &'a str,
+    pub(super) name: &'a str,
     pub(super) all: &'a mut Reader,
     /// Whether anything in it could be used.
     pub(super) is_used: bool,
@@ -201,6 +201,9 @@ impl File<'_> {
         } else if let Some(node) = Node::read(text) {
             self.all.stores.nodes.insert(node);
             self.is_used = true;
+        } else if let Some(name) = tiup::cluster_name(text) {
+            let known = &mut self.all.snapshot.cluster_name;
+            *known = known.take().max(Some(name));
         } else if let Some((id, is_up)) = tiup::pd_member(text) {
             self.all.add_pd_member(id, is_up);
             self.is_used = true;
@@ -268,6 +271,9 @@ impl File<'_> {
 
         let File { name, all, log, dump, .. } = self;
         all.snapshot.problems.extend(problems);
+        if log.has_overflowed {
+            all.snapshot.problems.push(Problem::Dropped { file: name.to_owned() });
+        }
         all.snapshot.has_tiflash_replicas |= has_replicas;
         all.snapshot.has_all_rules |= has_rules;
         all.snapshot.logs_read += usize::from(log.is_read);

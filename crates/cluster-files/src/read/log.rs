@@ -16,6 +16,8 @@ const SUBJECTS: usize = 1_000;
 pub(super) struct Log {
     /// Whether a line in one of the two formats was read.
     pub(super) is_read: bool,
+    /// Whether a message was left out, because its kind had [`SUBJECTS`] subjects already.
+    pub(super) has_overflowed: bool,
     /// By the message with the subject 0, so that a flood of one kind cannot push out another.
     seen: BTreeMap<Message, BTreeMap<Message, Lines>>,
     /// "resolve store not found", and the failed requests of PD's client. They accompany the line
@@ -39,7 +41,11 @@ impl Lines {
 const LOOKUPS: [fn(StoreId) -> Message; 3] =
     [Message::StoreNotFound, Message::StoreTombstone, Message::ResolveFailed];
 
-const FAILED_STARTS: [Message; 5] = [
+const FAILED_STARTS: [Message; 9] = [
+    Message::AddressHeld(StoreId(0)),
+    Message::RefusedForLabels,
+    Message::RefusedForRelease,
+    Message::RefusedWithoutRules,
     Message::RefusedAsTombstone,
     Message::DuplicateAddress,
     Message::ClusterIdMismatch,
@@ -79,18 +85,23 @@ impl Log {
         } else if is("store is not found in PD, retrying resolve") {
             self.add(Message::StoreNotFound, store()?, StoreId(0), at);
         } else if is("request failed") && line.contains("duplicated store address") {
-            self.add_plain(Message::DuplicateAddress, at);
+            self.add_duplicate(line, at);
+        } else if is("store heartbeat failed") && line.contains(" not found") {
+            let (_, store) = line.split_once(" not found")?.0.rsplit_once("store ")?;
+            self.add(Message::HeartbeatRefused, StoreId(store.parse().ok()?), StoreId(0), at);
         } else if is("resolve store not found") || is("request failed") {
             let store = if is("request failed") { named() } else { store() }?;
             if self.hints.len() < SUBJECTS || self.hints.contains_key(&store) {
                 self.hints.entry(store).or_default().add(at);
+            } else {
+                self.has_overflowed = true;
             }
         } else if is("resolve store address ok") {
             let store = store()?;
             self.hints.remove(&store);
             LOOKUPS.into_iter().for_each(|kind| self.end(kind(StoreId(0)), kind(store)));
         } else if is("wait connect timeout") || is("connection abort") {
-            self.add(Message::ConnectFailed, store()?, StoreId(0), at);
+            self.add_failed_connection(store()?, at);
         } else if is("connection established") {
             self.end(Message::ConnectFailed(StoreId(0)), Message::ConnectFailed(store()?));
         } else if is("tombstone peer receives a stale message") {
@@ -110,6 +121,8 @@ impl Log {
         } else if is("TiKV is ready to serve") {
             self.end_process();
             self.seen.retain(|kind, _| !FAILED_STARTS.contains(kind));
+        } else if is_fatal(line) && line.contains("duplicated store address") {
+            self.add_duplicate(line, at);
         } else if is_fatal(line) {
             self.add_plain(fatal(line), at);
         }
@@ -129,6 +142,9 @@ impl Log {
         } else if is("skip removing tombstone") {
             let store = StoreId(number(message.split_once("id:")?.1)?);
             self.add(Message::TombstoneKept, store, StoreId(0), at);
+        } else if is("tikv reports `DiskFull`") {
+            let store = StoreId(number(line.split_once("store_id:")?.1)?);
+            self.add(Message::WriteRefused, store, StoreId(0), at);
         } else if is("Tiflash replica is not available") {
             self.add(Message::TiflashNotReady, table()?, TableId(0), at);
         } else if is("Tiflash replica is available") {
@@ -141,6 +157,26 @@ impl Log {
         let (seen, message) = (self.seen.entry(kind(zero)).or_default(), kind(subject));
         if seen.len() < SUBJECTS || seen.contains_key(&message) {
             seen.entry(message).or_default().add(at);
+        } else {
+            self.has_overflowed = true;
+        }
+    }
+
+    /// PD's refusal names the store that has the address, unless the line was cut before that.
+    fn add_duplicate(&mut self, line: &str, at: Option<u64>) {
+        match line.split_once("already registered by id:").and_then(|(_, rest)| number(rest)) {
+            Some(holder) => self.add(Message::AddressHeld, StoreId(holder), StoreId(0), at),
+            None => self.add_plain(Message::DuplicateAddress, at),
+        }
+    }
+
+    /// One break is logged for each connection, and by some releases twice. Retries are 5 s apart,
+    /// so lines within a second count once.
+    fn add_failed_connection(&mut self, store: StoreId, at: Option<u64>) {
+        let failures = self.seen.get(&Message::ConnectFailed(StoreId(0)));
+        let last = failures.and_then(|all| all.get(&Message::ConnectFailed(store))?.last_ms);
+        if last.zip(at).is_none_or(|(last, at)| at.abs_diff(last) >= 1_000) {
+            self.add(Message::ConnectFailed, store, StoreId(0), at);
         }
     }
 
@@ -154,10 +190,13 @@ impl Log {
         }
     }
 
-    /// A new process has no connections and no cached addresses.
+    /// A new process has no connections and no cached addresses. It registers with PD, and takes
+    /// its disk for free without a line about that.
     fn end_process(&mut self) {
         self.hints.clear();
-        for kind in LOOKUPS.into_iter().chain([Message::ConnectFailed as fn(_) -> _]) {
+        self.seen.remove(&Message::DiskFull);
+        let others: [fn(_) -> _; 2] = [Message::ConnectFailed, Message::HeartbeatRefused];
+        for kind in LOOKUPS.into_iter().chain(others) {
             self.seen.remove(&kind(StoreId(0)));
         }
     }
@@ -214,7 +253,11 @@ fn is_fatal(line: &str) -> bool {
 fn fatal(line: &str) -> Message {
     let causes = [
         ("StoreTombstone", Message::RefusedAsTombstone),
-        ("duplicated store address", Message::DuplicateAddress),
+        // PD: `cluster.go:checkStoreLabels`, `checkStoreVersion`; `grpc_service.go:PutStore`.
+        ("key matching the label was not found", Message::RefusedForLabels),
+        ("label configuration is incorrect", Message::RefusedForLabels),
+        ("version should compatible", Message::RefusedForRelease),
+        ("placement rules is disabled", Message::RefusedWithoutRules),
         ("cluster ID mismatch", Message::ClusterIdMismatch),
     ];
     let cause = causes.into_iter().find(|(words, _)| line.contains(words));

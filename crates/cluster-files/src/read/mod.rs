@@ -4,7 +4,8 @@
 //! gives it a buffer at a time, and `line` tells `file` what each line is. `json` and `table` take
 //! apart what has a structure, and `values` and `rows` tell what that is. `pd`, `settings`,
 //! `tikv_ctl`, `tiup` and `log` know the fields of each tool. At the end, `stores`, `regions` and
-//! `rules` decide what is left of several descriptions, and `whole` checks them against each other.
+//! `rules` decide what is left of several descriptions, `new_leader` takes back what PD cannot know
+//! yet, and `whole` checks them against each other.
 
 mod archive;
 mod encoding;
@@ -12,6 +13,7 @@ mod file;
 mod json;
 mod line;
 mod log;
+mod new_leader;
 mod origin;
 mod pd;
 mod regions;
@@ -66,6 +68,8 @@ pub struct Reader {
     dumps: Vec<(String, Dump)>,
     /// The names of all files, in the order in which they were read.
     files: Vec<String>,
+    /// What PD had not heard in an earlier sample.
+    earlier: Option<new_leader::Silence>,
     /// In how many files something could be used.
     used: usize,
     /// The files in which nothing could be used.
@@ -79,6 +83,12 @@ impl Reader {
     /// If `input` cannot be read to its end; what came before has been read.
     pub fn read(&mut self, name: &str, mut input: impl BufRead) -> io::Result<()> {
         archive::read(self, name, &mut input)
+    }
+
+    /// A reader for a later sample of the same cluster. Whatever has not reported to PD's leader in
+    /// both samples is really silent.
+    pub fn after(earlier: &Snapshot) -> Reader {
+        Reader { earlier: new_leader::Silence::of(earlier), ..Reader::default() }
     }
 
     /// In how many files something could be used so far.
@@ -106,6 +116,8 @@ impl Reader {
         add_tiflash_rules(&mut snapshot);
         inherit_tiflash_replicas(&mut snapshot);
 
+        let new_leader = new_leader::doubt(&mut snapshot, self.earlier.as_ref());
+        snapshot.problems.extend(new_leader);
         snapshot.problems.extend(whole::missing(&snapshot));
         snapshot.problems.extend(has_rows.then(|| whole::missing_rows(&snapshot)).flatten());
         for (kind, mut files) in self.not_used {
@@ -143,6 +155,10 @@ impl Reader {
             learn_roles(&mut found.region, &snapshot.stores);
         }
         snapshot.regions = regions::packed(found);
+        let unreported = found.iter().filter(|found| found.is_unreported);
+        let mut unreported = Vec::from_iter(unreported.map(|found| found.region.id));
+        unreported.sort_unstable();
+        snapshot.unreported = unreported.into_iter().collect();
         for found in std::mem::take(found) {
             leaders.extend(found.leader.map(|leader| (found.region.id, leader)));
             down.extend(found.down);
@@ -258,6 +274,10 @@ fn add_tiflash_rules(snapshot: &mut Snapshot) {
         rule.table = table;
         if let (Some(table), "tiflash") = (table, rule.group.id.as_str()) {
             snapshot.tiflash_replicas.entry(table).or_insert(rule.count);
+            if !rule.location_labels.is_empty() {
+                let labels = || rule.location_labels.clone();
+                snapshot.tiflash_labels.entry(table).or_insert_with(labels);
+            }
         }
     }
 }

@@ -52,6 +52,8 @@ pub(super) fn store(value: Value<'_>) -> Option<Store> {
         region_count: number(status, &["region_count"]),
         leader_count: number(status, &["leader_count"]),
         slow_score: number(status, &["slow_score"]),
+        is_unreported: string(status, &["capacity"]) == "0B",
+        is_busy: is_true(status, "is_busy"),
         peer_address: given("peer_address"),
         node: given("tiup_node"),
         // PD omits the field where there are no labels, so its absence counts only in PD's own
@@ -161,6 +163,7 @@ pub(super) fn region(value: Value<'_>) -> Option<Found> {
     found.down.shrink_to_fit();
     found.pending = marks("pending_peers").map(|mark| Some(mark?.0)).collect::<Option<_>>()?;
     found.has_marks = has_marks(value, found.detail);
+    found.is_unreported = number(value, &["approximate_size"]) == Some(0);
     let peers = value.get("peers").into_iter().flat_map(Value::children);
     let witnesses = peers.filter(|peer| is_true(*peer, "is_witness"));
     found.witnesses = witnesses.filter_map(|peer| number(peer, &["id"]).map(PeerId)).collect();
@@ -279,12 +282,23 @@ pub(super) fn rule(value: Value<'_>) -> Option<Rule> {
 
 /// A group of placement rules, whose rules were taken before.
 pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
-    any(value, &["group_override", "group_index", "override", "index"])?;
+    // Go omits fields that have their zero value, so PD's own group has only its ID.
+    if string(value, &["id"]) != "pd" {
+        any(value, &["group_override", "group_index", "override", "index"])?;
+    }
     Some(RuleGroup {
         id: any(value, &["group_id", "id"])?.string()?,
         index: number(value, &["group_index", "index"]).unwrap_or(0),
         overrides: is_true(value, "group_override") || is_true(value, "override"),
     })
+}
+
+/// A member of PD as TiUP calls it, and its health if this is the answer of `health`.
+pub(super) fn member(value: Value<'_>) -> Option<(String, Option<bool>)> {
+    let url = value.get("client_urls")?.children().find_map(Value::string)?;
+    let address = url.split_once("://").map_or(url.as_str(), |(_, address)| address);
+    let health = value.get("health").and_then(Value::text).map(|text| text == b"true");
+    value.is_whole().then(|| (address.trim_end_matches('/').to_owned(), health))
 }
 
 /// A stage of `unsafe remove-failed-stores show`.

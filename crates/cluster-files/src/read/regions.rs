@@ -34,6 +34,8 @@ pub(super) struct Found {
     pub(super) has_roles: bool,
     /// Whether its shape shows the leader, and the down and pending peers.
     pub(super) has_marks: bool,
+    /// Whether its size is 0: see [`Snapshot::unreported`](crate::Snapshot::unreported).
+    pub(super) is_unreported: bool,
     /// Whether its members are rows of a table, of which some may be missing.
     pub(super) is_from_rows: bool,
     /// Whether it comes from a masked file, whose keys must not mix with the real ones.
@@ -60,6 +62,7 @@ impl Found {
             file_of_pd: None,
             has_roles: true,
             has_marks: false,
+            is_unreported: false,
             is_from_rows: false,
             is_masked: false,
         }
@@ -72,6 +75,7 @@ impl Found {
             self.leader = self.leader.or(older.leader.filter(is_member));
         }
         self.has_marks |= older.has_marks;
+        self.is_unreported |= older.is_unreported;
         for (marks, older) in
             [(&mut self.pending, &older.pending), (&mut self.witnesses, &older.witnesses)]
         {

@@ -153,6 +153,12 @@ impl File<'_> {
         if let Some(replicas) = replicas {
             let count = units::integer(replicas).filter(|count| *count <= pd::MEMBERS as u64)?;
             keep_max(&mut snapshot.tiflash_replicas, id, count);
+            let labels = row.string("LOCATION_LABELS").unwrap_or_default();
+            let labels = labels.split(',').map(str::trim).filter(|label| !label.is_empty());
+            let labels = Vec::from_iter(labels.map(str::to_owned));
+            if !labels.is_empty() {
+                keep_max(&mut snapshot.tiflash_labels, id, labels);
+            }
         } else if row.has("REPLICA_COUNT") && !row.has("PARTITION_NAME") {
             return None;
         }
@@ -234,6 +240,7 @@ impl File<'_> {
         store.leader_count = row.number("LEADER_COUNT");
         let size = |name: &str| row.get(name).and_then(units::mib);
         store.space = pd::space(size("CAPACITY"), size("AVAILABLE"), row.number("REGION_SIZE"));
+        store.is_unreported = row.get("CAPACITY") == Some("0B");
         self.all.stores.add(store, row.millis("LAST_HEARTBEAT_TS"));
         Some(())
     }

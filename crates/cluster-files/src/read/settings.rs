@@ -77,6 +77,7 @@ impl Settings {
             low_space_ratio: agreed(all().filter_map(|it| it.low_space_ratio)),
             max_store_down_ms: agreed(all().filter_map(|it| it.max_store_down_ms)),
             is_halted: all().filter_map(|it| it.is_halted).max(),
+            is_dr_auto_sync: all().filter_map(|it| it.is_dr_auto_sync).max(),
         };
         let evicts = |names: &BTreeSet<String>| names.iter().any(|it| it.starts_with(EVICT_LEADER));
         let evicted = match self.schedulers.as_ref().map(evicts) {
@@ -129,7 +130,10 @@ fn config(value: Value<'_>) -> Config {
         && ["max-snapshot-count", "max-store-down-time"]
             .iter()
             .all(|it| schedule.get(it).is_some());
+    // The whole configuration has a section of the same name as the setting.
+    let mode = value.get("replication-mode").map(|it| it.get("replication-mode").unwrap_or(it));
     Config {
+        is_dr_auto_sync: mode.and_then(Value::string).map(|mode| mode == "dr-auto-sync"),
         max_replicas: number(replication, "max-replicas").filter(|count| *count <= 64),
         location_labels: replication.get("location-labels").and_then(labels),
         isolation_level: text(replication, "isolation-level"),

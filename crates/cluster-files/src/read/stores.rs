@@ -122,7 +122,10 @@ fn inherit(store: &mut Store, older: Store) {
     store.leader_count = store.leader_count.or(older.leader_count);
     store.peer_address = store.peer_address.take().or(older.peer_address);
     store.node = store.node.take().or(older.node);
-    store.space = store.space.or(older.space);
+    if store.space.is_none() && !store.is_unreported {
+        (store.space, store.is_unreported) = (older.space, older.is_unreported);
+    }
+    store.is_busy |= older.is_busy;
     store.started_ms = store.started_ms.or(older.started_ms);
     store.slow_score = store.slow_score.or(older.slow_score);
 }

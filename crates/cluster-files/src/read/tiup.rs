@@ -14,6 +14,11 @@ pub(super) struct Node {
     pub(super) status: Option<StoreStatus>,
 }
 
+/// Reads the line above the table that names the cluster.
+pub(super) fn cluster_name(line: &str) -> Option<String> {
+    Some(super::printable(line.trim().strip_prefix("Cluster name:")?.trim()))
+}
+
 /// Reads the row of a member of PD: its node ID, and whether it is Up.
 pub(super) fn pd_member(line: &str) -> Option<(&str, bool)> {
     let mut words = line.split_whitespace();

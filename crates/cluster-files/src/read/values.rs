@@ -9,7 +9,7 @@ use super::line::Kind;
 use super::regions::Found;
 use super::table::PrintedRow;
 use super::{pd, settings, tikv_ctl, units};
-use crate::marks::{FORMAT, Mark};
+use crate::marks::{FIRST_MARKED, FORMAT, Mark};
 use crate::problem::{Cause, ListOf};
 use crate::{Problem, RecoveryStage};
 
@@ -19,6 +19,7 @@ pub(super) struct List {
     has_store_up: bool,
     has_tombstone: bool,
     has_rows: bool,
+    has_members: bool,
     rules: Vec<Rule>,
 }
 
@@ -46,6 +47,11 @@ impl File<'_> {
             {
                 Some(File::rule)
             }
+            b"id" if member.text() == Some(b"pd") && value.children().count() == 1 => {
+                Some(File::rule)
+            }
+            b"client_urls" => Some(File::pd_member),
+            b"members" => Some(File::pd_members),
             b"info" => Some(File::recovery_stage),
             b"regionscope" => Some(File::mark),
             // A client names columns as the query does. PD has `store_id` and `region_id`, too.
@@ -67,7 +73,11 @@ impl File<'_> {
 
     /// The outermost value, whose elements were taken before. Returns whether it is of use.
     fn end_of_answer(&mut self, value: Value<'_>, mut is_taken: bool) -> bool {
-        let List { has_rows, rules, .. } = std::mem::take(&mut self.current);
+        let List { has_rows, has_members, rules, .. } = std::mem::take(&mut self.current);
+        // A member that was cut off might be the one that is down.
+        if has_members && !value.is_whole() {
+            self.all.snapshot.problems.push(Problem::Dropped { file: self.name.to_owned() });
+        }
         // An exporter may put the rows into a member with the query for a name.
         let is_whole = value.is_whole() && value.children().all(Value::is_whole);
         let is_list = !is_taken && (has_rows || !rules.is_empty());
@@ -231,6 +241,21 @@ impl File<'_> {
         true
     }
 
+    fn pd_member(&mut self, value: Value<'_>) -> bool {
+        match pd::member(value) {
+            Some((id, Some(is_up))) => self.all.add_pd_member(&id, is_up),
+            Some((id, None)) => _ = self.all.snapshot.listed_pd_members.insert(id),
+            None => return false,
+        }
+        self.current.has_members = true;
+        true
+    }
+
+    /// The object around the members of PD, which were taken before.
+    fn pd_members(&mut self, _: Value<'_>) -> bool {
+        self.current.has_members
+    }
+
     fn recovery_stage(&mut self, value: Value<'_>) -> bool {
         let Some(stage) = pd::recovery_stage(value) else { return false };
         self.recovery.push(stage);
@@ -283,7 +308,7 @@ impl File<'_> {
         let Some(mark) = mark else { return false };
         let snapshot = &mut self.all.snapshot;
         match serde_json::from_value(mark.to_json()) {
-            Ok(Mark::Format(FORMAT)) => self.masked = Masked::Open,
+            Ok(Mark::Format(FIRST_MARKED..=FORMAT)) => self.masked = Masked::Open,
             Ok(Mark::Format(_)) => {
                 self.masked = Masked::Newer;
                 self.note_other(Kind::NewerFormat);
@@ -297,6 +322,8 @@ impl File<'_> {
                 snapshot.has_all_rules |= end.has_all_rules;
                 snapshot.logs_read += end.logs_read as usize;
                 end.pd_members.iter().for_each(|(id, is_up)| self.all.add_pd_member(id, *is_up));
+                let listed = end.listed_pd_members.iter().map(|id| super::printable(id));
+                self.all.snapshot.listed_pd_members.extend(listed);
                 self.all.settings.add(end.settings);
                 self.masked = Masked::No;
             }

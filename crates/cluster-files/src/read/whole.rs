@@ -46,7 +46,8 @@ pub(super) fn missing(snapshot: &Snapshot) -> Vec<Problem> {
     if 0 < gaps {
         problems.push(Problem::Gaps { count: gaps });
     }
-    let without_state = snapshot.stores.values().filter(|store| store.status.is_none());
+    let without_state =
+        snapshot.stores.values().filter(|store| store.status.is_none() && !store.is_unreported);
     let stores: Vec<StoreId> = without_state.map(|store| store.meta.id).collect();
     if !stores.is_empty() {
         problems.push(Problem::UnknownStates { stores });

@@ -4,6 +4,7 @@ use std::fmt;
 
 use diagnosis::Report;
 use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::deploy::{Deployed, Task};
 use diagnosis::cure::waits::Wait;
 use diagnosis::findings::Cure;
 use diagnosis::report::sheet::advice;
@@ -71,9 +72,8 @@ pub(super) fn has_its_fault(report: &Report<'_>, id: CureId, cure: &Cure) -> boo
         Code::LimitZero,
     ];
     let changes_the_count = |step: &PlannedCommand| {
-        use PlannedCommand::{ScaleOut, SetTiflashReplica};
-        matches!(step, SetTiflashReplica { count, before, .. } if count < before)
-            || *step == ScaleOut
+        matches!(step, PlannedCommand::SetTiflashReplica { count, before, .. } if count < before)
+            || matches!(step.task(), Some(Task::ScaleOut(..)))
     };
     match id {
         CureId::Start(_) | CureId::Recovery => true,
@@ -92,11 +92,10 @@ pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
 
 fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
     use PlannedCommand::{
-        AddLearner, AutoDetect, Await, CancelDelete, CheckNetwork, CheckTable, Delete,
-        DescribeStores, Display, Forget, FreeDisk, PauseWrites, ReloadTiflash, ReloadTikv,
+        AddLearner, AutoDetect, Await, CancelDelete, CheckMount, CheckNetwork, CheckTable, Delete,
+        DeleteTiflashRule, Deploy, DescribeStores, FindRegion, Forget, FreeDisk, PauseWrites,
         RemoveEvictLeader, RemoveFailedStores, RemovePeer, RemoveTiflashReplicas, RemoveTombstones,
-        ResignLeader, RestartTikv, Save, ScaleOut, Set, SetTiflashReplica, Show, ShowOperators,
-        StartStores, Upgrade,
+        RepairOffline, ResignLeader, Save, Set, SetTiflashReplica, Show, ShowOperators,
     };
     let input = report.input;
     let set = |name: &str, count: u64| {
@@ -105,17 +104,21 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
     };
     Some(match step {
         // A store without a record has no machine in the run.
-        StartStores { stores, .. } if stores.iter().all(|id| input.stores.contains_key(id)) => {
+        Deploy(Deployed { task: Task::Start(stores), .. })
+            if stores.iter().all(|id| input.stores.contains_key(id)) =>
+        {
             vec![format!("start store {}", ids(stores))]
         }
         SetTiflashReplica { table, count, .. } => set(table, *count),
         RemoveTiflashReplicas(table) => set(table, 0),
         FreeDisk(stores) => stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect(),
         Show(_) => vec![until("recovery finished"), step.command()],
-        ScaleOut => vec![step.command(), until("tiup finished")],
+        Deploy(Deployed { task: Task::ScaleOut(..), .. }) => {
+            vec![step.command(), until("tiup finished")]
+        }
         Await(wait) => conditions(report, wait)?.iter().map(|it| until(it)).collect(),
-        // The simulation has no indexes to compare.
-        CheckTable(_) => Vec::new(),
+        // The simulation has no indexes to compare, and the run has no fault of the network.
+        CheckTable(_) | CheckNetwork(_) => Vec::new(),
         CancelDelete { .. }
         | Delete(_)
         | ShowOperators
@@ -129,17 +132,15 @@ fn of_step(report: &Report<'_>, step: &PlannedCommand) -> Option<Vec<String>> {
             vec![step.command()]
         }
         // These undo what an earlier event has left, or are done outside the cluster.
-        StartStores { .. }
-        | RestartTikv(_)
-        | ReloadTikv(_)
-        | ReloadTiflash(_)
-        | Upgrade(_)
+        Deploy(_)
+        | RepairOffline { .. }
+        | FindRegion(_)
+        | DeleteTiflashRule(_)
         | RemoveTombstones
         | ResignLeader
         | Forget { .. }
         | Save(_)
-        | Display
-        | CheckNetwork(_)
+        | CheckMount
         | PauseWrites => {
             return None;
         }

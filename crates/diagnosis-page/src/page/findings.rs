@@ -1,6 +1,5 @@
 //! The findings with their evidence and cures, and the subjects that were not checked.
 
-use diagnosis::cure::commands::Tool;
 use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::Unchecked;
 use diagnosis::words::{meaning, name};
@@ -114,7 +113,7 @@ impl Page<'_> {
         let lang = self.lang;
         let item = |unchecked: &Unchecked| {
             let command = unchecked.command();
-            let tool = if command.ends_with(';') { Tool::Sql } else { Tool::Shell };
+            let tool = unchecked.tool();
             html! {
                 <li>
                     <p>

@@ -13,6 +13,7 @@ use diagnosis::recovery::plan::TABLE_NAMES;
 use diagnosis::report::sheet::{self, Section, advice};
 use diagnosis::{Plan, Progress, Report};
 use figure::terms;
+use sim::diagnosis::Health;
 use text::{Lang, text};
 use yew::{Html, html};
 
@@ -80,12 +81,11 @@ impl<'a> Page<'a> {
         let add_logs =
             diagnosis::cure::shell::log_command(snapshot).filter(|_| 0 < plan.regions.lost());
         let next = snapshot.problems.iter().find_map(Problem::command);
+        let read = [self.report.origin(), sheet::read(snapshot, plan, *lang)].concat();
         let how_to_add = |command| text!(*lang, "plan-page-how-to-add-logs", command);
         html! {
             <div class="facts">
-                { for sheet::read(snapshot, plan, *lang).into_iter().map(|read| html! {
-                    <span>{ read }</span>
-                }) }
+                { for read.into_iter().map(|read| html! { <span>{ read }</span> }) }
                 if let Some(command) = next {
                     <span>{ terms::with_code(&text!(*lang, "plan-page-next", command)) }</span>
                 } else if plan.lacks_names(snapshot) {
@@ -131,6 +131,11 @@ impl<'a> Page<'a> {
                             </a>
                         }
                     </p>
+                }
+                if report.health == Health::Healthy {
+                    { for sheet::tolerance(report).into_iter().map(|line| html! {
+                        <p class="aside">{ line }</p>
+                    }) }
                 }
                 if report.keeps_majorities() {
                     <p class="aside">{ terms::with_code(lang.text("diagnosis-has-majority")) }</p>

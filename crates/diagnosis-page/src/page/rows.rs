@@ -150,7 +150,8 @@ fn rows(
     mut marks: BTreeMap<Option<TableId>, Vec<Option<Mark>>>,
 ) -> Vec<TableGroup> {
     let Report { input: snapshot, plan, forecasts, .. } = report;
-    let forecasts = || forecasts.iter().filter(|forecast| forecast.has_tiflash());
+    let with_tiflash = Vec::from_iter(forecasts.iter().filter(|it| it.has_tiflash()));
+    let forecasts = || with_tiflash.iter().copied();
     // Beside a lost majority, other findings would only multiply the rows.
     let mut findings: BTreeMap<TableId, Code> = BTreeMap::new();
     let faults = report.findings.iter().filter(|it| Severity::Note < it.code.severity());

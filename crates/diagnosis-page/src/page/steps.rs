@@ -9,9 +9,6 @@ use yew::{Html, classes, html};
 use super::Page;
 use crate::live::{self, CureId};
 
-/// The most commands of one step. `regionscope diagnose --json` has all.
-const MOST_COMMANDS: usize = 2_000;
-
 /// Above so many lines, a block of commands scrolls.
 const SHORT: usize = 8;
 
@@ -59,17 +56,12 @@ impl Page<'_> {
 /// Commands of one kind under one number.
 fn step(steps: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     let first = &steps[0];
-    let lines: Vec<String> =
-        steps.iter().take(MOST_COMMANDS).map(PlannedCommand::command).collect();
-    let more = steps.len() - lines.len();
+    let lines: Vec<String> = steps.iter().map(PlannedCommand::command).collect();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
         <li class={classes!(first.gives_up().then_some("final"))}>
             <p>{ terms::with_code(&first.instruction(lang)) }</p>
             { block(&lines, first.tool(), Some(label), lang) }
-            if 0 < more {
-                <p>{ terms::with_code(&text!(lang, "diagnosis-more-steps", more)) }</p>
-            }
         </li>
     }
 }

@@ -24,6 +24,8 @@ pub(super) enum Action {
     Stop(Selection),
     /// Restarts stores one after the other.
     Roll(Selection),
+    /// The same with `--force`: no leader moves first, and a node that fails does not end it.
+    ForceRoll(Selection),
     /// Takes stores offline, so that PD moves their replicas.
     ScaleIn(Selection),
     /// Deletes stores with their data at once.
@@ -59,7 +61,9 @@ impl Intent {
             return Ok(Intent { text, action });
         }
         let unsupported = text!(lang, "before-unsupported");
-        match ::commands::parse(&text) {
+        // Labels only say how far apart PD should place the replicas.
+        let labels = text.to_ascii_uppercase().rfind(" LOCATION LABELS ");
+        match ::commands::parse(&text[..labels.unwrap_or(text.len())]) {
             Ok(Request::Command(command)) => {
                 Ok(Intent { action: action(command).ok_or(unsupported)?, text })
             }
@@ -91,7 +95,13 @@ fn action(command: Command) -> Option<Action> {
             match action {
                 TiupAction::Stop | TiupAction::Restart => Action::Stop(nodes),
                 TiupAction::Reload(rolling) | TiupAction::Upgrade(_, rolling) => {
-                    if rolling.skip_restart { Action::CopyFiles } else { Action::Roll(nodes) }
+                    if rolling.skip_restart {
+                        Action::CopyFiles
+                    } else if rolling.force {
+                        Action::ForceRoll(nodes)
+                    } else {
+                        Action::Roll(nodes)
+                    }
                 }
                 TiupAction::ScaleIn { force: false } => Action::ScaleIn(nodes),
                 TiupAction::ScaleIn { force: true } => Action::Destroy(nodes),
@@ -119,7 +129,8 @@ impl Selection {
             }
             Selection::Host(host) => {
                 let found = Vec::from_iter(all().filter(|it| is_on(host, &it.meta.address)));
-                if !found.is_empty() || !input.pd_members.keys().any(|id| is_on(host, id)) {
+                let mut members = input.pd_members.keys().chain(&input.listed_pd_members);
+                if !found.is_empty() || !members.any(|id| is_on(host, id)) {
                     add(host.clone(), found);
                 }
             }

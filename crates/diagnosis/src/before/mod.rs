@@ -3,8 +3,10 @@
 
 mod intent;
 mod pd;
+mod room;
 mod scale_in;
 mod stop;
+mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +20,7 @@ use text::{Lang, text};
 
 pub use self::intent::Intent;
 use self::intent::{Action, Selection};
+pub(crate) use self::room::rooms;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
 use crate::Report;
 use crate::findings::{Finding, bugs, settings};
@@ -54,7 +57,7 @@ pub struct Gate {
 pub struct Reason {
     /// The answer that it supports.
     pub safety: Safety,
-    /// It in words.
+    /// The sentence that the operator reads, translated.
     pub text: String,
     /// The stores that it is about.
     pub stores: Vec<StoreId>,
@@ -93,9 +96,16 @@ impl Gate {
         if report.findings.iter().any(|finding| finding.code == Code::StorePanic) {
             check.say(Safety::Unknown, text!(lang, "before-crashed"));
         }
+        if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
+            check.say(Safety::Unsafe, text!(lang, "before-pd-is-out"));
+        }
         match &intent.action {
             Action::Stop(nodes) => check.on_nodes(nodes, stop::together, pd::together),
             Action::Roll(nodes) => check.on_nodes(nodes, stop::one_by_one, pd::one_by_one),
+            Action::ForceRoll(nodes) => {
+                check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
+                check.say(Safety::Unsafe, text!(lang, "before-forced-roll"));
+            }
             Action::ScaleIn(nodes) => check.on_nodes(nodes, scale_in::drain, pd::unchecked),
             Action::Destroy(nodes) => check.on_nodes(nodes, scale_in::destroy, pd::unchecked),
             Action::StopPd => check.say(Safety::Unknown, text!(lang, "before-pd")),
@@ -201,6 +211,7 @@ impl Check<'_> {
         }
         if !stores.is_empty() {
             check_stores(self, &stores);
+            topology::check(self, &stores);
         }
         check_pd(self, nodes);
     }

@@ -1,4 +1,4 @@
-//! Whether PD keeps a majority of its own members. Only `tiup cluster display` lists them.
+//! Whether PD keeps a majority of its own members.
 
 use crate::words::list;
 use text::text;
@@ -27,20 +27,24 @@ fn without(check: &mut Check<'_>, nodes: &Selection, at_once: usize) {
     let (members, lang) = (&check.input.pd_members, check.lang);
     let away = Vec::from_iter(members.keys().filter(|id| nodes.has_pd_member(id)));
     if away.is_empty() {
-        if nodes.includes_pd() {
+        // A list without health still shows whether a host has a member.
+        let listed = &check.input.listed_pd_members;
+        let may_have_member = match nodes {
+            Selection::Host(_) if members.is_empty() && listed.is_empty() => true,
+            Selection::Host(_) => listed.iter().any(|id| nodes.has_pd_member(id)),
+            Selection::Stores(_) | Selection::Nodes(_) => nodes.includes_pd(),
+        };
+        if may_have_member {
             check.say(Safety::Unknown, text!(lang, "before-pd-unlisted"));
-        } else if members.is_empty() && matches!(nodes, Selection::Host(_)) {
-            check.say(Safety::Safe, text!(lang, "before-host"));
         }
         return;
     }
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
     let (all, nodes) = (members.len(), list(lang, &away));
-    match all < 2 * left {
-        true => check.say(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all)),
-        false => {
-            check.say(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
-        }
+    if all < 2 * left {
+        check.say(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
+    } else {
+        check.say(Safety::Unsafe, text!(lang, "before-pd-loses-majority", left, all, nodes));
     }
 }

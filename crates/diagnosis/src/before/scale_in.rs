@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use crate::words::list;
 use sim::diagnosis::{Leader, RegionFacts, Space, StoreFacts};
 use sim::disk::GIB;
+use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
-use sim::setting::ONE;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::text;
 
-use super::{Check, Safety, has_healthy_majority, stop};
+use super::{Check, Safety, has_healthy_majority, rooms, stop};
 use crate::findings::placement::{Blockage, with_status};
 
 pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
@@ -50,6 +50,7 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     if regions().next().is_some() {
         doubtful_targets(check, stores);
         room(check, stores);
+        isolation(check, stores);
     }
     let text = text!(lang, "before-drains", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
@@ -64,8 +65,14 @@ pub(super) fn destroy(check: &mut Check<'_>, stores: &[StoreId]) {
     let living = stores.iter().copied().filter(|id| facts.runs(*id) == Some(true) && has_peers(id));
     let living: Vec<StoreId> = living.collect();
     if living.is_empty() {
-        let is_recent = |id: &StoreId| {
-            facts.stores.get(id).is_some_and(|it| it.status() == Some(StoreStatus::Disconnected))
+        // An Offline store never shows Down, so its last heartbeat has to tell.
+        let down_ms = check.input.config.max_store_down_ms.unwrap_or(30 * MINUTE);
+        let is_recent = |id: &StoreId| match facts.stores.get(id).map(|it| (it.status(), it)) {
+            Some((Some(StoreStatus::Disconnected), _)) => true,
+            Some((Some(StoreStatus::Offline), store)) => {
+                !store.is_destroyed && store.silent_ms.is_none_or(|ms| ms < down_ms)
+            }
+            Some(_) | None => false,
         };
         let recent = Vec::from_iter(stores.iter().copied().filter(is_recent).filter(has_peers));
         if !recent.is_empty() {
@@ -112,48 +119,31 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
 
 /// Compares the data that moves with the room on the stores that would take it.
 fn room(check: &mut Check<'_>, leaving: &[StoreId]) {
-    let (input, facts, lang) = (check.input, check.facts, check.lang);
-    let disk = |store: &StoreFacts<'_>| input.stores[&store.meta.id].space;
-    let is_leaving = |store: &&StoreFacts<'_>| leaving.contains(&store.meta.id);
-    let places: BTreeSet<_> =
-        facts.stores.values().filter(is_leaving).map(|it| place(check, it)).collect();
-    for at in places {
-        let is_there = |store: &&StoreFacts<'_>| place(check, store) == at;
-        let from = facts.stores.values().filter(is_leaving).filter(is_there);
-        let needed: Option<u64> = from.map(|store| Some(disk(store)?.used_mib)).sum();
-        let to = facts.in_service(at.0).filter(|store| !is_leaving(store));
-        let to = to.filter(|store| at.1.is_empty() || is_there(store));
-        let room = to.map(|store| {
-            let disk = disk(store)?;
-            let spare =
-                disk.capacity_mib / ONE * ONE.saturating_sub(crate::facts::low_space_ratio(input));
-            Some(disk.available_mib.saturating_sub(spare))
-        });
-        match (needed, room.sum::<Option<u64>>()) {
-            (Some(needed), Some(room)) if room >= needed => {}
-            (Some(needed), Some(room)) => {
-                let text =
-                    text!(lang, "before-no-room", room = room / GIB, needed = needed.div_ceil(GIB));
+    for room in rooms(check.input, check.facts, leaving) {
+        match room.needed_mib.zip(room.free_mib) {
+            Some((needed, free)) if free >= needed => {}
+            Some((needed, free)) => {
+                let (room, needed) = (free / GIB, needed.div_ceil(GIB));
+                let text = text!(check.lang, "before-no-room", room, needed);
                 check.say_of(Safety::Unsafe, text, leaving, &[]);
             }
-            (None, _) | (_, None) => {
-                check.say(Safety::Unknown, text!(lang, "before-space-unknown"))
-            }
+            None => check.say(Safety::Unknown, text!(check.lang, "before-space-unknown")),
         }
     }
 }
 
-/// The group of stores within which a store's replicas move. With no more zones than replicas, PD
-/// keeps each replica in its zone as long as another store is left there.
-fn place(check: &Check<'_>, store: &StoreFacts<'_>) -> (Engine, String) {
-    let (facts, engine) = (check.facts, store.meta.engine);
-    let rule = facts.rules.all().iter().find(|rule| rule.is_default() && engine == Engine::TiKv);
-    let zone = rule.and_then(|rule| {
-        let key = rule.location_labels.first()?;
-        let zones = Vec::from_iter(facts.in_service(engine).map(|store| store.meta.label(key)));
-        let own = store.meta.label(key);
-        let is_bound = BTreeSet::from_iter(&zones).len() as u64 <= rule.count;
-        (is_bound && zones.iter().filter(|zone| **zone == own).count() > 1).then_some(own)
-    });
-    (engine, zone.unwrap_or_default().to_owned())
+/// Mentions a zone that loses its last store, if voters have to share the others then. PD accepts
+/// that unless a rule has an isolation level.
+fn isolation(check: &mut Check<'_>, leaving: &[StoreId]) {
+    let facts = check.facts;
+    let Some(rule) = facts.rules.all().iter().find(|rule| rule.is_default()) else { return };
+    let Some(label) = rule.location_labels.first() else { return };
+    let stores = || facts.in_service(Engine::TiKv).map(|store| store.meta);
+    let before = BTreeSet::from_iter(stores().map(|meta| meta.label(label))).len();
+    let staying = stores().filter(|meta| !leaving.contains(&meta.id));
+    let left = BTreeSet::from_iter(staying.map(|meta| meta.label(label))).len();
+    if left < before && (left as u64) < rule.count {
+        let text = text!(check.lang, "before-loses-isolation", label, left, count = rule.count);
+        check.say(Safety::Safe, text);
+    }
 }

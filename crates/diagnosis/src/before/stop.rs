@@ -10,7 +10,7 @@ use sim::store::Engine;
 use sim::{RegionId, StoreId};
 use text::text;
 
-use super::{Check, Safety};
+use super::{Check, Safety, topology};
 
 /// The effect of some stores' absence on a Region.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,6 +33,7 @@ pub(super) fn together(check: &mut Check<'_>, stores: &[StoreId]) {
         }
     }
     harmed.into_iter().for_each(|(harm, regions)| tell(check, harm, stores, &regions));
+    unreported(check, stores);
     let text = text!(check.lang, "before-keeps-majority", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
 }
@@ -44,8 +45,21 @@ pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
         harmed.entry((harm, store)).or_default().push(region);
     }
     harmed.into_iter().for_each(|((harm, store), regions)| tell(check, harm, &[store], &regions));
+    stores.iter().for_each(|store| topology::leaders(check, *store));
+    unreported(check, stores);
     let text = text!(check.lang, "before-keeps-majority-each", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
+}
+
+/// A Region that has not reported to PD's leader shows no down or pending peers, whatever it has.
+fn unreported(check: &mut Check<'_>, stores: &[StoreId]) {
+    let regions = check.input.regions.iter().filter(|it| check.input.unreported.contains(&it.id));
+    let hit = regions.filter(|region| region.peers.iter().any(|it| stores.contains(&it.store)));
+    let ids = Vec::from_iter(hit.map(|region| region.id));
+    if !ids.is_empty() {
+        let text = text!(check.lang, "before-unreported", regions = list(check.lang, &ids));
+        check.say_of(Safety::Unknown, text, stores, &ids);
+    }
 }
 
 /// Whether the TiKV stores can be restarted one by one.

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::list;
-use sim::release::ShowWords;
+use ::commands::words::List;
+use sim::release::{PdCommands, ShowWords};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Role;
 use sim::{RegionId, Release, StoreId, TableId};
 use text::{Lang, text};
 
-use crate::cure::shell;
+use crate::cure::deploy::{Deployed, Task, is_kubernetes};
 use crate::cure::waits::{Until, Wait};
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
@@ -17,27 +18,16 @@ use cluster_files::Snapshot;
 /// One step for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlannedCommand {
-    /// Starts the stores again that the plan assumes to come back.
-    StartStores {
-        /// Their ids.
-        stores: Vec<StoreId>,
-        /// What starts them.
-        command: String,
-    },
-    /// Restarts these nodes of TiUP at once.
-    RestartTikv(String),
-    /// Restarts them one by one, each after its leaders have moved.
-    ReloadTikv(String),
-    /// Restarts these TiFlash nodes one by one.
-    ReloadTiflash(String),
-    /// Upgrades the cluster.
-    Upgrade(Release),
+    /// A step of TiUP or of TiDB Operator.
+    Deploy(Deployed),
     /// Keeps an Offline store in the cluster.
     CancelDelete {
         /// The store.
         store: StoreId,
         /// Whether pd-ctl has `store cancel-delete`, as it does from 6.1.
         has_command: bool,
+        /// Whether TiDB Operator would delete the store again.
+        is_kubernetes: bool,
     },
     /// Takes a dead store offline.
     Delete(StoreId),
@@ -55,8 +45,19 @@ pub enum PlannedCommand {
     ResignLeader,
     /// Writes the topology file of new stores.
     DescribeStores(Vec<NewStore>),
-    /// Adds the stores of that file.
-    ScaleOut,
+    /// Lets a stopped store forget these failed ones, as releases before 6.1 recover.
+    RepairOffline {
+        /// The store whose data is changed.
+        store: StoreId,
+        /// The failed stores.
+        failed: Vec<StoreId>,
+        /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
+        has_data_dir: bool,
+    },
+    /// Asks a store whether it has a Region, by this command.
+    FindRegion(String),
+    /// Deletes the placement rule for the TiFlash replicas of a table.
+    DeleteTiflashRule(TableId),
     /// Removes a member of a Region.
     RemovePeer(RegionId, StoreId),
     /// Adds a learner to a Region.
@@ -80,6 +81,8 @@ pub enum PlannedCommand {
         count: u64,
         /// How many it had.
         before: u64,
+        /// Its `LOCATION LABELS`. A statement without them removes them.
+        labels: Vec<String>,
     },
     /// Asks for none, so that PD removes each learner of the table.
     RemoveTiflashReplicas(String),
@@ -89,8 +92,8 @@ pub enum PlannedCommand {
     Await(Wait),
     /// Saves the output of a command, for another diagnosis.
     Save(String),
-    /// Shows the nodes that TiUP manages.
-    Display,
+    /// Checks that a store that cannot start has its own data directory.
+    CheckMount,
     /// Frees disk space. No command of the cluster does that.
     FreeDisk(Vec<StoreId>),
     /// Repairs the network to these stores.
@@ -137,16 +140,24 @@ impl PlannedCommand {
             snapshot.stores.get(id).is_some_and(|it| it.status == Some(StoreStatus::Offline))
         };
         let up: Vec<StoreId> = stores.iter().copied().filter(|id| !is_offline(id)).collect();
-        let command = shell::start(snapshot, stores);
-        let start = PlannedCommand::StartStores { stores: stores.to_vec(), command };
-        [start].into_iter().chain((!up.is_empty()).then_some(Wait::Up(up).into())).collect()
+        let mut steps = vec![Task::Start(stores.to_vec()).on(snapshot)];
+        if !up.is_empty() {
+            steps.push(Wait::Up(up).into());
+        }
+        steps
+    }
+
+    /// Its task, if the deployment tool carries it out.
+    pub fn task(&self) -> Option<&Task> {
+        if let PlannedCommand::Deploy(deployed) = self { Some(&deployed.task) } else { None }
     }
 
     /// Keeps an Offline store, with the command that the cluster's release has.
     pub(crate) fn cancel_delete(snapshot: &Snapshot, store: StoreId) -> PlannedCommand {
         PlannedCommand::CancelDelete {
             store,
-            has_command: snapshot.is_before((6, 1)) != Some(true),
+            has_command: offers(snapshot, PdCommands::CancelDelete),
+            is_kubernetes: is_kubernetes(snapshot),
         }
     }
 
@@ -157,7 +168,18 @@ impl PlannedCommand {
         }
         let up = snapshot.stores.values().filter(|it| it.status == Some(StoreStatus::Up)).count();
         let wait = Wait::UpCount(up + stores.len()).into();
-        vec![PlannedCommand::DescribeStores(stores), PlannedCommand::ScaleOut, wait]
+        if !is_kubernetes(snapshot) {
+            let add = Task::ScaleOut(stores[0].engine, stores.len()).on(snapshot);
+            return vec![PlannedCommand::DescribeStores(stores), add, wait];
+        }
+        let mut steps = Vec::new();
+        for engine in [Engine::TiKv, Engine::TiFlash] {
+            if let count @ 1.. = stores.iter().filter(|store| store.engine == engine).count() {
+                steps.push(Task::ScaleOut(engine, count).on(snapshot));
+            }
+        }
+        steps.push(wait);
+        steps
     }
 
     /// Removes all TiFlash learners of these tables, and asks for new ones: as many as before, or
@@ -179,8 +201,8 @@ impl PlannedCommand {
 
     /// Whether it gives up stores for good.
     pub fn gives_up(&self) -> bool {
-        use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores};
-        matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_))
+        use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};
+        matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
     }
 
     /// The answer that ends it, if it is a wait.
@@ -199,42 +221,58 @@ impl PlannedCommand {
 
     /// Where it is typed.
     pub fn tool(&self) -> Tool {
-        // Each SQL statement, and nothing else, ends with a semicolon.
-        match self.command().chars().next_back() {
-            None => Tool::Manual,
-            Some(';') => Tool::Sql,
-            Some(_) => Tool::Shell,
+        use PlannedCommand as Step;
+        if matches!(
+            self,
+            Step::FreeDisk(_) | Step::CheckNetwork(_) | Step::CheckMount | Step::PauseWrites
+        ) {
+            return Tool::Manual;
         }
+        let is_sql = matches!(
+            self,
+            Step::SetTiflashReplica { .. }
+                | Step::RemoveTiflashReplicas(_)
+                | Step::CheckTable(_)
+                | Step::Await(Wait::TiflashReady(_))
+        );
+        if is_sql { Tool::Sql } else { Tool::Shell }
     }
 
     /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
         const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
         match self {
-            Self::StartStores { command, .. } | Self::Save(command) => command.clone(),
-            Self::RestartTikv(nodes) => format!("tiup cluster restart CLUSTER_NAME -N {nodes}"),
-            Self::ReloadTikv(nodes) | Self::ReloadTiflash(nodes) => {
-                format!("tiup cluster reload CLUSTER_NAME -N {nodes}")
-            }
-            Self::Upgrade(release) => format!("tiup cluster upgrade CLUSTER_NAME v{release}"),
-            Self::CancelDelete { store, has_command: true } => {
+            Self::Deploy(Deployed { command, .. })
+            | Self::Save(command)
+            | Self::FindRegion(command) => command.clone(),
+            Self::CancelDelete { store, has_command: true, .. } => {
                 format!("pd-ctl store cancel-delete {store}")
             }
-            Self::CancelDelete { store, has_command: false } => {
+            Self::CancelDelete { store, has_command: false, .. } => {
                 format!("curl -X POST '{API}/store/{store}/state?state=Up'")
             }
             Self::Delete(store) => format!("pd-ctl store delete {store}"),
             Self::RemoveTombstones => "pd-ctl store remove-tombstone".to_owned(),
             Self::ShowOperators => "pd-ctl operator show".to_owned(),
             Self::RemoveFailedStores(stores) => {
-                let stores: Vec<String> = stores.iter().map(StoreId::to_string).collect();
-                format!("pd-ctl unsafe remove-failed-stores {}", stores.join(","))
+                format!("pd-ctl unsafe remove-failed-stores {}", List(stores))
             }
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => format!("echo '{}' > scale-out.yml", topology(stores)),
-            Self::ScaleOut => "tiup cluster scale-out CLUSTER_NAME scale-out.yml".to_owned(),
+            Self::RepairOffline { store, failed, has_data_dir } => {
+                let (flag, below) =
+                    if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
+                format!(
+                    "tikv-ctl {flag} DATA_DIR_OF_STORE_{store}{below} unsafe-recover \
+                     remove-fail-stores -s {} --all-regions",
+                    List(failed)
+                )
+            }
+            Self::DeleteTiflashRule(table) => {
+                format!("curl -X DELETE {API}/config/rule/tiflash/table-{table}-r")
+            }
             Self::RemovePeer(region, store) => {
                 format!("pd-ctl operator add remove-peer {region} {store}")
             }
@@ -250,16 +288,17 @@ impl PlannedCommand {
                 let store = store.map(|store| format!("-{store}")).unwrap_or_default();
                 format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
             }
-            Self::SetTiflashReplica { table, count, .. } => {
-                format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};")
+            Self::SetTiflashReplica { table, count, labels, .. } => {
+                format!("ALTER TABLE {table} SET TIFLASH REPLICA {count}{};", location(labels))
             }
             Self::RemoveTiflashReplicas(table) => {
                 format!("ALTER TABLE {table} SET TIFLASH REPLICA 0;")
             }
             Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
             Self::Await(wait) => wait.query(),
-            Self::Display => "tiup cluster display CLUSTER_NAME".to_owned(),
-            Self::FreeDisk(_) | Self::CheckNetwork(_) | Self::PauseWrites => String::new(),
+            Self::FreeDisk(_) | Self::CheckNetwork(_) | Self::CheckMount | Self::PauseWrites => {
+                String::new()
+            }
         }
     }
 
@@ -275,11 +314,10 @@ impl PlannedCommand {
     /// What it is for, in words.
     pub fn note(&self, lang: Lang) -> String {
         let key = match self {
-            Self::StartStores { .. } => "step-start-stores",
-            Self::RestartTikv(_) => "step-restart",
-            Self::ReloadTikv(_) => "step-reload",
-            Self::ReloadTiflash(_) => "step-reload-tiflash",
-            Self::Upgrade(_) => "step-upgrade",
+            Self::Deploy(deployed) => return deployed.note(lang),
+            Self::CancelDelete { is_kubernetes: true, .. } => {
+                return text!(lang, "step-not-simulated", note = lang.text("step-keep-pod"));
+            }
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::Delete(_) => "step-delete",
             Self::RemoveTombstones => "step-erase-tombstones",
@@ -289,7 +327,9 @@ impl PlannedCommand {
             Self::Show(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(_) => "step-topology",
-            Self::ScaleOut => "step-scale-out",
+            Self::RepairOffline { .. } => "step-repair-offline",
+            Self::FindRegion(_) => "step-find-region",
+            Self::DeleteTiflashRule(_) => "step-delete-rule",
             Self::RemovePeer(..) => "step-remove-peer",
             Self::AddLearner(..) => "step-add-learner",
             Self::Forget { from_storage: true, .. } => "step-forget",
@@ -304,7 +344,7 @@ impl PlannedCommand {
             Self::CheckTable(_) => "step-check-table",
             Self::Await(wait) => return wait.note(lang).to_owned(),
             Self::Save(_) => "step-save",
-            Self::Display => "step-display",
+            Self::CheckMount => "step-check-mount",
             Self::FreeDisk(stores) => {
                 return text!(lang, "step-free-disk", stores = list(lang, stores));
             }
@@ -323,12 +363,29 @@ impl From<Wait> for PlannedCommand {
     }
 }
 
+/// Whether the cluster's PD has these commands. An unknown release is taken for a recent one.
+pub(crate) fn offers(snapshot: &Snapshot, commands: PdCommands) -> bool {
+    let oldest = || snapshot.version().map(|_| Release::V5_0_0Rc);
+    snapshot.release().or_else(oldest).is_none_or(|it| it.knobs().pd_commands >= commands)
+}
+
+/// The clause that keeps a table's `LOCATION LABELS`.
+fn location(labels: &[String]) -> String {
+    if labels.is_empty() {
+        return String::new();
+    }
+    let quoted = labels.iter().map(|label| format!("\"{}\"", plain(label, "LABEL")));
+    format!(" LOCATION LABELS {}", Vec::from_iter(quoted).join(", "))
+}
+
+/// A label from the files, or a placeholder if it has characters that PD allows in none.
+fn plain<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
+    if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
+}
+
 /// A topology for TiUP on one line. Labels come from the files, so only plain ones are written.
 fn topology(stores: &[NewStore]) -> String {
-    let plain = |text: &str, other: &str| {
-        let is_allowed = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
-        if !text.is_empty() && text.chars().all(is_allowed) { text } else { other }.to_owned()
-    };
     let mut sections: BTreeMap<Role, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
         let label = |(key, value): (&String, &String)| {
@@ -383,10 +440,12 @@ impl NamedTable {
     /// Asks for as many TiFlash replicas as before, or as there are `stores` for.
     pub(crate) fn set_tiflash(&self, snapshot: &Snapshot, stores: u64) -> PlannedCommand {
         let before = self.tiflash_replicas(snapshot).unwrap_or(0);
+        let labels = self.ids.iter().find_map(|id| snapshot.tiflash_labels.get(id));
         PlannedCommand::SetTiflashReplica {
             table: self.name.clone(),
             count: before.min(stores),
             before,
+            labels: labels.cloned().unwrap_or_default(),
         }
     }
 }

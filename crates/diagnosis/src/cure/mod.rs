@@ -1,5 +1,6 @@
 //! The steps that cures consist of: commands, and the waits between them.
 
 pub mod commands;
+pub mod deploy;
 pub mod shell;
 pub mod waits;

@@ -1,9 +1,9 @@
 //! Shell commands that contain text from the files. Operators paste them, and the files may come
 //! from someone else, so text that a shell would interpret is replaced by a placeholder.
 
-use sim::StoreId;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::node_id;
+use sim::{RegionId, StoreId};
 
 use cluster_files::{Problem, Snapshot, Store, mask};
 
@@ -17,14 +17,23 @@ fn address(store: StoreId, address: &str) -> String {
     if is_plain(address) { address.to_owned() } else { mask::address(store) }
 }
 
-/// TiUP's command to start these stores.
-pub(crate) fn start(snapshot: &Snapshot, stores: &[StoreId]) -> String {
-    format!("tiup cluster start CLUSTER_NAME -N {}", nodes(snapshot, stores))
+/// The text if a shell takes it for one word, or else a placeholder.
+pub(super) fn plain_or<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
+    if is_plain(text) { text } else { placeholder }
+}
+
+/// The name from `tiup cluster display`, or a placeholder.
+pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
+    plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), "CLUSTER_NAME")
 }
 
 /// TiUP's command to forget these stores without reaching their machines.
 pub(crate) fn scale_in(snapshot: &Snapshot, stores: &[StoreId]) -> String {
-    format!("tiup cluster scale-in CLUSTER_NAME -N {} --force", nodes(snapshot, stores))
+    format!(
+        "tiup cluster scale-in {} -N {} --force",
+        cluster_name(snapshot),
+        nodes(snapshot, stores)
+    )
 }
 
 /// TiUP's IDs of these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a
@@ -41,12 +50,24 @@ pub(crate) fn nodes(snapshot: &Snapshot, stores: &[StoreId]) -> String {
     stores.iter().map(node).collect::<Vec<_>>().join(",")
 }
 
+/// The address at which a store answers tikv-ctl.
+fn debug_address(snapshot: &Snapshot, store: &StoreMeta) -> String {
+    let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
+    match given {
+        Some(given) if store.engine == Engine::TiFlash => address(store.id, given),
+        Some(_) | None => address(store.id, &store.peer_address()),
+    }
+}
+
+/// The command that prints a running store's replica of a Region.
+pub(crate) fn find_region(snapshot: &Snapshot, store: &StoreMeta, region: RegionId) -> String {
+    format!("tikv-ctl --host {} raft region -r {region}", debug_address(snapshot, store))
+}
+
 /// The command that saves the log positions of a running store. From 6.5 on, tikv-ctl stops after
 /// 16 Regions by default; earlier releases have no `--limit`. TiKV: `cmd.rs:RaftCmd::Region`.
 pub(crate) fn dump_logs(snapshot: &Snapshot, store: &StoreMeta) -> String {
-    let given = snapshot.stores.get(&store.id).and_then(|store| store.peer_address.as_deref());
-    let given = given.filter(|_| store.engine == Engine::TiFlash);
-    let (id, host) = (store.id, address(store.id, given.unwrap_or(&store.peer_address())));
+    let (id, host) = (store.id, debug_address(snapshot, store));
     let limit = if snapshot.is_before((6, 5)) == Some(true) { "" } else { " --limit 0" };
     format!("tikv-ctl --host {host} raft region --all-regions --skip-tombstone{limit} > {id}.json")
 }

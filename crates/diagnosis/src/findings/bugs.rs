@@ -1,6 +1,7 @@
 //! The known bugs behind findings, and the releases that fix them. Which release has a bug follows
 //! from the behaviors that the simulation gives it, so backports count.
 
+use sim::diagnosis::RecoveryFacts;
 use sim::event::RecoveryStage;
 use sim::release::{
     EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound, OrphanedPeers,
@@ -13,6 +14,7 @@ use text::{Lang, text};
 
 use crate::Progress;
 use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::Task;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
@@ -34,10 +36,11 @@ pub(crate) const DEAD_LEARNERS: Bug = Bug {
     },
 };
 /// 8.5.7 ends the lookups by a change that can leave a cluster without leaders, so it is no fix.
+/// 8.5.8 takes that change back, and only logs less.
 pub(crate) const LOOKUP_LOOP: Bug = Bug {
     incident: "tikv-17875",
     issue: "tikv#17875",
-    is_in: |knobs| matches!(knobs.not_found, NotFound::Retry | NotFound::Blacklist),
+    is_in: |knobs| knobs.not_found != NotFound::Refresh,
 };
 pub(crate) const TOMBSTONE_LOOP: Bug = Bug {
     incident: "tikv-9590",
@@ -109,9 +112,14 @@ impl Bug {
     /// The upgrade to the newest release of the line, if that has the fix. Earlier ones with the
     /// fix can have other bugs. Another line is no step for an outage, so it is taken only if this
     /// one has no fix.
-    pub(crate) fn upgrade(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
+    pub(crate) fn upgrade_to(&self, snapshot: &Snapshot) -> Option<Release> {
         let latest = Some(LATEST).filter(|latest| !(self.is_in)(&latest.knobs()));
-        self.later_in_line(snapshot).last().or(latest).map(PlannedCommand::Upgrade)
+        self.later_in_line(snapshot).last().or(latest)
+    }
+
+    /// The step of that upgrade.
+    pub(crate) fn upgrade(&self, snapshot: &Snapshot) -> Option<PlannedCommand> {
+        Some(Task::Upgrade(self.upgrade_to(snapshot)?).on(snapshot))
     }
 
     /// Where the bug is fixed; `None` unless the cluster's release is known to have it.
@@ -156,4 +164,13 @@ pub(crate) fn of_recovery(snapshot: &Snapshot) -> Option<&'static Bug> {
         return TIFLASH_SKIPPED.if_in(snapshot).filter(|_| has_tiflash);
     }
     FORCED_COMMIT.if_in(snapshot).filter(|_| !shown.destroyed.is_empty())
+}
+
+/// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 never asks
+/// for the failed voters to be demoted (pd#5753, fixed by pd#5754).
+pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
+    let has_failed = |it: RecoveryFacts| it.stage == RecoveryStage::Failed && it.named.is_empty();
+    snapshot.is_before((6, 3)) == Some(false)
+        && snapshot.is_before((6, 5)) == Some(true)
+        && Progress::facts(snapshot).is_some_and(has_failed)
 }

@@ -1,5 +1,7 @@
 //! The lines of the files that a finding rests on, in words.
 
+use std::collections::BTreeSet;
+
 use crate::words::issue_words;
 use crate::words::roughly;
 use sim::StoreId;
@@ -7,12 +9,13 @@ use sim::diagnosis::log::{Message, Sighting};
 use sim::diagnosis::{Code, Observation};
 use sim::disk::GIB;
 use sim::health::HealthIssue;
+use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use text::{Lang, text};
 
-use super::{Context, settings};
+use super::{Context, members, settings};
 use crate::Progress;
-use cluster_files::Snapshot;
+use cluster_files::{Problem, Snapshot, list};
 
 /// How many lines of one kind are given.
 const EXAMPLES: usize = 3;
@@ -50,6 +53,19 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
         Code::LimitZero => settings::zero_limits(context.facts)
             .map(|(name, _)| text!(lang, "evidence-setting", name, value = 0))
             .collect(),
+        Code::PdNoMajority | Code::PdMemberDown => {
+            let line = |member| text!(lang, "evidence-member-down", member);
+            members::silent(context).map(line).collect()
+        }
+        Code::PdLeaderNew => new_leader(input, lang),
+        Code::MixedReleases => vec![releases(input, lang)],
+        Code::StoreRestarted => {
+            some(found.stores.iter().filter_map(|it| start(input, *it, lang)), MOST_LISTED, lang)
+        }
+        Code::RecoveryDamage => {
+            let details = input.recovery.last().into_iter().flat_map(|stage| &stage.details);
+            some(details.cloned(), EXAMPLES, lang)
+        }
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
         Code::NoMajority
         | Code::NoLeader
@@ -61,13 +77,15 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
         | Code::StoreOffline
         | Code::NetworkFault
         | Code::StoreBlacklisted
+        | Code::StartRefused
+        | Code::AddressUnusable
+        | Code::SharedMachine
         | Code::AddressLookup => some(states(), MOST_LISTED, lang),
         Code::RowsWithoutRegion
         | Code::PdUnavailable
         | Code::TiflashMissing
         | Code::RegionUnreported
         | Code::RuleUnmet
-        | Code::StartRefused
         | Code::StorePanic
         | Code::OperatorRunning
         | Code::OperatorTimeout
@@ -86,7 +104,9 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
 fn some(mut lines: impl Iterator<Item = String>, most: usize, lang: Lang) -> Vec<String> {
     let mut first: Vec<String> = lines.by_ref().take(most).collect();
     let more = lines.count();
-    first.extend((more > 0).then(|| text!(lang, "evidence-more", more)));
+    if more > 0 {
+        first.push(text!(lang, "evidence-more", more));
+    }
     first
 }
 
@@ -104,6 +124,34 @@ fn state(context: Context<'_>, id: StoreId) -> Option<String> {
         Some(ms) => text!(lang, "evidence-store-silent", store, state, time = roughly(ms)),
         None => text!(lang, "evidence-store", store, state),
     })
+}
+
+fn new_leader(input: &Snapshot, lang: Lang) -> Vec<String> {
+    let mut lines = Vec::new();
+    for problem in &input.problems {
+        let Problem::NewLeader { stores, regions } = problem else { continue };
+        if !stores.is_empty() {
+            lines.push(text!(lang, "evidence-unheard-stores", stores = list(lang, stores)));
+        }
+        if *regions > 0 {
+            lines.push(text!(lang, "evidence-unheard-regions", count = regions));
+        }
+    }
+    lines
+}
+
+/// Each release that stores run, with its engine: `TiKV 8.5.2, TiFlash 8.5.2`.
+pub(crate) fn releases(input: &Snapshot, lang: Lang) -> String {
+    let stores = input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
+    let known = stores.filter(|store| !store.version.is_empty());
+    let all = BTreeSet::from_iter(known.map(|store| (store.meta.engine, &store.version)));
+    let name = |(engine, version): (Engine, _)| format!("{} {version}", engine.name());
+    list(lang, &Vec::from_iter(all.into_iter().map(name)))
+}
+
+fn start(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+    let time = roughly(input.now_ms?.saturating_sub(input.stores.get(&id)?.started_ms?));
+    Some(text!(lang, "evidence-started", store = input.described(id, lang), time))
 }
 
 fn space(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
@@ -156,6 +204,12 @@ fn logged(input: &Snapshot, sighting: &Sighting, lang: Lang) -> String {
         Message::DiskFull => text!(lang, "log-disk-full"),
         Message::RefusedAsTombstone => text!(lang, "log-refused-as-tombstone"),
         Message::DuplicateAddress => text!(lang, "log-duplicate-address"),
+        Message::AddressHeld(store) => text!(lang, "log-address-held", store),
+        Message::RefusedForLabels => text!(lang, "log-refused-for-labels"),
+        Message::RefusedForRelease => text!(lang, "log-refused-for-release"),
+        Message::RefusedWithoutRules => text!(lang, "log-refused-without-rules"),
+        Message::HeartbeatRefused(store) => text!(lang, "log-heartbeat-refused", store),
+        Message::WriteRefused(store) => text!(lang, "log-write-refused", store),
         Message::ClusterIdMismatch => text!(lang, "log-cluster-id"),
         Message::PdUnreachable => text!(lang, "log-pd-unreachable"),
         Message::Panic => text!(lang, "log-panic"),

@@ -1,11 +1,14 @@
 //! A finding of the rules as the operator reads it: its evidence, its cause, and its cure.
 
 pub(crate) mod bugs;
-mod evidence;
+pub(crate) mod evidence;
+mod members;
+mod order;
 mod outages;
 pub(crate) mod placement;
 mod replicas;
 pub(crate) mod settings;
+mod starts;
 mod stores;
 
 use crate::words::list;
@@ -14,8 +17,10 @@ use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
 
 use self::bugs::Bug;
+pub(crate) use self::order::by_cause;
 use crate::Plan;
 use crate::cure::commands::PlannedCommand;
+use crate::cure::deploy::Task;
 use cluster_files::Snapshot;
 
 /// A finding with everything that there is to say about it.
@@ -23,6 +28,8 @@ use cluster_files::Snapshot;
 pub struct Finding {
     /// Its kind.
     pub code: Code,
+    /// The finding that this one is a consequence of.
+    pub follows_from: Option<Code>,
     /// The stores at fault, ascending.
     pub stores: Vec<StoreId>,
     /// The affected Regions, ascending.
@@ -71,7 +78,7 @@ pub struct Cure {
 }
 
 impl Prognosis {
-    /// It in a sentence.
+    /// The sentence that the operator reads, translated.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Prognosis::ByItself => "ends-by-itself",
@@ -142,7 +149,9 @@ impl Explanation {
         steps: impl IntoIterator<Item = PlannedCommand>,
     ) -> Explanation {
         let steps = Vec::from_iter(steps);
-        self.cures.extend((!steps.is_empty()).then_some(Cure { gives_up, steps }));
+        if !steps.is_empty() {
+            self.cures.push(Cure { gives_up, steps });
+        }
         self
     }
 
@@ -165,6 +174,7 @@ impl<'a> Context<'a> {
         regions.sort_unstable();
         Finding {
             code: found.code,
+            follows_from: None,
             stores: found.stores.clone(),
             regions,
             tables: self.input.names_of(&found.tables, self.lang),
@@ -187,15 +197,18 @@ impl<'a> Context<'a> {
             }
             Code::RecoveryFailed => outages::recovery_failed(self),
             Code::NoMajority => outages::no_majority(self, found),
-            Code::NoLeader => outages::no_leader(self),
+            Code::NoLeader => outages::no_leader(self, found),
             Code::RegionRefused => outages::region_refused(self, found),
-            Code::RowsWithoutRegion | Code::StoreUnregistered | Code::StorePanic => {
+            Code::RowsWithoutRegion | Code::StorePanic | Code::AddressUnusable => {
                 Explanation::new(Prognosis::Stays)
             }
             Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
-            Code::PdUnavailable | Code::StartRefused => {
-                Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::Display])
+            Code::PdUnavailable | Code::StoreUnregistered => {
+                Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.input)])
             }
+            Code::PdNoMajority | Code::PdMemberDown => members::down(self),
+            Code::StartRefused => starts::refused(self, found),
+            Code::RecoveryDamage => outages::recovery_damage(self, found),
             Code::DeadLearner => replicas::dead_learner(self, found),
             Code::TiflashMissing => replicas::tiflash_missing(self, found),
             Code::FewReplicas | Code::RuleUnmet => replicas::voters_missing(self, found),
@@ -211,11 +224,15 @@ impl<'a> Context<'a> {
             Code::AddressLookup => stores::lookups(self, found),
             Code::SchedulingHalted => settings::halted(),
             Code::LimitZero => settings::limits(self),
-            Code::EvictLeader => settings::evict_leader(found),
+            Code::EvictLeader => settings::evict_leader(self, found),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
-            Code::OperatorTimeout | Code::StoreSlow => Explanation::new(Prognosis::Unknown),
+            Code::OperatorTimeout | Code::StoreSlow | Code::MixedReleases | Code::SharedMachine => {
+                Explanation::new(Prognosis::Unknown)
+            }
             Code::RegionUnreported => outages::unreported(self, found),
-            Code::OperatorRunning | Code::PastErrors => Explanation::new(Prognosis::ByItself),
+            Code::OperatorRunning | Code::PastErrors | Code::PdLeaderNew | Code::StoreRestarted => {
+                Explanation::new(Prognosis::ByItself)
+            }
         }
     }
 

@@ -2,14 +2,18 @@
 
 use crate::words::{list, obstacle};
 use sim::StoreId;
+use sim::diagnosis::recovery::Obstacle;
 use sim::diagnosis::{Code, Observation};
 use sim::release::PdCommands;
 use sim::store::Engine;
 use text::text;
 
 use super::{Context, Explanation, Prognosis, bugs};
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NamedTable, PlannedCommand, offers};
+use crate::cure::deploy::{Task, is_kubernetes};
+use crate::cure::shell;
 use crate::cure::waits::Wait;
+use crate::recovery::plan::TABLE_NAMES;
 use crate::recovery::steps::tombstones_by_mistake;
 use crate::recovery::warning::Warning;
 
@@ -40,22 +44,58 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
         explanation = explanation.because([cause]).cured_by(steps).with_bug(&bugs::LIVE_TOMBSTONE);
     } else if !returning.is_empty() {
         let is_blacklisted = bugs::BLACKLIST.if_in(input).is_some() && !plan.may_return.is_empty();
-        let restart = context
-            .living(Engine::TiKv)
-            .filter(|_| is_blacklisted)
-            .map(PlannedCommand::RestartTikv);
-        explanation = explanation
-            .cured_by(PlannedCommand::start(input, &returning).into_iter().chain(restart));
+        let mut steps = PlannedCommand::start(input, &returning);
+        if is_blacklisted {
+            steps.extend(context.on_living(Engine::TiKv, Task::Restart));
+        }
+        explanation = explanation.cured_by(steps);
     }
     explanation.bug = explanation.bug.or(bugs::of_recovery(input));
-    let obstacles = plan.recovery.obstacles.iter().filter(|_| plan.recovery.is_needed());
-    let recovers = context.recovery.iter().any(PlannedCommand::gives_up);
-    let steps = context.recovery.iter().filter(|_| recovers).cloned();
-    let unnamed = Some(plan.unnamed(input)).filter(|ids| recovers && !ids.is_empty());
+    if plan.recovery.is_needed() {
+        explanation.causes.extend(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)));
+    }
+    if !context.recovery.iter().any(PlannedCommand::gives_up) {
+        return explanation.if_lost(plan.given_up(), offline_repair(context));
+    }
+    let unnamed = plan.unnamed(input);
+    if !unnamed.is_empty() {
+        explanation.causes.push(Warning::Unnamed(unnamed).text(lang));
+    }
+    explanation.if_lost(plan.given_up(), context.recovery.iter().cloned())
+}
+
+/// The recovery of releases before 6.1, if nothing else speaks against it. It needs a surviving
+/// voter in each Region, and access to the data directories.
+fn offline_repair(context: Context<'_>) -> Vec<PlannedCommand> {
+    let Context { input, facts, plan, .. } = context;
+    if plan.recovery.obstacles != [Obstacle::NoRecovery]
+        || !plan.all_voters_lost.is_empty()
+        || !facts.knows_regions
+        || is_kubernetes(input)
+    {
+        return Vec::new();
+    }
+    let living = context.living(Engine::TiKv);
+    let has_data_dir = input.is_before((5, 1)) != Some(true);
+    let repair = |store: &StoreId| PlannedCommand::RepairOffline {
+        store: *store,
+        failed: plan.given_up(),
+        has_data_dir,
+    };
+    let mut steps = vec![Task::Stop(living.clone()).on(input)];
+    steps.extend(living.iter().map(repair));
+    steps.extend(PlannedCommand::start(input, &living));
+    steps
+}
+
+pub(super) fn recovery_damage(context: Context<'_>, found: &Observation) -> Explanation {
+    let tables = NamedTable::all(context.input, found.tables.iter().copied());
+    let checks = tables.into_iter().map(|table| PlannedCommand::CheckTable(table.name));
+    let mut explanation = Explanation::new(Prognosis::Stays).cured_by(checks);
+    if explanation.cures.is_empty() {
+        explanation.causes.push(text!(context.lang, "cause-names-missing", query = TABLE_NAMES));
+    }
     explanation
-        .because(obstacles.map(|it| obstacle(it, lang)))
-        .because(unnamed.map(|ids| Warning::Unnamed(ids).text(lang)))
-        .if_lost(plan.given_up(), steps)
 }
 
 /// Leaders report within a minute, unless a store became a Tombstone with their last voters.
@@ -78,31 +118,52 @@ pub(super) fn unreported(context: Context<'_>, found: &Observation) -> Explanati
 fn readmit(context: Context<'_>, stores: &[StoreId]) -> Vec<PlannedCommand> {
     let mut steps = vec![PlannedCommand::RemoveTombstones];
     steps.extend(PlannedCommand::start(context.input, stores));
-    steps.extend(context.living(Engine::TiKv).map(PlannedCommand::RestartTikv));
+    steps.extend(context.on_living(Engine::TiKv, Task::Restart));
     steps
 }
 
-pub(super) fn no_leader(context: Context<'_>) -> Explanation {
+pub(super) fn no_leader(context: Context<'_>, found: &Observation) -> Explanation {
     if [Code::StoreBlacklisted, Code::NetworkFault, Code::StoreDown]
         .iter()
         .any(|it| context.has(*it))
     {
         return Explanation::new(Prognosis::WithOthers);
     }
-    let lacks_logs = context.facts.sightings.is_none();
-    let search = "grep -E 'resolve store|connect' tikv.log > connections.log".to_owned();
-    Explanation::new(Prognosis::Unknown)
-        .cured_by(lacks_logs.then_some(PlannedCommand::Save(search)))
-        .with_bug(bugs::BLACKLIST.if_in(context.input))
+    let Context { input, facts, lang, .. } = context;
+    let mut explanation =
+        Explanation::new(Prognosis::Unknown).with_bug(bugs::BLACKLIST.if_in(input));
+    if facts.sightings.is_none() {
+        let search = "grep -E 'resolve store|connect' tikv.log > connections.log".to_owned();
+        explanation = explanation.cured_by([PlannedCommand::Save(search)]);
+    }
+
+    // A few Regions that stay without a leader may exist only in PD. Their stores can tell.
+    if found.regions.len() > MOST_STALE {
+        return explanation;
+    }
+    let mut steps = Vec::new();
+    for region in context.regions(found).map(|facts| facts.region) {
+        let stores = region.peers.iter().filter_map(|peer| facts.stores.get(&peer.store));
+        let running = stores.filter(|store| store.runs() == Some(true));
+        let find = running.map(|store| shell::find_region(input, store.meta, region.id));
+        steps.extend(find.map(PlannedCommand::FindRegion));
+    }
+    steps.extend(forget(context, found));
+    explanation.because([text!(lang, "cause-maybe-stale")]).cured_by(steps)
+}
+
+/// More Regions than these without a leader have a common cause.
+const MOST_STALE: usize = 10;
+
+fn forget(context: Context<'_>, found: &Observation) -> Vec<PlannedCommand> {
+    let from_storage = offers(context.input, PdCommands::DeleteStoredRegion);
+    found.regions.iter().map(|id| PlannedCommand::Forget { region: *id, from_storage }).collect()
 }
 
 pub(super) fn region_refused(context: Context<'_>, found: &Observation) -> Explanation {
-    let knobs = context.facts.knobs;
-    let from_storage = knobs.is_none_or(|it| it.pd_commands >= PdCommands::DeleteStoredRegion);
-    let forget = |region: &_| PlannedCommand::Forget { region: *region, from_storage };
     Explanation::new(Prognosis::Stays)
         .because([text!(context.lang, "cause-confirm-refused")])
-        .cured_by(found.regions.iter().map(forget).chain([Wait::AllRegions.into()]))
+        .cured_by(forget(context, found).into_iter().chain([Wait::AllRegions.into()]))
         .with_bug(&bugs::STORED_REGION)
 }
 
@@ -112,11 +173,12 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Expla
     let dead: Vec<StoreId> =
         found.stores.iter().copied().filter(|it| plan.failed.contains(it)).collect();
     if !dead.is_empty() {
-        let again = [
-            PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()),
-            PlannedCommand::show(input),
-        ];
-        let again = end.into_iter().chain(again).filter(|_| plan.recovery.obstacles.is_empty());
+        let mut again = Vec::new();
+        if plan.recovery.obstacles.is_empty() {
+            again.extend(end);
+            again.push(PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()));
+            again.push(PlannedCommand::show(input));
+        }
         let mut start = PlannedCommand::start(input, &dead);
         start.push(PlannedCommand::show(input));
         return Explanation::new(Prognosis::Stays)
@@ -138,6 +200,10 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Expla
 }
 
 pub(super) fn recovery_failed(context: Context<'_>) -> Explanation {
+    if bugs::auto_detect_fails(context.input) {
+        let cause = text!(context.lang, "cause-auto-detect");
+        return Explanation::new(Prognosis::WithOthers).because([cause]);
+    }
     let bug = bugs::of_recovery(context.input);
     Explanation::new(Prognosis::WithOthers)
         .because(bug.map(|_| text!(context.lang, "cause-tiflash-ahead")))

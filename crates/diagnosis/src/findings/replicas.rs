@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::words::list;
 use sim::diagnosis::placement::Shortfall;
 use sim::diagnosis::{Code, Observation, RegionFacts, Severity, StoreFacts};
-use sim::region::{Peer, PeerRole};
+use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
 use text::text;
@@ -44,16 +44,23 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
         context.regions(found).filter(|region| !is_reset(region)).flat_map(removals).collect();
     steps.extend(PlannedCommand::reset_tiflash(input, &tables, tiflash_stores(context)));
     steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
-    let by_hand = context.regions(found).filter(|_| !tables.is_empty()).flat_map(removals);
-    let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
-    let doubt =
-        (!is_proven && facts.sightings.is_none()).then(|| text!(lang, "cause-maybe-network"));
-    let explanation =
-        Explanation::new(Prognosis::Stays).because(doubt).with_bug(&bugs::DEAD_LEARNERS);
-    match is_out(context) {
-        true => explanation,
-        false => explanation.cured_by(steps).cured_by(by_hand),
+    let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
+    if is_out(context) {
+        return explanation;
     }
+
+    // Without PD's account or a log, only the members on removed stores point to a recovery.
+    let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
+    let mut check = Vec::new();
+    if !is_proven && facts.sightings.is_none() {
+        explanation.causes.push(text!(lang, "cause-maybe-network"));
+        check.push(PlannedCommand::CheckNetwork(found.stores.clone()));
+    }
+    explanation = explanation.cured_by(check.iter().cloned().chain(steps));
+    if tables.is_empty() {
+        return explanation;
+    }
+    explanation.cured_by(check.into_iter().chain(context.regions(found).flat_map(removals)))
 }
 
 pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Explanation {
@@ -101,6 +108,9 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Expl
     if let Some(explanation) = waiting_for_others(context, &silent) {
         return explanation;
     }
+    if context.has(Code::DownPeer) {
+        return Explanation::new(Prognosis::WithOthers);
+    }
     let waits = ruled.iter().filter_map(|table| until_ready(context, table));
     let explanation = Explanation::new(prognosis(context)).cured_by(waits);
     let is_offline = |peer: &Peer| {
@@ -108,8 +118,8 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Expl
     };
     let behind: Vec<_> =
         context.regions(found).filter(|it| it.region.peers.iter().any(is_offline)).collect();
-    match bugs::BEHIND_OFFLINE.if_in(input).filter(|_| !behind.is_empty()) {
-        Some(bug) => {
+    match bugs::BEHIND_OFFLINE.if_in(input) {
+        Some(bug) if !behind.is_empty() => {
             let add = |facts: &RegionFacts<'_>| {
                 let mut stores = context.facts.in_service(Engine::TiFlash).map(|it| it.meta.id);
                 let store = stores.find(|store| facts.region.peer_on(*store).is_none())?;
@@ -120,7 +130,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Expl
                 .cured_by(behind.into_iter().filter_map(add))
                 .with_bug(bug)
         }
-        None => explanation,
+        Some(_) | None => explanation,
     }
 }
 
@@ -187,24 +197,34 @@ pub(super) fn down_peer(context: Context<'_>, found: &Observation) -> Explanatio
     if context.has(Code::NetworkFault) || context.has(Code::StoreBlacklisted) {
         return Explanation::new(Prognosis::WithOthers);
     }
-    // The mark also stays for up to a minute after a store has returned.
-    Explanation::new(Prognosis::Unknown)
-        .cured_by([PlannedCommand::CheckNetwork(found.stores.clone())])
+
+    // Several causes look alike here, so they are named, and each step is harmless.
+    let Context { facts, lang, .. } = context;
+    let stores = || found.stores.iter().filter_map(|store| facts.stores.get(store));
+    let mut explanation = Explanation::new(Prognosis::Unknown);
+    if stores().any(|store| store.has_just_started(facts.now_ms))
+        && context.has(Code::StoreRestarted)
+    {
+        explanation.causes.push(text!(lang, "cause-just-started"));
+    }
+    let mut steps = vec![PlannedCommand::CheckNetwork(found.stores.clone())];
+    if stores().any(|store| store.meta.engine == Engine::TiFlash) {
+        explanation.causes.push(text!(lang, "cause-down-learner"));
+        let search = "grep 'tombstone peer' tiflash_tikv.log > destroyed.log";
+        steps.push(PlannedCommand::Save(search.to_owned()));
+    }
+    explanation.cured_by(steps)
 }
 
 pub(super) fn pending_peer(context: Context<'_>, found: &Observation) -> Explanation {
-    let Context { input, facts, .. } = context;
-    let bug = bugs::SNAPSHOTS.if_in(input);
-    if found.code == Code::SnapshotCanceled {
-        return Explanation::new(Prognosis::Stays)
-            .cured_by([PlannedCommand::PauseWrites])
-            .cured_by(bug.and_then(|bug| bug.upgrade(input)))
-            .with_bug(&bugs::SNAPSHOTS);
+    if found.code == Code::PendingPeer {
+        return Explanation::new(Prognosis::Unknown);
     }
-    // The bug strikes members that return, and those are voters.
-    let is_behind = |peer: &Peer| peer.role != PeerRole::Learner && facts.peer(peer.id).is_pending;
-    let has_voter = context.regions(found).any(|it| it.region.peers.iter().any(is_behind));
-    Explanation::new(Prognosis::Unknown).with_bug(bug.filter(|_| has_voter))
+    let upgrade = bugs::SNAPSHOTS.if_in(context.input).and_then(|bug| bug.upgrade(context.input));
+    Explanation::new(Prognosis::Stays)
+        .cured_by([PlannedCommand::PauseWrites])
+        .cured_by(upgrade)
+        .with_bug(&bugs::SNAPSHOTS)
 }
 
 /// The course of a repair that PD's rule checker finds: certain only if all its inputs are known,

@@ -1,7 +1,7 @@
 //! Cures for settings and schedulers that hold PD back.
 
 use sim::ScheduleConfig;
-use sim::diagnosis::{Observation, Snapshot};
+use sim::diagnosis::{Code, Observation, Snapshot};
 use text::{Lang, text};
 
 use super::{Context, Explanation, Prognosis};
@@ -17,10 +17,18 @@ pub(super) fn limits(context: Context<'_>) -> Explanation {
     Explanation::new(Prognosis::Stays).cured_by(zero_limits(context.facts).map(restore))
 }
 
-pub(super) fn evict_leader(found: &Observation) -> Explanation {
-    let stores = found.stores.iter().copied().map(Some);
-    let stores = stores.chain(found.stores.is_empty().then_some(None));
-    Explanation::new(Prognosis::Stays).cured_by(stores.map(PlannedCommand::RemoveEvictLeader))
+pub(super) fn evict_leader(context: Context<'_>, found: &Observation) -> Explanation {
+    let mut stores = Vec::from_iter(found.stores.iter().copied().map(Some));
+    if stores.is_empty() {
+        stores.push(None);
+    }
+    let is_rolling = context.has(Code::MixedReleases) || context.has(Code::StoreRestarted);
+    let explanation = if is_rolling {
+        Explanation::new(Prognosis::Unknown).because([text!(context.lang, "cause-rolling")])
+    } else {
+        Explanation::new(Prognosis::Stays)
+    };
+    explanation.cured_by(stores.into_iter().map(PlannedCommand::RemoveEvictLeader))
 }
 
 /// The limits that are 0, each with PD's default.

@@ -8,14 +8,14 @@ use sim::diagnosis::placement::Hindrance;
 use sim::diagnosis::{Code, Leader, Observation, RegionFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
-use sim::{RegionId, StoreId};
+use sim::{RegionId, StoreId, TableId};
 use text::text;
 
 use super::placement::Blockage;
 use super::{Context, Explanation, Prognosis, bugs, replicas, settings};
 use crate::before;
-use crate::cure::commands::PlannedCommand;
-use crate::cure::shell;
+use crate::cure::commands::{NewStore, PlannedCommand};
+use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::waits::Wait;
 
 pub(super) fn disk(found: &Observation) -> Explanation {
@@ -54,11 +54,29 @@ pub(super) fn down(context: Context<'_>, found: &Observation) -> Explanation {
     let is_in_service =
         |id: &StoreId| store(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline));
     let lost: Vec<StoreId> = found.stores.iter().copied().filter(is_in_service).collect();
-    let blockage = Blockage::of(facts, context.regions(found));
-    let mut steps = PlannedCommand::scale_out(input, blockage.new_stores(facts));
+    let mut steps = replacement(context, &found.stores);
     steps.extend(lost.iter().copied().map(PlannedCommand::Delete));
     steps.extend(lost.iter().map(|store| Wait::Tombstone(*store).into()));
     explanation.if_lost(found.stores.clone(), steps)
+}
+
+/// Adds the stores without which PD could not replace the replicas of lost ones: those that the
+/// placement rules ask for, and more if the remaining disks are too small.
+pub(super) fn replacement(context: Context<'_>, lost: &[StoreId]) -> Vec<PlannedCommand> {
+    let Context { input, facts, .. } = context;
+    let is_there =
+        |it: &&RegionFacts<'_>| it.region.peers.iter().any(|it| lost.contains(&it.store));
+    let mut stores = Blockage::of(facts, facts.regions.iter().filter(is_there)).new_stores(facts);
+    for room in before::rooms(input, facts, lost) {
+        let is_like = |store: &&NewStore| store.engine == room.example.engine;
+        let planned = stores.iter().filter(is_like).count();
+        let labels =
+            room.example.labels.iter().filter(|(key, _)| Some(*key) == room.label.as_ref());
+        let labels = labels.map(|(key, value)| (key.clone(), value.clone())).collect();
+        let new = NewStore { engine: room.example.engine, labels };
+        stores.extend(std::iter::repeat_n(new, room.stores_lacking().saturating_sub(planned)));
+    }
+    PlannedCommand::scale_out(input, stores)
 }
 
 /// Names the tables whose only TiFlash replicas are on the silent stores. AVAILABLE stays 1.
@@ -80,9 +98,9 @@ fn without_tiflash(context: Context<'_>, found: &Observation) -> Option<String> 
 
 /// Before a recovery, its own steps keep the store.
 pub(super) fn offline_at_risk(context: Context<'_>, found: &Observation) -> Explanation {
-    let stores = found.stores.iter().filter(|_| context.facts.is_recovering());
+    let stores = if context.facts.is_recovering() { &found.stores[..] } else { &[] };
     Explanation::new(Prognosis::WithOthers)
-        .cured_by(stores.map(|store| PlannedCommand::cancel_delete(context.input, *store)))
+        .cured_by(stores.iter().map(|store| PlannedCommand::cancel_delete(context.input, *store)))
         .with_bug(&bugs::LIVE_TOMBSTONE)
 }
 
@@ -116,6 +134,11 @@ pub(super) fn offline(context: Context<'_>, found: &Observation) -> Explanation 
         let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
         return Explanation::new(replicas::prognosis(context)).cured_by(waits);
     }
+    if let leftover @ [_, ..] = &leftover_rules(context, &blockage)[..] {
+        return Explanation::new(Prognosis::Stays)
+            .because([text!(lang, "cause-leftover-rule", tables = list(lang, leftover))])
+            .cured_by(leftover.iter().copied().map(PlannedCommand::DeleteTiflashRule));
+    }
     let stuck = blockage.shortfalls.iter().flat_map(|shortfall| &shortfall.leaving);
     let can_stay =
         |id: &&StoreId| stuck.clone().any(|it| it == *id) && facts.runs(**id) == Some(true);
@@ -132,17 +155,29 @@ pub(super) fn offline(context: Context<'_>, found: &Observation) -> Explanation 
         .because(causes)
         .cured_by(keep)
         .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)))
-        .with_bug(bugs::DELETE_CHECK.if_in(input).filter(|_| is_miscounted))
+        .with_bug(if is_miscounted { bugs::DELETE_CHECK.if_in(input) } else { None })
+}
+
+/// The tables whose TiFlash rules keep the store Offline, although `tiflash_replica` lists none.
+/// With any row in it, these might be the partitions of that table.
+fn leftover_rules(context: Context<'_>, blockage: &Blockage) -> Vec<TableId> {
+    if !context.input.has_tiflash_replicas || !context.input.tiflash_progress.is_empty() {
+        return Vec::new();
+    }
+    let rules = blockage.shortfalls.iter().map(|shortfall| &shortfall.rule);
+    let tables = rules.filter(|rule| rule.group.id == "tiflash").filter_map(|rule| rule.table);
+    Vec::from_iter(BTreeSet::from_iter(tables))
 }
 
 /// Only a restart clears the blacklist. TiKV: `raft_client.rs`, `tombstone_stores`.
 pub(super) fn blacklisted(context: Context<'_>) -> Explanation {
     // A rolling restart would wait for leaders that cannot move.
-    let is_safe = before::is_rolling_restart_safe(context.facts);
-    let restart = if is_safe { PlannedCommand::ReloadTikv } else { PlannedCommand::RestartTikv };
-    Explanation::new(Prognosis::Stays)
-        .cured_by(context.living(Engine::TiKv).map(restart))
-        .with_bug(&bugs::BLACKLIST)
+    let steps = if before::is_rolling_restart_safe(context.facts) {
+        context.reload(&[Engine::TiKv])
+    } else {
+        Vec::from_iter(context.on_living(Engine::TiKv, Task::Restart))
+    };
+    Explanation::new(Prognosis::Stays).cured_by(steps).with_bug(&bugs::BLACKLIST)
 }
 
 /// Only a restart ends a lookup loop, and only if no Region has a member on its target any more.
@@ -154,7 +189,7 @@ pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation 
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
     if messages().all(|message| matches!(message, Message::ResolveFailed(_))) {
-        return Explanation::new(Prognosis::Unknown).cured_by([PlannedCommand::Display]);
+        return Explanation::new(Prognosis::Unknown).cured_by([Task::Display.on(input)]);
     }
     let is_erased = messages().any(|message| matches!(message, Message::StoreNotFound(_)));
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
@@ -171,24 +206,42 @@ pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation 
             return explanation;
         }
     }
-    match before::is_rolling_restart_safe(facts) {
-        true => {
-            // A log does not say whose it is, and TiFlash's proxy has the same resolver.
-            let tiflash = context.living(Engine::TiFlash).map(PlannedCommand::ReloadTiflash);
-            let tikv = context.living(Engine::TiKv).map(PlannedCommand::ReloadTikv);
-            explanation.cured_by(tikv.into_iter().chain(tiflash))
-        }
-        false => explanation.because([text!(lang, "cause-restart-unsafe")]),
+    if !before::is_rolling_restart_safe(facts) {
+        return explanation.because([text!(lang, "cause-restart-unsafe")]);
     }
+    // A log does not say whose it is, and TiFlash's proxy has the same resolver.
+    explanation.cured_by(context.reload(&[Engine::TiKv, Engine::TiFlash]))
 }
 
 impl<'a> Context<'a> {
-    /// TiUP's nodes of the stores that run. Its topology may still have removed stores: with
-    /// `-R tikv`, `reload` would fail at them, and `restart` would start them with their old data.
-    pub(super) fn living(self, engine: Engine) -> Option<String> {
+    /// The stores that run. TiUP's topology may still have removed ones: with `-R tikv`, `restart`
+    /// would start them with their old data.
+    pub(super) fn living(self, engine: Engine) -> Vec<StoreId> {
         let stores = self.facts.stores.values().filter(|it| it.meta.engine == engine);
-        let ids = Vec::from_iter(stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id));
-        (!ids.is_empty()).then(|| shell::nodes(self.input, &ids))
+        stores.filter(|it| it.runs() == Some(true)).map(|it| it.meta.id).collect()
+    }
+
+    /// A task for the stores that run, if any does.
+    pub(super) fn on_living(
+        self,
+        engine: Engine,
+        task: impl FnOnce(Vec<StoreId>) -> Task,
+    ) -> Option<PlannedCommand> {
+        let stores = self.living(engine);
+        if stores.is_empty() { None } else { Some(task(stores).on(self.input)) }
+    }
+
+    /// Restarts the running stores one by one. `reload` first refreshes the configuration on every
+    /// machine of the topology, whatever `-N` says. TiUP: `manager/reload.go`.
+    fn reload(self, engines: &[Engine]) -> Vec<PlannedCommand> {
+        let mut steps = Vec::new();
+        if !is_kubernetes(self.input) {
+            steps.push(Task::CheckTopology.on(self.input));
+        }
+        for &engine in engines {
+            steps.extend(self.on_living(engine, |stores| Task::Reload(engine, stores)));
+        }
+        steps
     }
 
     /// Those of these Regions that have no working leader.

@@ -83,6 +83,7 @@ impl Progress {
             named: shown.failed.into_iter().collect(),
             awaited: [shown.unheard, shown.busy].concat(),
             destroyed: actions.destroyed.into_iter().collect(),
+            affected: shown.affected,
         })
     }
 

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim::diagnosis::recovery::RecoveryStep;
 use sim::event::RecoveryStage;
 use sim::store::{Engine, StoreStatus};
-use sim::{StoreId, TableId};
+use sim::{Release, StoreId, TableId};
 
 use crate::cure::commands::{NamedTable, PlannedCommand};
-use crate::cure::shell;
+use crate::cure::deploy::Task;
 use crate::cure::waits::Wait;
 use crate::findings::{bugs, placement};
 use crate::recovery::rehearsal::Chance;
@@ -38,6 +38,9 @@ impl PlannedCommand {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
         }
         steps.extend(bugs::of_recovery(snapshot).and_then(|bug| bug.upgrade(snapshot)));
+        if bugs::auto_detect_fails(snapshot) {
+            steps.push(Task::Upgrade(Release::V6_5_10).on(snapshot));
+        }
         for step in &plan.recovery.steps {
             let command = match step {
                 RecoveryStep::CancelDelete(store) => {
@@ -57,7 +60,9 @@ impl PlannedCommand {
         steps
             .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
         let tiflash = tiflash(snapshot, plan, forecast);
-        steps.extend((!tiflash.is_empty()).then_some(Wait::AllRegions.into()));
+        if !tiflash.is_empty() {
+            steps.push(Wait::AllRegions.into());
+        }
         steps.extend(tiflash);
         steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
         steps
@@ -94,7 +99,7 @@ pub fn sets<'a>(snapshot: &Snapshot, plan: &'a Plan) -> &'a [Vec<StoreId>] {
 
 /// For each smallest set of stores whose return saves every Region, what starts it again, together
 /// with the stores that the plan assumes to come back.
-pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<(Vec<StoreId>, String)> {
+pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
     let mut sets = sets(snapshot, plan).to_vec();
     if sets.is_empty() && !plan.assumed_to_return.is_empty() {
         sets.push(Vec::new());
@@ -107,7 +112,7 @@ pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<(Vec<StoreId>, Strin
     let alone: BTreeMap<StoreId, usize> = plan.bring_back.alone.iter().copied().collect();
     let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
     sets.sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
-    sets.into_iter().map(|set| (set.clone(), shell::start(snapshot, &set))).collect()
+    sets.into_iter().map(|set| Task::Start(set).on(snapshot)).collect()
 }
 
 /// Tombstones with voters that the finished recovery in the files did not name. PD took them for

@@ -1,11 +1,14 @@
 //! The diagnosis as `regionscope diagnose --json` prints it. Fields may be added; these keep their
 //! meaning.
 
+use std::collections::BTreeSet;
+
 use crate::words::{meaning, name};
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 use text::Lang;
 
+use super::motion::Pace;
 use crate::Report;
 use crate::before::Gate;
 use crate::cure::commands::PlannedCommand;
@@ -19,6 +22,8 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
     let unchecked = report.unchecked.iter().map(|it| {
         json!({"subject": it.subject.name(), "essential": it.is_essential, "command": it.command()})
     });
+    let versions = report.input.stores.values().map(|store| store.version.as_str());
+    let versions = BTreeSet::from_iter(versions.filter(|version| !version.is_empty()));
     let mut all = json!({
         "format": FORMAT,
         "verdict": report.health.name(),
@@ -30,9 +35,26 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
             "regions": report.input.regions.len(),
             "logs": report.input.logs_read,
             "version": report.input.version(),
+            "time": report.time().map(|time| time.to_string()),
+            "old": report.is_old,
+            "releases": versions,
             "problems": report.problems,
         },
     });
+    if let Some(motion) = &report.motion {
+        let changes = motion.changes.iter().map(|change| {
+            let left_s = if let Pace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
+            json!({
+                "kind": change.kind,
+                "store": change.store.map(|store| store.0),
+                "state": change.pace.name(),
+                "seconds_left": left_s,
+                "text": change.text,
+            })
+        });
+        let (seconds, changes) = (motion.elapsed_ms / 1_000, Value::from_iter(changes));
+        all["motion"] = json!({"seconds": seconds, "changes": changes});
+    }
     if let Some(gate) = gate {
         let reasons = gate.reasons.iter().map(|reason| {
             json!({
@@ -50,16 +72,19 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
 }
 
 pub(crate) fn findings(report: &Report<'_>) -> Value {
-    report.findings.iter().map(|it| finding(it, report.lang)).collect()
+    report.findings.iter().map(|it| finding(it, report)).collect()
 }
 
-fn finding(finding: &Finding, lang: Lang) -> Value {
+fn finding(finding: &Finding, report: &Report<'_>) -> Value {
+    let lang = report.lang;
     // A script may run these, so they never give up a store.
     let first = finding.cures.first().filter(|cure| cure.gives_up.is_empty());
     let commands = first.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
     json!({
         "code": finding.code.name(),
         "severity": finding.code.severity().name(),
+        "follows_from": finding.follows_from.map(|code| code.name()),
+        "muted": report.is_muted(finding),
         "summary": name(finding.code, lang),
         "meaning": meaning(finding.code, lang),
         "stores": stores(&finding.stores),

@@ -1,7 +1,7 @@
 //! The diagnosis as lines of text, for a terminal or a ticket.
 
-use crate::words::{list, meaning, name};
-use sim::diagnosis::{Code, Severity};
+use crate::words::{list, meaning, name, roughly};
+use sim::diagnosis::{Code, Health, Severity};
 use text::{Lang, text};
 
 use crate::Report;
@@ -10,8 +10,12 @@ use crate::cure::commands::{PlannedCommand, Tool};
 use crate::findings::{Cure, Finding};
 use crate::report::sheet;
 
-/// How many steps of a cure are printed.
-const MOST_STEPS: usize = 25;
+/// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
+/// could remove what the rest restores.
+const MOST_STEPS: usize = 60;
+
+/// How many stores the line of a finding names.
+const MOST_NAMED: usize = 3;
 
 /// A line of text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,9 +73,21 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     let lang = report.lang;
     let mut lines = Lines::default();
     lines.add(0, Style::Heading, report.headline());
-    lines.add(0, Style::Prose, sheet::read(report.input, &report.plan, lang).join(" · "));
+    let read = [report.origin(), sheet::read(report.input, &report.plan, lang)].concat();
+    lines.add(0, Style::Prose, read.join(" · "));
     if report.keeps_majorities() {
         lines.add(0, Style::Prose, text!(lang, "diagnosis-has-majority"));
+    }
+    if report.health == Health::Healthy {
+        sheet::tolerance(report).into_iter().for_each(|line| lines.add(0, Style::Prose, line));
+    }
+    add_summary(&mut lines, report);
+    if let Some(motion) = &report.motion {
+        lines.heading(text!(lang, "motion-heading", time = roughly(motion.elapsed_ms)));
+        motion.changes.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {}", it.text)));
+        if motion.changes.is_empty() {
+            lines.add(2, Style::Prose, text!(lang, "motion-nothing"));
+        }
     }
     lines.0.extend(findings(report));
     if !report.problems.is_empty() {
@@ -92,6 +108,48 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
         lines.add(6, Style::Command, unchecked.command());
     }
     lines.0
+}
+
+/// The first screen: a line for each fault, consequences below their cause, and the next step.
+fn add_summary(lines: &mut Lines, report: &Report<'_>) {
+    let lang = report.lang;
+    let faults = || report.findings.iter().filter(|it| it.code.severity() > Severity::Note);
+    if faults().next().is_some() {
+        lines.add(0, Style::Prose, "");
+    }
+    for finding in faults() {
+        let indent = if finding.follows_from.is_some() { 4 } else { 2 };
+        let mut line = format!("- {}", name(finding.code, lang));
+        let mut details = Vec::new();
+        if finding.follows_from.is_none() {
+            let stores = finding.stores.iter().take(MOST_NAMED);
+            details.extend(stores.map(|store| report.input.described(*store, lang)));
+            if let more @ 1.. = finding.stores.len().saturating_sub(MOST_NAMED) {
+                details.push(format!("+{more}"));
+            }
+        }
+        if !finding.regions.is_empty() {
+            details.push(text!(lang, "report-read-regions", count = finding.regions.len()));
+        }
+        if report.is_muted(finding) {
+            details.push(text!(lang, "diagnosis-muted"));
+        }
+        if !details.is_empty() {
+            line = format!("{line}: {}", lang.list(&details));
+        }
+        lines.add(indent, Style::Prose, line);
+    }
+
+    // A cure that gives up stores is never the next step.
+    let mut cures = faults().filter(|it| !report.is_muted(it)).filter_map(|it| it.cures.first());
+    if let Some(cure) = cures.find(|cure| cure.gives_up.is_empty()) {
+        let step = &cure.steps[0];
+        lines.add(2, Style::Prose, text!(lang, "diagnosis-next", note = step.instruction(lang)));
+        // The first statement of a reset must not stand without the rest.
+        if step.tool() == Tool::Shell {
+            lines.add(6, Style::Command, step.command());
+        }
+    }
 }
 
 /// The findings, each after an empty line.
@@ -116,6 +174,9 @@ pub fn gate(gate: &Gate, report: &Report<'_>) -> Vec<Line> {
     report.problems.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {it}")));
     lines.add(0, Style::Prose, "");
     lines.add(0, Style::Prose, report.headline());
+    if let origin @ [_, ..] = &report.origin()[..] {
+        lines.add(0, Style::Prose, origin.join(" · "));
+    }
     lines.0
 }
 
@@ -150,7 +211,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
         );
     }
     for (place, cure) in finding.cures.iter().enumerate() {
-        add_cure(lines, cure, place, lang);
+        add_cure(lines, *code, cure, place, lang);
     }
     if *code == Code::NoMajority {
         lines.add(2, Style::Prose, text!(lang, "diagnosis-see-plan"));
@@ -158,9 +219,13 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
 }
 
 /// Numbered steps. Commands of one kind that follow each other share a number.
-fn add_cure(lines: &mut Lines, cure: &Cure, place: usize, lang: Lang) {
+fn add_cure(lines: &mut Lines, code: Code, cure: &Cure, place: usize, lang: Lang) {
     lines.add(2, Style::Heading, format!("{}:", cure.heading(place, lang)));
-    let mut left = MOST_STEPS;
+    if cure.steps.len() > MOST_STEPS {
+        lines.add(4, Style::Prose, text!(lang, "diagnosis-long-cure", count = cure.steps.len()));
+        let script = format!("--script {}:{} > cure.sh", code.name(), place + 1);
+        return lines.add(7, Style::Command, format!("regionscope diagnose FILES {script}"));
+    }
     for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
         let first = &steps[0];
         let tool = match first.tool() {
@@ -169,14 +234,7 @@ fn add_cure(lines: &mut Lines, cure: &Cure, place: usize, lang: Lang) {
             Tool::Manual => "",
         };
         lines.add(4, Style::Prose, format!("{number}. {tool}{}", first.instruction(lang)));
-        // Every step keeps its first command, so that none goes missing.
-        let shown = steps.len().min(left.max(1));
-        left = left.saturating_sub(shown);
-        let commands =
-            steps[..shown].iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
+        let commands = steps.iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
         commands.for_each(|command| lines.add(7, Style::Command, command));
-        if let more @ 1.. = steps.len() - shown {
-            lines.add(7, Style::Prose, text!(lang, "diagnosis-more-steps", more));
-        }
     }
 }

@@ -2,20 +2,25 @@
 
 pub mod json;
 pub mod lines;
+pub mod motion;
 pub mod plan_json;
+pub mod script;
 pub mod sheet;
 
 use std::collections::BTreeSet;
 
 use crate::words::name;
-use sim::diagnosis::{Diagnosis, Health, Severity, Subject};
+use sim::diagnosis::{Code, Diagnosis, Health, Severity, Subject};
+use sim::ids::HOUR;
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
-use crate::cure::commands::PlannedCommand;
-use crate::findings::{Context, Finding};
+use self::motion::{Motion, Pace};
+use crate::cure::commands::{PlannedCommand, Tool};
+use crate::findings::evidence::releases;
+use crate::findings::{Context, Finding, Prognosis, by_cause};
 use crate::{Forecast, Majorities, Plan};
-use cluster_files::Snapshot;
+use cluster_files::{Problem, Snapshot};
 
 /// What is asked beyond the files.
 #[derive(Clone, Debug, Default)]
@@ -47,12 +52,18 @@ pub struct Report<'a> {
     pub problems: Vec<String>,
     /// Whether every file could be read.
     pub is_whole: bool,
+    /// Whether the files are over an hour old: see [`Report::note_age`].
+    pub is_old: bool,
     /// How the Regions stand without the failed stores.
     pub plan: Plan,
     /// The recovery, simulated on each release. Empty unless a majority is lost.
     pub forecasts: Vec<Forecast>,
     /// The steps of that recovery, or what remains of them after it.
     pub recovery: Vec<PlannedCommand>,
+    /// What has moved since an earlier sample: see [`Report::compare`].
+    pub motion: Option<Motion>,
+    /// The codes that do not count for [`Report::health_unless_muted`].
+    pub muted: Vec<Code>,
 }
 
 /// A subject that was not checked.
@@ -84,40 +95,118 @@ impl<'a> Report<'a> {
             recovery: &recovery,
             lang,
         };
-        let findings = diagnosis.findings.iter().map(|found| context.explain(found)).collect();
+        let findings = by_cause(diagnosis.findings.iter().map(|it| context.explain(it)).collect());
         let unchecked = |(subject, is_essential): &_| Unchecked {
             subject: *subject,
             is_essential: *is_essential,
         };
         let problems = input.problems.iter().map(|problem| problem.text(lang));
-        let asked = options.releases.iter().filter(|_| plan.regions.lost() > 0);
-        let too_old = asked.filter_map(|release| crate::not_simulated(*release, lang));
+        let asked = if plan.regions.lost() > 0 { &options.releases[..] } else { &[] };
+        let too_old = asked.iter().filter_map(|release| crate::not_simulated(*release, lang));
+        // What could not be read may have shown a fault.
+        let has_dropped = input.problems.iter().any(|it| matches!(it, Problem::Dropped { .. }));
+        let is_whole = options.unread.is_empty() && !has_dropped;
         Report {
             input,
             lang,
-            // A file that could not be read may have shown a fault.
-            health: match options.unread.is_empty() {
-                true => diagnosis.health,
-                false => diagnosis.health.max(Health::Unknown),
-            },
+            health: if is_whole { diagnosis.health } else { diagnosis.health.max(Health::Unknown) },
             findings,
             unchecked: diagnosis.unchecked.iter().map(unchecked).collect(),
             problems: options.unread.iter().cloned().chain(too_old).chain(problems).collect(),
-            is_whole: options.unread.is_empty(),
+            is_whole,
+            is_old: false,
             plan,
             forecasts,
             recovery,
+            motion: None,
+            muted: Vec::new(),
         }
+    }
+
+    /// Adds a notice if the files are old at this moment, in milliseconds since the Unix epoch.
+    pub fn note_age(&mut self, now_ms: u64) {
+        self.is_old = self.input.now_ms.is_some_and(|saved| now_ms.saturating_sub(saved) > HOUR);
+        if self.is_old {
+            self.problems.push(text!(self.lang, "diagnosis-old"));
+        }
+    }
+
+    /// Adds what has moved since an earlier sample. That settles whether a scale-in ends by itself.
+    pub fn compare(&mut self, earlier: &Snapshot) {
+        self.motion = Motion::between(earlier, self.input, self.lang);
+        let Some(motion) = &self.motion else {
+            return self.problems.push(text!(self.lang, "motion-none"));
+        };
+        let mut scale_ins = motion.changes.iter().filter(|change| change.kind == "scale-in");
+        let is_moving = scale_ins.clone().all(|change| matches!(change.pace, Pace::Moving(_)));
+        let is_stuck = scale_ins.any(|change| change.pace == Pace::Stuck);
+        for finding in self.findings.iter_mut().filter(|it| it.code == Code::StoreOffline) {
+            finding.prognosis = match finding.prognosis {
+                Prognosis::ByItself | Prognosis::Unknown if is_stuck => Prognosis::Stays,
+                Prognosis::Unknown if is_moving => Prognosis::ByItself,
+                known @ (Prognosis::ByItself
+                | Prognosis::Stays
+                | Prognosis::WithOthers
+                | Prognosis::Unknown) => known,
+            };
+        }
+    }
+
+    /// The verdict without the muted findings and their consequences.
+    pub fn health_unless_muted(&self) -> Health {
+        if self.muted.is_empty() {
+            return self.health;
+        }
+        let worst =
+            self.findings.iter().filter(|it| !self.is_muted(it)).map(|it| it.code.severity());
+        let is_known = self.is_whole && self.unchecked.iter().all(|it| !it.is_essential);
+        self.health.min(match worst.max() {
+            Some(Severity::Unavailable) => Health::Unavailable,
+            Some(Severity::Degraded) => Health::Degraded,
+            Some(Severity::Note) | None if is_known => Health::Healthy,
+            Some(Severity::Note) | None => Health::Unknown,
+        })
+    }
+
+    /// Whether a finding is muted: by its own code, or by its cause unless keys are unavailable.
+    pub fn is_muted(&self, finding: &Finding) -> bool {
+        let is_outage = finding.code.severity() == Severity::Unavailable;
+        self.muted.contains(&finding.code)
+            || !is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause))
+    }
+
+    /// The time of the latest heartbeat in the files, in UTC, to the second.
+    pub fn time(&self) -> Option<jiff::Timestamp> {
+        jiff::Timestamp::from_second(i64::try_from(self.input.now_ms? / 1_000).ok()?).ok()
+    }
+
+    /// The time of the files and the releases in them, as far as they are known.
+    pub fn origin(&self) -> Vec<String> {
+        let time = self.time().map(|time| time.to_string().replace('T', " ").replace('Z', " UTC"));
+        let mut parts = Vec::from_iter(time.map(|time| {
+            if self.is_old {
+                text!(self.lang, "diagnosis-as-of-old", time)
+            } else {
+                text!(self.lang, "diagnosis-as-of", time)
+            }
+        }));
+        parts.push(releases(self.input, self.lang));
+        parts.retain(|part| !part.is_empty());
+        parts
     }
 
     /// The verdict in one line.
     pub fn headline(&self) -> String {
         let lang = self.lang;
-        let worst = self.findings.iter().map(|finding| finding.code.severity()).max();
-        let leading = self.findings.iter().find(|finding| Some(finding.code.severity()) == worst);
+        // An outage is named by itself. Anything else is named by its cause, which comes first.
+        let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
+        let leading = self.findings.iter().find(is_outage).or(self.findings.first());
         let finding = leading.map_or("", |finding| name(finding.code, lang));
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
+            Health::Unknown if self.findings.iter().any(|it| it.code == Code::PdLeaderNew) => {
+                text!(lang, "diagnosis-new-leader")
+            }
             Health::Unknown => text!(lang, "diagnosis-unknown"),
             Health::Degraded => text!(lang, "diagnosis-degraded", finding),
             Health::Unavailable => text!(lang, "diagnosis-unavailable", finding),
@@ -153,8 +242,14 @@ impl Unchecked {
             Subject::Disks => "subject-disks",
             Subject::Limits => "subject-limits",
             Subject::Schedulers => "subject-schedulers",
+            Subject::PdMembers => "subject-pd-members",
             Subject::Logs => "subject-logs",
         })
+    }
+
+    /// Where its command is typed.
+    pub fn tool(self) -> Tool {
+        if self.subject == Subject::Tiflash { Tool::Sql } else { Tool::Shell }
     }
 
     /// The command that prints it.
@@ -166,6 +261,7 @@ impl Unchecked {
             Subject::Placement => "pd-ctl config placement-rules show",
             Subject::Limits => "pd-ctl config show",
             Subject::Schedulers => "pd-ctl scheduler show",
+            Subject::PdMembers => "pd-ctl health",
             Subject::Logs => "tail -n 10000 tikv.log",
         }
     }

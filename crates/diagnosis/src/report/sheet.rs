@@ -7,12 +7,14 @@ use std::collections::BTreeSet;
 
 use crate::words::list;
 use sim::event::RecoveryStage;
+use sim::release::PdCommands;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 use text::{Lang, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, PlannedCommand};
+use crate::cure::commands::{self, PlannedCommand, offers};
+use crate::cure::deploy::is_kubernetes;
 use crate::cure::shell;
 use crate::findings::bugs;
 use crate::recovery::bring_back::BringBack;
@@ -140,6 +142,14 @@ pub fn read(snapshot: &Snapshot, plan: &Plan, lang: Lang) -> Vec<String> {
         (!logs.is_empty()).then(|| text!(lang, "report-read-logs", count = logs.len())),
     ];
     found.into_iter().flatten().collect()
+}
+
+/// How many failures the cluster can take, in a line for stores and one for each label.
+pub fn tolerance(report: &Report<'_>) -> Vec<String> {
+    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
+    let page = Page { snapshot, plan, forecasts, lang: *lang };
+    let worst = |level: &Level| page.level(level).swap_remove(0).text;
+    plan.tolerance(snapshot).iter().map(worst).collect()
 }
 
 /// The remarks on a recovery, beside its losses: TiFlash replicas, and what to do afterwards. Where
@@ -277,16 +287,21 @@ impl Page<'_> {
         }
         // The command deletes data, so it names only stores that a recovery may give up.
         let (lost, is_advised) = (plan.given_up(), Warning::against_recovery(plan).is_empty());
-        if 0 < plan.regions.lost() && !lost.is_empty() && (is_advised || self.has_begun()) {
+        if 0 < plan.regions.lost()
+            && !lost.is_empty()
+            && (is_advised || self.has_begun())
+            && !is_kubernetes(snapshot)
+        {
             lines.push(text!(lang, "report-scale-in", command = shell::scale_in(snapshot, &lost)));
         }
         // Where the names are known, the commands check the tables.
         let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
         let check = is_unnamed.then_some("report-check-all");
-        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
-        let is_old = snapshot.is_before((7, 3));
-        let storage = (is_old != Some(true)).then_some("report-delete-from-storage");
-        let cache = (is_old != Some(false)).then_some("report-delete-from-cache");
+        // Without a known release, both ways are named.
+        let has_route = offers(snapshot, PdCommands::DeleteStoredRegion);
+        let storage = has_route.then_some("report-delete-from-storage");
+        let cache =
+            (!has_route || snapshot.version().is_none()).then_some("report-delete-from-cache");
         let keys = [check, Some("report-remove-tombstone"), Some("report-restart"), storage, cache];
         lines.extend(keys.into_iter().flatten().map(|key| lang.text(key).to_owned()));
         self.section("report-afterwards", lines)
@@ -332,8 +347,10 @@ impl Page<'_> {
         lines.extend(self.rows(rows.collect()));
         let start_again = crate::start_again(self.snapshot, plan);
         if !start_again.is_empty() {
-            lines.extend([Line::default(), lang.text("plan-start-again").to_owned().into()]);
-            lines.extend(start_again.into_iter().map(|(_, command)| Line::from(command)));
+            let how =
+                if is_kubernetes(self.snapshot) { "plan-pods-down" } else { "plan-start-again" };
+            lines.extend([Line::default(), lang.text(how).to_owned().into()]);
+            lines.extend(start_again.into_iter().map(|start| Line::from(start.command())));
         }
         Section { heading: lang.text(heading).to_owned(), lines }
     }
@@ -384,8 +401,8 @@ impl Page<'_> {
             Chance::Never => text!(lang, "report-finishes", release, seconds = takes_s),
             Chance::Sometimes(Condition::TiflashAhead(stores)) => {
                 let is_own = self.snapshot.release() == Some(forecast.release);
-                let fixed = match bugs::FORCED_COMMIT.upgrade(self.snapshot) {
-                    Some(PlannedCommand::Upgrade(fixed)) if is_own => fixed,
+                let fixed = match bugs::FORCED_COMMIT.upgrade_to(self.snapshot) {
+                    Some(fixed) if is_own => fixed,
                     Some(_) | None => LATEST,
                 };
                 let stores = list(lang, stores);
@@ -410,7 +427,8 @@ impl Page<'_> {
     /// The tables that lose something, or whose TiFlash replicas need help, the worst first.
     fn tables(&self) -> Vec<Vec<String>> {
         let lang = self.lang;
-        let forecasts = || self.forecasts.iter().filter(|forecast| forecast.has_tiflash());
+        let with_tiflash = Vec::from_iter(self.forecasts.iter().filter(|it| it.has_tiflash()));
+        let forecasts = || with_tiflash.iter().copied();
         let titles = ["report-column-table", "report-column-hit", "report-column-emptied"];
         let mut titles: Vec<String> = titles.map(|key| lang.text(key).to_owned()).into();
         titles.extend(forecasts().map(|forecast| {

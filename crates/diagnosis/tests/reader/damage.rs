@@ -163,6 +163,8 @@ fn check(snapshot: &Snapshot) {
     let written = written(snapshot);
     let mut again = read(&[("again", written.as_bytes())]);
     again.problems = snapshot.problems.clone();
+    // The name of the cluster is never written.
+    again.cluster_name = snapshot.cluster_name.clone();
     // A damaged name may have a dot or a blank where none can be.
     again.table_names = snapshot.table_names.clone();
     again.partitions = snapshot.partitions.clone();

@@ -85,6 +85,7 @@ fn of(text: &str) -> Snapshot {
 #[test]
 fn the_configuration_is_read_and_nothing_is_assumed() {
     let expected = Config {
+        is_dr_auto_sync: None,
         max_replicas: Some(3),
         location_labels: Some(vec!["zone".to_owned(), "host".to_owned()]),
         isolation_level: Some("zone".to_owned()),

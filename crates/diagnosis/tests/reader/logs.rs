@@ -1,6 +1,6 @@
 //! The messages in logs, and the later lines that end them.
 
-use cluster_files::{Message, Problem, Sighting};
+use cluster_files::{Message, Problem, Sighting, Snapshot};
 use sim::{RegionId, StoreId, TableId};
 
 use crate::read;
@@ -25,15 +25,20 @@ const JSON: &str = concat!(
     "\n",
 );
 
-/// The messages that hold after these lines, each a level, a source file and the rest.
-fn messages(lines: &[&str]) -> Vec<Message> {
+/// Reads a log of these lines, each a level, a source file and the rest.
+fn log(lines: &[&str]) -> Snapshot {
     let line = |line: &&str| {
         let [level, source, rest] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
         format!("[2025/05/06 10:04:41.004 +08:00] [{level}] [{source}:1] {rest}\n")
     };
-    let snapshot = read(&[("it", lines.iter().map(line).collect::<String>().as_bytes())]);
+    read(&[("it", lines.iter().map(line).collect::<String>().as_bytes())])
+}
+
+/// The messages that hold after these lines.
+fn messages(lines: &[&str]) -> Vec<Message> {
+    let snapshot = log(lines);
     assert_eq!(
         (snapshot.logs_read, &snapshot.problems[..]),
         (1, &[Problem::NoStores, Problem::NoRegions][..])
@@ -117,7 +122,7 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
         (
             r#"WARN a.rs ["disk usage Normal->AlmostFull, kv"]"#,
             Message::DiskFull,
-            &[r#"WARN a.rs ["disk usage AlmostFull->Normal"]"#],
+            &[ready, welcome, r#"WARN a.rs ["disk usage AlmostFull->Normal"]"#],
         ),
         (
             r#"FATAL a.rs ["failed to start node: StoreTombstone(1)"]"#,
@@ -170,6 +175,8 @@ fn a_message_within_another_line_is_not_seen() {
 fn a_flood_of_one_message_is_bounded_and_hides_no_other() {
     let line = |id| format!(r#"INFO a.rs ["canceled generating snap"] [region_id={id}]"#);
     let flood: Vec<String> = (0..1_100).map(line).chain([r#"FATAL a.rs ["x"]"#.into()]).collect();
-    let seen = messages(&flood.iter().map(String::as_str).collect::<Vec<_>>());
-    assert_eq!((seen.len(), seen.last()), (1_001, Some(&Message::Panic)));
+    let snapshot = log(&flood.iter().map(String::as_str).collect::<Vec<_>>());
+    let last = snapshot.sightings.last().map(|sighting| sighting.message);
+    assert_eq!((snapshot.sightings.len(), last), (1_001, Some(Message::Panic)));
+    assert!(snapshot.problems.contains(&Problem::Dropped { file: "it".to_owned() }));
 }

@@ -454,7 +454,7 @@ fn what_is_of_another_kind_is_named() {
             Save the output with `>`",
         ),
         (
-            "{\"regionscope\":{\"format\":3}}\n{\"stores\":[]}",
+            "{\"regionscope\":{\"format\":4}}\n{\"stores\":[]}",
             "a masked file of a later release of RegionScope. Upgrade to read it",
         ),
         ("Failed to get store: [500] no leader\n", "text of an unknown kind"),

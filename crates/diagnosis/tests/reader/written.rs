@@ -20,6 +20,8 @@ fn a_snapshot_is_read_again_as_it_was_written() {
         // What was left out is not missing from what is left.
         snapshot.problems.clear();
         again.problems.clear();
+        // The name of the cluster is never written.
+        snapshot.cluster_name = None;
         assert_eq!(again, snapshot);
     }
 }

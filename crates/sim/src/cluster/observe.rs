@@ -40,6 +40,8 @@ impl Cluster {
             knobs: Some(self.ctx.knobs),
             now_ms: None,
             is_pd_serving: Some(self.pd.is_serving()),
+            pd_members: None,
+            is_pd_new: false,
             stores: self
                 .stores
                 .values()
@@ -98,6 +100,7 @@ impl Cluster {
             process: Some(process),
             space: Some(self.space(store)),
             slow_score: None,
+            version: None,
         }
     }
 
@@ -219,6 +222,7 @@ impl Cluster {
             named: Vec::new(),
             awaited: awaited.map(|(store, _)| store).collect(),
             destroyed: Vec::new(),
+            affected: Vec::new(),
         }
     }
 

@@ -36,6 +36,8 @@ macro_rules! codes {
 }
 
 codes! {
+    /// Too few of PD's own members run to elect a leader.
+    PdNoMajority: "pd-no-majority", Unavailable;
     /// Unsafe recovery waits for a dead store, or takes far longer than usual.
     RecoveryHangs: "recovery-hangs", Degraded;
     /// Unsafe recovery is running.
@@ -54,6 +56,10 @@ codes! {
     RecoveryFailed: "recovery-failed", Degraded;
     /// PD does not answer.
     PdUnavailable: "pd-unavailable", Degraded;
+    /// A member of PD is down, and the others have a majority.
+    PdMemberDown: "pd-member-down", Degraded;
+    /// A store advertises an address that no other node can connect to.
+    AddressUnusable: "address-unusable", Degraded;
     /// A store runs, and PD has no record of it.
     StoreUnregistered: "store-unregistered", Degraded;
     /// A TiFlash learner is still a member although its living store has destroyed it.
@@ -104,6 +110,16 @@ codes! {
     EvictLeader: "evict-leader", Degraded;
     /// PD is changing a Region, or has yet to hear of its change.
     OperatorRunning: "operator-running", Note;
+    /// PD's leader is new, and has not heard from all stores and Regions.
+    PdLeaderNew: "pd-leader-new", Note;
+    /// A store has started a short time ago.
+    StoreRestarted: "store-restarted", Note;
+    /// The stores run different releases.
+    MixedReleases: "mixed-releases", Note;
+    /// One machine has so many voters of a Region that the Region depends on it.
+    SharedMachine: "shared-machine", Note;
+    /// A finished unsafe recovery may have left rows and indexes that do not match.
+    RecoveryDamage: "recovery-damage", Note;
     /// An operator of PD timed out.
     OperatorTimeout: "operator-timeout", Note;
     /// PD did not remove the record of a Tombstone that still has peers.
@@ -153,6 +169,8 @@ pub enum Subject {
     Limits,
     /// The schedulers.
     Schedulers,
+    /// The health of PD's own members.
+    PdMembers,
     /// The logs, which alone show failing address lookups.
     Logs,
 }
@@ -221,6 +239,7 @@ impl Subject {
             Subject::Disks => "disks",
             Subject::Limits => "limits",
             Subject::Schedulers => "schedulers",
+            Subject::PdMembers => "pd-members",
             Subject::Logs => "logs",
         }
     }
@@ -238,6 +257,7 @@ impl Diagnosis {
         let unchecked = unchecked(snapshot);
         // A log tells what happened, and not how the cluster is now.
         let is_only_logs = snapshot.is_pd_serving.is_none()
+            && snapshot.pd_members.is_none()
             && snapshot.tables.iter().all(|table| table.is_tiflash_ready.is_none());
         let health = match findings.iter().map(|finding| finding.code.severity()).max() {
             _ if is_only_logs => Health::Unknown,
@@ -326,6 +346,7 @@ fn unchecked(snapshot: &Snapshot<'_>) -> Vec<(Subject, bool)> {
         (!knows_disks || snapshot.stores.is_empty()).then_some((Subject::Disks, false)),
         limits.contains(&None).then_some((Subject::Limits, false)),
         scheduling.evicts.is_none().then_some((Subject::Schedulers, false)),
+        snapshot.pd_members.is_none().then_some((Subject::PdMembers, false)),
         snapshot.sightings.is_none().then_some((Subject::Logs, false)),
     ];
     all.into_iter().flatten().collect()

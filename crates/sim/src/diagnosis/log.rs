@@ -23,6 +23,18 @@ pub enum Message {
     RefusedAsTombstone,
     /// PD refused a starting store because another one has its address.
     DuplicateAddress,
+    /// The same, with the store that has the address.
+    AddressHeld(StoreId),
+    /// PD refused a starting store because its labels do not match `location-labels`.
+    RefusedForLabels,
+    /// PD refused a starting store because its release is too old for the cluster.
+    RefusedForRelease,
+    /// PD refused a starting TiFlash store because placement rules are off.
+    RefusedWithoutRules,
+    /// PD refuses the heartbeats of a running store, of which it has no record.
+    HeartbeatRefused(StoreId),
+    /// TiDB was refused a write because the disk of this store is full.
+    WriteRefused(StoreId),
     /// A starting store belongs to another cluster than PD.
     ClusterIdMismatch,
     /// A starting store cannot reach PD.
@@ -53,19 +65,25 @@ pub struct Sighting {
 }
 
 impl Message {
-    /// The store that the message is about. That is never the store that logs it.
+    /// The store that the message is about.
     pub fn store(self) -> Option<StoreId> {
         match self {
             Message::StoreNotFound(store)
             | Message::StoreTombstone(store)
             | Message::ResolveFailed(store)
             | Message::ConnectFailed(store)
+            | Message::AddressHeld(store)
+            | Message::HeartbeatRefused(store)
+            | Message::WriteRefused(store)
             | Message::TombstoneKept(store) => Some(store),
             Message::DestroyedPeer(_)
             | Message::SnapshotCanceled(_)
             | Message::DiskFull
             | Message::RefusedAsTombstone
             | Message::DuplicateAddress
+            | Message::RefusedForLabels
+            | Message::RefusedForRelease
+            | Message::RefusedWithoutRules
             | Message::ClusterIdMismatch
             | Message::PdUnreachable
             | Message::Panic

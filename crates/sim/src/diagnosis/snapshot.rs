@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use super::log::Sighting;
 use crate::base::disk::{DiskSpace, DiskUsage};
-use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
+use crate::base::ids::{MINUTE, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Knobs;
 use crate::base::sorted::{SortedMap, SortedSet};
@@ -25,6 +25,10 @@ pub struct Snapshot<'a> {
     pub now_ms: Option<u64>,
     /// Whether PD answers.
     pub is_pd_serving: Option<bool>,
+    /// How many of PD's own members are up, and how many there are.
+    pub pd_members: Option<(usize, usize)>,
+    /// Whether PD's leader may be so new that its answers lack stores and Regions.
+    pub is_pd_new: bool,
     /// The stores. PD has no record in service of one that is not listed, unless none is.
     pub stores: SortedMap<StoreId, StoreFacts<'a>>,
     /// Whether it is certain which stores there are, which are alive, and which of them vote.
@@ -68,6 +72,8 @@ pub struct Snapshot<'a> {
 pub struct StoreFacts<'a> {
     /// Its ID, engine, address and labels.
     pub meta: &'a StoreMeta,
+    /// The release that it runs, as PD shows it. All stores of a simulated cluster behave alike.
+    pub version: Option<&'a str>,
     /// Whether no rule can place a peer there, as on a TiFlash compute node.
     pub is_compute: bool,
     /// PD's record.
@@ -234,6 +240,8 @@ pub struct RecoveryFacts {
     pub awaited: Vec<StoreId>,
     /// The Regions of which it has destroyed a TiFlash learner, ascending.
     pub destroyed: Vec<RegionId>,
+    /// The tables that PD names at its end: their Regions got a leader by force, or are empty now.
+    pub affected: Vec<TableId>,
 }
 
 /// A store that does not get the address of another.
@@ -286,6 +294,14 @@ impl StoreFacts<'_> {
             None if self.is_removed() || self.is_destroyed => Some(false),
             None => self.is_heard,
         }
+    }
+
+    /// Whether it has started so shortly before `now_ms` that PD may still show its peers as down.
+    /// A hibernating leader pings them only every five minutes, and reports within another.
+    /// TiKV: `fsm/peer.rs:on_check_peer_stale_state_tick`.
+    pub fn has_just_started(&self, now_ms: Option<u64>) -> bool {
+        let times = now_ms.zip(self.started_ms);
+        times.is_some_and(|(now, started)| now.saturating_sub(started) <= 6 * MINUTE)
     }
 
     /// Whether it runs, and PD shows it as Up.

@@ -18,7 +18,7 @@ use super::region_tree::{RegionInfo, RegionTree};
 use super::stores::StoreTable;
 use super::unsafe_recovery::UnsafeRecovery;
 use crate::base::ids::{EventId, MINUTE, Millis, RegionId, SECOND, StoreId};
-use crate::base::region::Region;
+use crate::base::region::{Peer, Region};
 use crate::base::release::{StoreCounting, StoredRegions};
 use crate::base::store::StoreState;
 use crate::proto::command::PdCommand;
@@ -130,6 +130,18 @@ impl Pd {
         self.collecting.is_none()
     }
 
+    /// Whether a store has reported to the present leader. Until then, PD shows its disk as `0B`.
+    pub fn has_heard(&self, store: StoreId) -> bool {
+        self.stores.get(&store).is_some_and(|record| record.last_heartbeat >= self.elected_at)
+    }
+
+    /// The leader that PD shows for a Region. A running follower keeps the leaders that it knew
+    /// when it takes over, and a member that has restarted knows none. PD: `pkg/syncer`.
+    pub fn shown_leader(&self, info: &RegionInfo) -> Option<Peer> {
+        let inherited = || info.region.peer(self.inherited_leaders.get(&info.region.id)?.id);
+        info.leader.or_else(inherited)
+    }
+
     /// Whether PD is there for a command: a start wants it stopped, all else wants its leader.
     pub(super) fn check_presence(&self, command: &PdCommand) -> Result<(), Refusal> {
         let is_start = matches!(command, PdCommand::StartPd | PdCommand::ForceNewPdCluster);
@@ -165,6 +177,11 @@ impl Pd {
     ) {
         // The next election follows from the loss of the leader, or else from the start of PD.
         self.election_cause = Some(cause);
+        self.inherited_leaders = SortedMap::new();
+        if self.is_serving() && next != PdState::Stopped {
+            let leaders = self.regions().filter_map(|info| Some((info.region.id, info.leader?)));
+            self.inherited_leaders = leaders.collect();
+        }
         if self.is_serving() {
             self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
@@ -200,7 +217,7 @@ impl Pd {
         if now < at {
             return;
         }
-        self.presence = PdState::Serving;
+        (self.presence, self.elected_at) = (PdState::Serving, Some(now));
         let elected = events.emit(now, EventKind::PdLeaderElected, self.election_cause.take());
         self.forget_memory(now, elected, events);
         self.load_stores(now, events);

@@ -93,6 +93,10 @@ pub struct Pd {
     disk: Disk,
     /// Whether the next leader takes over what this one has heard of the Regions.
     is_synced: bool,
+    /// When the present leader was elected, unless it is the first.
+    elected_at: Option<Millis>,
+    /// The Regions' leaders as a running follower knew them when it took over.
+    inherited_leaders: SortedMap<RegionId, Peer>,
     /// Why PD elects a leader, while it does.
     election_cause: Option<EventId>,
     /// `None` once it has heard of most regions.
@@ -158,6 +162,8 @@ impl Pd {
             cluster_id: identity::CLUSTER_ID,
             disk,
             is_synced: false,
+            elected_at: None,
+            inherited_leaders: SortedMap::new(),
             election_cause: None,
             collecting: None,
             once_tombstone: SortedSet::new(),

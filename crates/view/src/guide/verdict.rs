@@ -239,6 +239,14 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
         | Code::OperatorRunning
         | Code::OperatorTimeout
         | Code::TombstoneKept
+        | Code::PdNoMajority
+        | Code::PdMemberDown
+        | Code::AddressUnusable
+        | Code::PdLeaderNew
+        | Code::StoreRestarted
+        | Code::MixedReleases
+        | Code::SharedMachine
+        | Code::RecoveryDamage
         | Code::PastErrors => return None,
     })
 }

@@ -99,10 +99,11 @@ pub fn has_majorities(report: &Report<'_>) -> bool {
 
 /// The ways around a recovery: each starts one of the smallest sets of stores.
 pub fn starts(report: &Report<'_>) -> Vec<Cure> {
-    let sets = crate::start_again(report.input, &report.plan).into_iter();
-    let sets = sets.filter(|_| !is_only_what_if(report));
-    let start = |(stores, command)| PlannedCommand::StartStores { stores, command };
-    sets.map(|set| Cure { gives_up: Vec::new(), steps: vec![start(set)] }).collect()
+    if is_only_what_if(report) {
+        return Vec::new();
+    }
+    let starts = crate::start_again(report.input, &report.plan).into_iter();
+    starts.map(|start| Cure { gives_up: Vec::new(), steps: vec![start] }).collect()
 }
 
 /// The recovery, or the checks that remain after it.

@@ -8,6 +8,7 @@ use crate::diagnosis::snapshot::{Process, Record, RecoveryFacts, Snapshot, Space
 use crate::proto::event::RecoveryStage;
 use crate::proto::fault::Node;
 use crate::proto::health::HealthIssue;
+use crate::proto::tiup::host_and_port;
 
 /// A recovery has at most seven stages, and each usually takes two store heartbeats of 10 s.
 const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
@@ -19,12 +20,27 @@ pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: 
     if snapshot.is_pd_serving == Some(false) {
         sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
     }
+    match snapshot.pd_members {
+        Some((up, all)) if 2 * up <= all => sink(Case::new(Code::PdNoMajority)),
+        Some((up, all)) if up < all => sink(Case::new(Code::PdMemberDown)),
+        Some(_) | None => {}
+    }
+    if snapshot.is_pd_new {
+        sink(Case::new(Code::PdLeaderNew));
+    }
     match &snapshot.recovery {
         Some(recovery) if recovery.stage.is_running() => running(snapshot, recovery, sink),
         Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
-            if has_lost_majority || has_members_left(snapshot, failed) =>
+            if has_lost_majority
+                || !snapshot.knows_regions
+                || has_members_left(snapshot, failed) =>
         {
             sink(Case::new(Code::RecoveryFailed));
+        }
+        Some(RecoveryFacts { stage: RecoveryStage::Finished, affected, .. }) => {
+            for table in affected {
+                sink(Case { table: Some(*table), ..Case::new(Code::RecoveryDamage) });
+            }
         }
         Some(_) | None => {}
     }
@@ -76,6 +92,10 @@ pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, si
             report(Code::StoreDown, Some(issue));
         } else if !store.is_removed() && store.process.is_some_and(|it| it != Process::Running) {
             report(Code::StoreDown, None);
+        }
+        let host = host_and_port(&store.meta.address).0;
+        if !store.is_removed() && ["0.0.0.0", "[::]"].contains(&host) {
+            report(Code::AddressUnusable, None);
         }
         if store.record == Record::Missing && runs {
             report(Code::StoreUnregistered, None);

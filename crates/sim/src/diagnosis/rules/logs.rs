@@ -7,7 +7,7 @@ use crate::base::ids::{MINUTE, RegionId, StoreId};
 use crate::base::store::Engine;
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::log::{Message, Sighting};
-use crate::diagnosis::snapshot::{Record, Snapshot, StoreFacts};
+use crate::diagnosis::snapshot::{Record, Snapshot, Space, StoreFacts};
 
 /// A retry is logged every 5 s, or once a minute from 8.5.8. After twice that, it has ended.
 const QUIET_MS: u64 = 2 * MINUTE;
@@ -83,6 +83,8 @@ fn code(snapshot: &Snapshot<'_>, sighting: &Sighting) -> Option<Code> {
     let target = sighting.message.store().and_then(|store| snapshot.stores.get(&store));
     let is_up = target.is_some_and(StoreFacts::is_up);
     let is_unknown = |store| snapshot.record(store) == Record::Unknown;
+    // A silent store shows the space that it had last.
+    let has_room = |store: &StoreFacts<'_>| store.is_up() && store.space == Some(Space::Enough);
     let (code, holds) = match sighting.message {
         Message::StoreNotFound(store) => {
             let has_record = matches!(snapshot.record(store), Record::Status(_));
@@ -107,10 +109,22 @@ fn code(snapshot: &Snapshot<'_>, sighting: &Sighting) -> Option<Code> {
         }
         Message::DestroyedPeer(_) => (Code::DeadPeer, repeats(sighting)),
         Message::SnapshotCanceled(_) => (Code::SnapshotCanceled, repeats(sighting)),
-        Message::DiskFull => (Code::DiskFull, true),
-        Message::RefusedAsTombstone | Message::DuplicateAddress | Message::ClusterIdMismatch => {
-            (Code::StartRefused, true)
+        Message::DiskFull => {
+            let mut stores = snapshot.stores.values().filter(|store| !store.is_removed());
+            (Code::DiskFull, !snapshot.knows_stores || !stores.all(has_room))
         }
+        Message::WriteRefused(_) => (Code::DiskFull, is_fresh && !target.is_some_and(has_room)),
+        Message::HeartbeatRefused(_) => (Code::StoreUnregistered, is_fresh && !is_up),
+        Message::AddressHeld(holder) => {
+            let is_free = snapshot.knows_stores && target.is_none_or(StoreFacts::is_removed);
+            (Code::StartRefused, !is_free || is_unknown(holder))
+        }
+        Message::RefusedAsTombstone
+        | Message::DuplicateAddress
+        | Message::RefusedForLabels
+        | Message::RefusedForRelease
+        | Message::RefusedWithoutRules
+        | Message::ClusterIdMismatch => (Code::StartRefused, true),
         Message::PdUnreachable => (Code::PdUnavailable, true),
         Message::Panic => (Code::StorePanic, true),
         Message::OperatorTimeout(_) => (Code::OperatorTimeout, true),

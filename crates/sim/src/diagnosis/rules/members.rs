@@ -2,8 +2,7 @@
 
 use super::logs::Evidence;
 use super::{Case, Sink};
-use crate::base::ids::MINUTE;
-use crate::base::region::Peer;
+use crate::base::region::{Peer, PeerRole};
 use crate::base::store::{Engine, StoreStatus};
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::snapshot::{Record, RegionFacts, Snapshot};
@@ -43,7 +42,7 @@ fn code(
         let is_removed = snapshot.record(peer.store) == Record::Missing;
         return is_removed.then_some(Code::DeadPeer).or(marks.down_s.map(|_| Code::DownPeer));
     };
-    let runs = store.runs();
+    let (runs, is_read) = (store.runs(), store.process.is_none());
     if runs == Some(true)
         && (marks.is_destroyed || seems_destroyed(snapshot, evidence, facts, peer))
     {
@@ -61,14 +60,22 @@ fn code(
         _ if marks.is_pending && evidence.cancels_snapshots(facts.region.id) => {
             Code::SnapshotCanceled
         }
+        // Each move begins with a learner that waits for its snapshot.
+        _ if marks.is_pending
+            && peer.role == PeerRole::Learner
+            && facts.has_operator
+            && is_read =>
+        {
+            Code::OperatorRunning
+        }
         _ if marks.is_pending || marks.is_empty => Code::PendingPeer,
         Record::Status(_) | Record::Unknown => return None,
     })
 }
 
-/// Whether files show a TiFlash learner that its living store has destroyed. PD cannot tell: it
-/// sees a pending peer for ten minutes, and then a down one. A broken network looks the same, but
-/// leaves failed connections in the logs.
+/// Whether files show a TiFlash learner that its living store has destroyed. PD sees only a pending
+/// peer for ten minutes, and then a down one, as it does for a lagging store or a cut link. So it
+/// takes a trace of a recovery: PD's account, the store's log, or a member on a removed store.
 fn seems_destroyed(
     snapshot: &Snapshot<'_>,
     evidence: &Evidence,
@@ -84,15 +91,18 @@ fn seems_destroyed(
         let mut recoveries = snapshot.recovery.iter();
         recoveries.any(|recovery| recovery.destroyed.binary_search(&region).is_ok())
     };
-    // After a restart, the peers of a store stay down until their leaders report again.
-    let is_new = snapshot
-        .now_ms
-        .zip(store.started_ms)
-        .is_some_and(|(now, started)| now.saturating_sub(started) <= 2 * MINUTE);
-    let is_down = marks.down_s.is_some() && !is_new && !evidence.is_unreachable(peer.store);
+    let is_left_over = |other: &Peer| {
+        let record = snapshot.record(other.store);
+        matches!(record, Record::Missing | Record::Status(StoreStatus::Tombstone))
+    };
+    let stays_down = marks.down_s.is_some()
+        && !store.has_just_started(snapshot.now_ms)
+        && !evidence.is_unreachable(peer.store);
+    let is_on_record = was_destroyed() || evidence.destroys(region);
     store.process.is_none()
         && store.meta.engine == Engine::TiFlash
-        && (is_down || !facts.has_operator && (was_destroyed() || evidence.destroys(region)))
+        && (is_on_record && (stays_down || !facts.has_operator)
+            || stays_down && facts.region.peers.iter().any(is_left_over))
 }
 
 /// The fault of a member as PD shows it; `None` if PD has not noticed any.

@@ -4,6 +4,7 @@
 mod cluster;
 mod logs;
 mod members;
+mod notes;
 mod regions;
 mod replicas;
 
@@ -67,4 +68,5 @@ pub(super) fn check<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
     cluster::stores(snapshot, has_lost_majority, sink);
     cluster::connections(snapshot, sink);
     logs::check(snapshot, sink);
+    notes::check(snapshot, sink);
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{Case, Sink};
 use crate::base::ids::TableId;
 use crate::base::region::{Peer, PeerRole};
+use crate::base::store::Engine;
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::quorum::has_majority;
 use crate::diagnosis::snapshot::{RegionFacts, Snapshot, TableFacts};
@@ -39,7 +40,19 @@ pub(super) fn voters<'a>(
         !rule.constraints.is_empty() && (suitable.clone().count() as u64) < rule.count
             || !rule.isolation_level.is_empty() && (places() as u64) < rule.count
     };
-    if facts.has_range && snapshot.knows_stores && rules.clone().any(|rule| is_unmet(rule)) {
+    // A rule for learners on TiKV, as at a disaster recovery site. TiFlash's are checked by table.
+    let lacks_learners = |rule: &Rule| {
+        let suits = |peer: &&Peer| {
+            let store = snapshot.stores.get(&peer.store);
+            peer.role == PeerRole::Learner && store.is_none_or(|store| rule.admits(store.meta))
+        };
+        rule.role == RuleRole::Learner
+            && rule.engine() == Engine::TiKv
+            && (region.peers.iter().filter(suits).count() as u64) < rule.count
+    };
+    let mut all = snapshot.rules.at(&region.start).iter();
+    let is_any_unmet = rules.clone().any(|it| is_unmet(it)) || all.any(|it| lacks_learners(it));
+    if facts.has_range && snapshot.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
     }
 }

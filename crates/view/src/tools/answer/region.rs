@@ -13,22 +13,22 @@ use sim::{Cluster, Refusal, RegionId, StoreId};
 
 /// `pd-ctl region`: every region in PD's cache.
 pub fn regions(cluster: &Cluster) -> String {
-    list(cluster.pd().regions())
+    list(cluster, cluster.pd().regions())
 }
 
 /// `pd-ctl region store 502`: the regions with a member on a store, whether PD knows it or not.
 pub fn regions_on(cluster: &Cluster, store: StoreId) -> String {
-    list(cluster.pd().regions().filter(|info| info.region.peer_on(store).is_some()))
+    list(cluster, cluster.pd().regions().filter(|info| info.region.peer_on(store).is_some()))
 }
 
 /// `pd-ctl region check miss-peer`: the regions with which something is the matter.
 pub fn regions_with(cluster: &Cluster, check: RegionCheck) -> String {
-    list(cluster.pd().regions_with(check))
+    list(cluster, cluster.pd().regions_with(check))
 }
 
 /// `pd-ctl region scan`: every region in PD's cache, by their keys.
 pub fn regions_by_key(cluster: &Cluster) -> String {
-    list(in_order(cluster).into_iter())
+    list(cluster, in_order(cluster).into_iter())
 }
 
 fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
@@ -47,7 +47,7 @@ pub fn siblings(cluster: &Cluster, id: RegionId) -> Result<String, String> {
         return Err(answer.replace("Failed! [500]", "Failed to get region sibling: [404]"));
     };
     let is_next = |other: &&RegionInfo| other.region.is_next_to(&info.region);
-    Ok(list(in_order(cluster).into_iter().filter(is_next)))
+    Ok(list(cluster, in_order(cluster).into_iter().filter(is_next)))
 }
 
 /// `pd-ctl region topsize 10`: so many regions, those with the most first.
@@ -60,29 +60,30 @@ pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
     };
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
     regions.sort_by_key(|info| Reverse(much(info)));
-    list(regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
+    list(cluster, regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
 }
 
-fn list<'a>(regions: impl Iterator<Item = &'a RegionInfo>) -> String {
+fn list<'a>(cluster: &Cluster, regions: impl Iterator<Item = &'a RegionInfo>) -> String {
     // One Region at a time: a `Value` of them all would take many times the memory of its text.
-    let regions: Vec<String> = regions.map(|info| region_or_none(Some(info))).collect();
+    let regions: Vec<String> = regions.map(|info| region_or_none(cluster, Some(info))).collect();
     format!(r#"{{"count":{},"regions":[{}]}}"#, regions.len(), regions.join(","))
 }
 
 /// `pd-ctl region 52973`.
 pub fn region(cluster: &Cluster, id: RegionId) -> String {
-    region_or_none(cluster.pd().region(id))
+    region_or_none(cluster, cluster.pd().region(id))
 }
 
 /// `pd-ctl region key 7480…`: the region that holds the key.
 pub fn region_of_key(cluster: &Cluster, key: &Key) -> String {
-    region_or_none(cluster.pd().regions().find(|info| info.region.contains(key)))
+    region_or_none(cluster, cluster.pd().regions().find(|info| info.region.contains(key)))
 }
 
 /// Where its cache has no such region, PD sends one without anything.
-fn region_or_none(info: Option<&RegionInfo>) -> String {
+fn region_or_none(cluster: &Cluster, info: Option<&RegionInfo>) -> String {
     let empty = || json!({"id": 0, "start_key": "", "end_key": "", "leader": {"role_name": ""}});
-    let mut fields = info.map_or_else(empty, identity);
+    let shown = |info: &RegionInfo| identity(info, cluster.pd().shown_leader(info));
+    let mut fields = info.map_or_else(empty, shown);
     for flow in ["cpu_usage", "written_bytes", "read_bytes", "written_keys", "read_keys"] {
         fields[flow] = json!(0);
     }
@@ -96,7 +97,7 @@ fn region_or_none(info: Option<&RegionInfo>) -> String {
 }
 
 /// Its range, its members, and what its leader says of them.
-fn identity(info: &RegionInfo) -> Value {
+fn identity(info: &RegionInfo, leader: Option<Peer>) -> Value {
     let region = &info.region;
     let mut fields = json!({
         "id": region.id.0,
@@ -106,7 +107,7 @@ fn identity(info: &RegionInfo) -> Value {
     let epoch = [("conf_ver", region.epoch.conf_ver), ("version", region.epoch.version)];
     fields["epoch"] = epoch.into_iter().filter(|(_, value)| *value != 0).collect();
     fields["peers"] = region.peers.iter().copied().map(peer_json).collect();
-    fields["leader"] = info.leader.map_or_else(|| json!({"role_name": ""}), peer_json);
+    fields["leader"] = leader.map_or_else(|| json!({"role_name": ""}), peer_json);
     if !info.down_peers.is_empty() {
         let down = |&(peer, seconds)| json!({"peer": peer_json(peer), "down_seconds": seconds});
         fields["down_peers"] = info.down_peers.iter().map(down).collect();

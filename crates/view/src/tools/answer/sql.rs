@@ -398,8 +398,8 @@ fn store_status(cluster: &Cluster) -> Vec<SqlRow> {
                 record.status(figures.now).name().to_owned(),
                 label_column(labels(record)),
                 String::new(),
-                bytes(record.space.capacity_mib),
-                bytes(record.space.available_mib),
+                bytes(figures.space(record).capacity_mib),
+                bytes(figures.space(record).available_mib),
             ];
             row.extend(scores(record, figures.load(id)).map(|(_, value)| value.to_string()));
             row.extend([

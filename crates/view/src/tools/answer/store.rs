@@ -4,6 +4,7 @@ use sim::sorted::SortedMap;
 
 use serde_json::{Value, json};
 use sim::command;
+use sim::disk::DiskSpace;
 use sim::ids::WALL_CLOCK_START_MS;
 use sim::pd::store_load::StoreCounts;
 use sim::pd::stores::StoreRecord;
@@ -112,6 +113,8 @@ pub(super) struct Figures {
     version: &'static str,
     loads: SortedMap<StoreId, Load>,
     started: SortedMap<StoreId, Millis>,
+    /// The stores that have not reported to PD's present leader.
+    unheard: Vec<StoreId>,
 }
 
 impl Figures {
@@ -134,7 +137,14 @@ impl Figures {
             Some((store, event.at))
         });
         let version = knob::release_like(&cluster.knobs()).name();
-        Figures { now: cluster.now(), version, loads, started: SortedMap::from_iter(starts) }
+        let stores = cluster.pd().stores().keys().copied();
+        let unheard = stores.filter(|store| !cluster.pd().has_heard(*store)).collect();
+        Figures { now: cluster.now(), version, loads, started: starts.collect(), unheard }
+    }
+
+    /// A store's disk as PD shows it. A leader of PD stores no sizes for the next one.
+    pub(super) fn space(&self, record: &StoreRecord) -> DiskSpace {
+        if self.unheard.contains(&record.meta.id) { DiskSpace::default() } else { record.space }
     }
 
     pub(super) fn load(&self, store: StoreId) -> Load {
@@ -223,9 +233,9 @@ pub(super) fn status_address(meta: &StoreMeta) -> String {
 fn status(record: &StoreRecord, figures: &Figures) -> Value {
     let load = figures.load(record.meta.id);
     let mut fields = json!({
-        "capacity": bytes(record.space.capacity_mib),
-        "available": bytes(record.space.available_mib),
-        "used_size": bytes(record.space.used_mib),
+        "capacity": bytes(figures.space(record).capacity_mib),
+        "available": bytes(figures.space(record).available_mib),
+        "used_size": bytes(figures.space(record).used_mib),
     });
     for (name, value) in scores(record, load) {
         fields[name] = value;
