@@ -2,15 +2,19 @@
 
 use std::io::{self, Write};
 use std::path::PathBuf;
+use std::thread;
+use std::time::Duration;
 
-use anyhow::{Result, anyhow};
+use anyhow::{Context, Result, anyhow, ensure};
 use clap::{ArgGroup, Args};
+use cluster_files::{Reader, Snapshot};
 use diagnosis::Report;
 use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::report::lines::{Line, Style};
-use sim::diagnosis::Health;
+use diagnosis::report::script::script;
+use sim::diagnosis::{Code, Health};
 
-use crate::snapshot::Connection;
+use crate::pd::Connection;
 use crate::source::Language;
 use crate::terminal::{self, BOLD};
 use crate::{Ending, input};
@@ -31,6 +35,22 @@ pub(crate) struct Options {
     /// Say whether this command is safe to run now. It is never run
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
+    /// With --pd: ask again after so many seconds, and say what is moving and what is stuck
+    #[arg(long, value_name = "SECONDS", requires = "pd", conflicts_with = "earlier")]
+    #[arg(value_parser = clap::value_parser!(u64).range(1..=3_600))]
+    again: Option<u64>,
+    /// An earlier snapshot of the cluster, to compare with in the same way. Repeat it for several
+    /// files
+    #[arg(long, value_name = "FILE")]
+    earlier: Vec<PathBuf>,
+    /// Codes of findings that do not count for the exit status. They stay listed, and --before
+    /// ignores this
+    #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = code)]
+    mute: Vec<Code>,
+    /// Print a cure as a Bash script: the first one of this finding, or the one of this number
+    #[arg(long, value_name = "CODE[:NUMBER]", value_parser = cure)]
+    #[arg(conflicts_with_all = ["before", "json"])]
+    script: Option<(Code, usize)>,
     /// The language of the texts
     #[arg(long, value_enum, default_value = "en")]
     lang: Language,
@@ -44,13 +64,23 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let intent = options.before.as_deref().map(|line| Intent::parse(line, lang)).transpose();
     let intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
-    let (snapshot, unread) = input::read_with(&options.files, &options.connection)?;
+    let earlier = earlier_sample(options)?;
+    let reader = earlier.as_ref().map_or_else(Reader::default, Reader::after);
+    let (snapshot, unread) = input::read(reader, &options.files, Some(&options.connection))?;
     // Only the cluster's own release decides about a cure.
     let is_simulated = |it: &_| diagnosis::not_simulated(*it, lang).is_none();
     let releases =
         diagnosis::releases(&snapshot).into_iter().take(1).filter(is_simulated).collect();
-    let report =
-        Report::of(&snapshot, &diagnosis::Options { failed: None, releases, unread, lang });
+    let asked = diagnosis::Options { failed: None, releases, unread, lang };
+    let mut report = Report::of(&snapshot, &asked);
+    report.note_age(input::now_ms());
+    report.muted.clone_from(&options.mute);
+    if let Some(earlier) = &earlier {
+        report.compare(earlier);
+    }
+    if let Some((code, number)) = options.script {
+        return print_script(&report, code, number);
+    }
     let gate = intent.map(|intent| Gate::of(&report, &intent));
     let mut out = terminal::stdout();
     if options.json {
@@ -65,13 +95,54 @@ pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
         print(&mut out, &diagnosis::report::lines::diagnosis(&report))?;
     }
     out.flush()?;
-    Ok(match (gate.map(|gate| gate.safety), report.health) {
+    Ok(match (gate.map(|gate| gate.safety), report.health_unless_muted()) {
         (Some(Safety::Safe), _) | (None, Health::Healthy) => Ending::AsExpected,
         (Some(Safety::Unknown), _) | (None, Health::Unknown) => Ending::NotEnoughData,
         (Some(Safety::Unsafe), _) | (None, Health::Degraded | Health::Unavailable) => {
             Ending::NotAsExpected
         }
     })
+}
+
+/// The first of two samples, if two are asked for. With `--again`, it waits for the second.
+fn earlier_sample(options: &Options) -> Result<Option<Snapshot>> {
+    if let Some(seconds) = options.again {
+        let (first, unread) = input::read(Reader::default(), &[], Some(&options.connection))?;
+        // A PD that did not answer is asked again at once, and the report says why it fails.
+        if unread.is_empty() {
+            terminal::print_note(&format!("asking PD again in {seconds} s"));
+            thread::sleep(Duration::from_secs(seconds));
+        }
+        return Ok(Some(first));
+    }
+    if options.earlier.is_empty() {
+        return Ok(None);
+    }
+    let (earlier, unread) = input::read(Reader::default(), &options.earlier, None)?;
+    ensure!(unread.is_empty(), "--earlier: {}", unread.join("; "));
+    Ok(Some(earlier))
+}
+
+fn print_script(report: &Report<'_>, code: Code, number: usize) -> Result<Ending> {
+    let finding = report.findings.iter().find(|finding| finding.code == code);
+    let cure = finding.and_then(|finding| finding.cures.get(number - 1));
+    let cure =
+        cure.with_context(|| format!("--script: {} has no cure {number} here", code.name()))?;
+    terminal::print_document(script(cure, report.lang).as_bytes())?;
+    Ok(Ending::AsExpected)
+}
+
+/// Reads the code of a finding for clap.
+fn code(name: &str) -> Result<Code, String> {
+    let known = Code::ALL.iter().copied().find(|code| code.name() == name.trim());
+    known.ok_or_else(|| "expected the code of a finding, such as low-space".to_owned())
+}
+
+/// Reads `CODE` or `CODE:NUMBER` for clap.
+fn cure(text: &str) -> Result<(Code, usize), String> {
+    let (name, number) = text.split_once(':').unwrap_or((text, "1"));
+    let number = number.parse().ok().filter(|number| *number > 0);
+    Ok((code(name)?, number.ok_or("expected the number of a cure, from 1")?))
 }
 
 /// Prints lines. Commands are not broken: they are there to be copied.

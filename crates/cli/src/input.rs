@@ -4,42 +4,47 @@ use std::fs::{self, DirEntry, File};
 use std::io::{self, BufReader, Read};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use cluster_files::{Reader, Snapshot};
 
+use crate::pd::Connection;
 use crate::progress::Progress;
-use crate::snapshot::{self, Connection};
+use crate::snapshot::Download;
 
-/// The snapshot from the files and PD, and an error message for each source that cannot be read.
+/// Reads PD's answers, if there is a connection, and then the files. Returns the snapshot, and why
+/// parts of it could not be read.
 ///
 /// # Errors
-/// The address or the certificates for PD cannot be used.
-pub(crate) fn read_with(files: &[PathBuf], pd: &Connection) -> Result<(Snapshot, Vec<String>)> {
-    let mut reader = Reader::default();
+/// If the connection is given wrongly.
+pub(crate) fn read(
+    mut reader: Reader,
+    files: &[PathBuf],
+    pd: Option<&Connection>,
+) -> Result<(Snapshot, Vec<String>)> {
     let mut unread = Vec::new();
-    if pd.pd.is_some() {
-        let pd = pd.open()?;
-        let mut fetch = || {
-            for (name, answer) in snapshot::download(&pd, &std::env::temp_dir())?.files {
-                reader
-                    .read(name, BufReader::new(answer))
-                    .context("cannot read PD's answer again")?;
+    if let Some(pd) = pd.filter(|connection| connection.pd.is_some()) {
+        let mut download = Download::default();
+        if let Err(error) = download.fetch(&pd.open()?, &std::env::temp_dir()) {
+            unread.push(format!("{error:#}"));
+        }
+        for (name, answer) in download.files {
+            if let Err(error) = reader.read(name, BufReader::new(answer)) {
+                unread.push(format!("cannot read PD's {name} again: {error}"));
             }
-            anyhow::Ok(())
-        };
-        unread.extend(fetch().err().map(|error| format!("{error:#}")));
+        }
     }
     unread.extend(read_files(&mut reader, files));
     Ok((reader.finish(), unread))
 }
 
-/// The snapshot from the files, and an error message for each that cannot be read.
-pub(crate) fn read(files: &[PathBuf]) -> (Snapshot, Vec<String>) {
-    let mut reader = Reader::default();
-    let unread = read_files(&mut reader, files);
-    (reader.finish(), unread)
+/// The present, in milliseconds since the Unix epoch.
+#[expect(clippy::disallowed_types, reason = "the age of real files is told, and decides nothing")]
+pub(crate) fn now_ms() -> u64 {
+    let passed = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
+    passed.map_or(0, |passed| passed.as_millis() as u64)
 }
 
+/// Reads files and folders. Returns why some could not be read.
 fn read_files(reader: &mut Reader, files: &[PathBuf]) -> Vec<String> {
     let mut unread = Vec::new();
     let mut found = Vec::new();

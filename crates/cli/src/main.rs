@@ -24,6 +24,7 @@ mod report;
 mod run;
 mod serve;
 mod site;
+mod pd;
 mod snapshot;
 mod source;
 mod terminal;

@@ -4,8 +4,8 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use anyhow::Result;
-use clap::Args;
-use cluster_files::Snapshot;
+use clap::{ArgGroup, Args};
+use cluster_files::{Reader, Snapshot};
 use diagnosis::report::plan_json::PlanJson;
 use diagnosis::report::sheet::Printed;
 use diagnosis::{Majorities, Report, Sheet};
@@ -14,17 +14,21 @@ use textwrap::core::display_width;
 use view::Lang;
 
 use crate::diagnose::{self, print_wrapped};
+use crate::pd::Connection;
 use crate::source::{self, Language};
 use crate::terminal::{self, BOLD, DIM};
 use crate::{Ending, input, output};
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]
+#[command(group(ArgGroup::new("cluster").required(true).multiple(true).args(["files", "pd"])))]
 pub(crate) struct Options {
     /// What `pd-ctl store` and `pd-ctl region` print, and anything else there is: files in any
     /// order, folders, or `-` for standard input
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
+    #[command(flatten)]
+    connection: Connection,
     /// The IDs of the failed stores [default: those that PD does not hear from]
     #[arg(long, value_name = "STORE,…", value_delimiter = ',', value_parser = store)]
     failed: Option<Vec<StoreId>>,
@@ -46,13 +50,15 @@ pub(crate) struct Options {
 /// Carries it out.
 pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
-    let (snapshot, unread) = input::read(&options.files);
+    let (snapshot, unread) =
+        input::read(Reader::default(), &options.files, Some(&options.connection))?;
     if let Some(path) = &options.save_masked {
         output::create(path, |file| write_masked(&snapshot, file, lang))?;
     }
     let failed = options.failed.as_ref().map(|failed| failed.iter().copied().collect());
     let asked = diagnosis::Options { failed, releases: options.tikv.clone(), unread, lang };
-    let report = Report::of(&snapshot, &asked);
+    let mut report = Report::of(&snapshot, &asked);
+    report.note_age(input::now_ms());
     let mut out = terminal::stdout();
     if options.json {
         serde_json::to_writer(&mut out, &PlanJson::of(&report))?;

@@ -80,7 +80,22 @@ fn a_redirect_is_not_followed() {
     let saved = regionscope(&["snapshot", "--pd", &format!("{address}/moved"), &folder.path()]);
     assert_eq!(saved.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&saved.stderr).contains("redirects to another address"));
-    assert_eq!(asked.lock().expect("no request has failed").len(), 1);
+    let asked = asked.lock().expect("no request has failed");
+    assert!(asked.iter().all(|request| request.starts_with("GET /moved/")), "{asked:?}");
+}
+
+#[test]
+fn a_rate_limit_and_a_cut_answer_are_asked_again_and_plan_takes_pd() {
+    let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
+    let output = regionscope(&["plan", "--pd", &address, "--json"]);
+    let plan: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    let of_files = plan_of_recorded(&[]).stdout;
+    let of_files: Value = serde_json::from_slice(&of_files).expect("it prints JSON");
+    assert_eq!((output.status.code(), &plan["regions"]), (Some(1), &of_files["regions"]));
+    let asked = asked.lock().expect("no request has failed");
+    for path in ["/stores?state=0", "/operators"] {
+        assert_eq!(asked.iter().filter(|it| it.contains(path)).count(), 2, "{path}: {asked:?}");
+    }
 }
 
 #[test]
@@ -306,6 +321,13 @@ fn answer_one(
     let (status, body) = match path.split_once('?').unwrap_or((&path, "")) {
         // As while PD elects a leader.
         (path, _) if is_first && path.ends_with("/show") => (503, "no leader".into()),
+        ("/pd/api/v1/operators", _) if is_first => (429, "too many requests".into()),
+        ("/pd/api/v1/stores", "state=0&state=1&state=2") if is_first => {
+            write!(stream, "HTTP/1.1 200 X\r\nContent-Length: 900\r\n\r\n{{")?;
+            stream.flush()?;
+            // The error closes the connection in the middle of the answer.
+            return Err(io::ErrorKind::ConnectionAborted.into());
+        }
         (path, _) if path.starts_with("/moved") => {
             let moved = "HTTP/1.1 307 X\r\nLocation: /pd/api/v1/stores\r\nContent-Length: 0";
             return write!(stream, "{moved}\r\n\r\n");

@@ -5,6 +5,7 @@
 mod course;
 mod ctrl_c;
 mod diagnose;
+mod diagnose_flags;
 mod failed_output;
 mod jq_limits;
 mod save;

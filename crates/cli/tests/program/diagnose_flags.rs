@@ -1,0 +1,55 @@
+//! The flags of `regionscope diagnose` that scripts and scheduled checks use.
+
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+use serde_json::Value;
+
+const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
+
+/// The exit status and the output of `diagnose` on a case of `tests/reported`.
+fn diagnose(case: &str, flags: &[&str]) -> (Option<i32>, String) {
+    let mut program = Command::new(env!("CARGO_BIN_EXE_regionscope"));
+    program.args(["diagnose", &format!("{TESTS}/reported/{case}.tar.gz")]).args(flags);
+    let output = program.output().expect("the program starts");
+    let text = [output.stdout, output.stderr].concat();
+    (output.status.code(), String::from_utf8_lossy(&text).into_owned())
+}
+
+#[test]
+fn muting_changes_only_the_exit_status_and_never_the_answer_of_before() {
+    assert_eq!(diagnose("store-down", &[]).0, Some(1));
+    let (status, text) = diagnose("store-down", &["--mute", "store-down"]);
+    assert!(status == Some(0) && text.contains("[store-down]"), "{status:?}: {text}");
+    let before = ["--before", "stop store 1"];
+    let muted = diagnose("store-down", &[&before[..], &["--mute", "store-down"]].concat());
+    assert_eq!(muted, diagnose("store-down", &before));
+    assert_eq!(diagnose("store-down", &["--mute", "no-such-code"]).0, Some(64));
+}
+
+#[test]
+fn a_script_has_every_step_of_a_long_cure_and_is_valid_bash() {
+    let (_, json) = diagnose("long-cure", &["--json"]);
+    let report: Value = serde_json::from_str(&json).expect("it prints JSON");
+    let steps = report["findings"][0]["cures"][1]["steps"].as_array().expect("it has that cure");
+    let (status, script) = diagnose("long-cure", &["--script", "no-majority:2"]);
+    assert_eq!(status, Some(0), "{script}");
+    let changes = steps.iter().filter_map(|step| step["command"].as_str());
+    let changes = Vec::from_iter(changes.filter(|line| line.starts_with("ALTER TABLE")));
+    assert!(changes.len() > 20 && changes.iter().all(|line| script.contains(line)), "{script}");
+
+    let bash = Command::new("bash").arg("-n").stdin(Stdio::piped()).spawn();
+    let mut bash = bash.expect("bash starts");
+    bash.stdin.take().expect("it is piped").write_all(script.as_bytes()).expect("bash reads");
+    assert!(bash.wait().expect("bash ends").success(), "{script}");
+    assert_eq!(diagnose("long-cure", &["--script", "no-majority:9"]).0, Some(64));
+}
+
+#[test]
+fn old_files_and_samples_of_one_moment_get_a_notice() {
+    let earlier = format!("{TESTS}/reported/store-down.tar.gz");
+    let (_, json) = diagnose("store-down", &["--earlier", &earlier, "--json"]);
+    let report: Value = serde_json::from_str(&json).expect("it prints JSON");
+    assert_eq!((&report["read"]["old"], &report["motion"]), (&Value::Bool(true), &Value::Null));
+    assert_eq!(report["read"]["problems"].as_array().map(Vec::len), Some(2), "{json}");
+}
