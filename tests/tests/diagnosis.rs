@@ -1,7 +1,10 @@
 //! The diagnosis keeps its promises: in random clusters, in every incident, and on what a real PD
 //! printed.
 
+mod archives;
 mod before;
+mod in_motion;
+mod reported;
 mod incidents;
 mod properties;
 mod random;

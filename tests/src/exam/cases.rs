@@ -219,7 +219,13 @@ impl Case {
                 );
                 let lines =
                     format!("{behind}; {lose}; load off; heal; {recover}; {finish}; {down}");
-                ("tikv#18440", &[Code::DeadLearner, Code::FewReplicas, Code::RecoveryHangs], lines)
+                let codes = &[
+                    Code::DeadLearner,
+                    Code::FewReplicas,
+                    Code::RecoveryHangs,
+                    Code::RecoveryFailed,
+                ];
+                ("tikv#18440", codes, lines)
             }
             14 if spare > 1 => {
                 let third = &others[0];

@@ -57,7 +57,10 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     };
     let rates = truth::write_rates(&mut run);
     let is_sound = truth::faults(cluster(&run)).is_empty();
-    let input = operator::read(&operator::files(&mut run));
+    let mut files = operator::files(&mut run);
+    // Without PD's members, a command on a host is unknown.
+    files.push(("display.txt".to_owned(), type_line(&mut run, "tiup cluster display prod")));
+    let input = operator::read(&files);
     let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
     let gate = Gate::of(&super::report(&input), &intent);
     let before = Service::of(cluster(&run));

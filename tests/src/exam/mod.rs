@@ -3,6 +3,7 @@
 //!
 //! The truth comes from reads, writes and the stores' own state ([`truth`]), never from the rules.
 
+pub mod busy;
 pub mod cases;
 pub mod gate;
 pub mod truth;
@@ -11,12 +12,16 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use cluster_files::Snapshot;
+use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::deploy::Task;
 use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Options, Report};
 use scenario::Run;
 use sim::diagnosis::{Code, Health};
 use sim::prng::Prng;
+use sim::store::Engine;
+use view::Lang;
 
 use self::cases::Case;
 use self::truth::Service;
@@ -25,6 +30,9 @@ use crate::operator::{self, cluster};
 
 /// A cure may uncover another fault, so the operator diagnoses again.
 const ROUNDS: usize = 3;
+
+/// The promise about the steps of cures.
+pub const SAFE_STEP: &str = "a step of a cure is not unsafe by --before";
 
 /// How often each promise was kept, and everything that must never happen.
 #[derive(Debug, Default)]
@@ -111,14 +119,41 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
         score.violations.extend(change.map(|it| format!("{name}: {it:?} for a sound cluster")));
         return None;
     }
-    let errors = cures.iter().filter_map(|cure| operator::follow(run, &cure.steps).err());
-    let advice = format!("{:?} {:?}", codes(&findings), errors.collect::<Vec<_>>());
+    let errors =
+        Vec::from_iter(cures.iter().filter_map(|cure| follow(run, cure, name, score).err()));
+    let advice = format!("{:?} {errors:?}", codes(&findings));
     let faults = settle(run);
     let announced = cures.iter().flat_map(|cure| &cure.gives_up).copied().collect();
     let is_reset = steps().any(|step| matches!(step, PlannedCommand::RemoveTiflashReplicas(_)));
     let harm = before.harm(cluster(run), &announced, is_reset).filter(|_| change.is_some());
     score.violations.extend(harm.map(|harm| format!("{name}: {harm} after {advice}")));
     (!faults.is_empty()).then(|| format!("{advice} leave {faults:?}"))
+}
+
+/// Types a cure. Before each step that `--before` knows, it asks in the state that the earlier
+/// steps have left: a step may be unsafe only if the cure says what it gives up.
+fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(), String> {
+    for step in &cure.steps {
+        // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile.
+        let is_announced = matches!(
+            step.task(),
+            Some(
+                Task::Restart(_)
+                    | Task::Stop(_)
+                    | Task::Upgrade(_)
+                    | Task::Reload(Engine::TiFlash, _)
+            )
+        );
+        if let (Ok(intent), false) = (Intent::parse(&step.command(), Lang::En), is_announced) {
+            let input = operator::read(&operator::files(run));
+            let gate = Gate::of(&report(&input), &intent);
+            score.count(SAFE_STEP, gate.safety != Safety::Unsafe, || {
+                format!("{name}: {}: {}", gate.command, gate.reasons[0].text)
+            });
+        }
+        operator::follow(run, std::slice::from_ref(step))?;
+    }
+    Ok(())
 }
 
 /// Starts some work, diagnoses while it is under way, and checks that a finding ends by itself if
@@ -145,7 +180,7 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
 fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     let is_lost = |id: &_| cluster(run).store(*id).is_none_or(|store| store.has_lost_disk());
     let starts_lost = |step: &PlannedCommand| {
-        let PlannedCommand::StartStores { stores, .. } = step else { return false };
+        let Some(Task::Start(stores)) = step.task() else { return false };
         stores.iter().any(is_lost)
     };
     finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
@@ -153,8 +188,10 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 
 /// Whether a step changes the cluster.
 fn changes(step: &PlannedCommand) -> bool {
-    use PlannedCommand::{CheckTable, Display, Save, ShowOperators};
-    step.until().is_none() && !matches!(step, Save(_) | Display | ShowOperators | CheckTable(_))
+    use PlannedCommand::{CheckMount, CheckTable, FindRegion, Save, ShowOperators};
+    step.until().is_none()
+        && !matches!(step, Save(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_))
+        && !matches!(step.task(), Some(Task::Display | Task::CheckTopology))
 }
 
 /// Lets up to a quarter of an hour pass, until the cluster is sound. Returns its faults.

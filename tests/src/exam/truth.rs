@@ -8,7 +8,7 @@ use sim::clients::ReadFrom;
 use sim::disk::DiskUsage;
 use sim::fault::Fault;
 use sim::raftstore::Store;
-use sim::region::{Peer, PeerRole};
+use sim::region::{Key, Peer, PeerRole};
 use sim::store::{StoreState, StoreStatus};
 use sim::{Cluster, Halt, RegionId, StoreId};
 
@@ -134,6 +134,15 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         "a link is cut".to_owned()
     });
     faults
+}
+
+/// Whether only a backup helps: the definitions of the tables were on disks that are all lost.
+pub fn needs_backup(cluster: &Cluster) -> bool {
+    let is_lost = |peer: &Peer| cluster.store(peer.store).is_none_or(Store::has_lost_disk);
+    let mut regions = cluster.pd().regions().map(|info| &info.region);
+    regions.find(|region| region.contains(&Key::new(b"m"))).is_some_and(|region| {
+        region.peers.iter().filter(|peer| peer.role != PeerRole::Learner).all(is_lost)
+    })
 }
 
 /// Whether a Region has a regular leader, and most of its voters run and have disk space.

@@ -1,27 +1,25 @@
 //! Random clusters with a fault or none. `cargo xtask exam` runs many more seeds, and with
 //! `--seeds 1` prints the case as a scenario.
 
-use sim::diagnosis::{Code, Health};
+use sim::diagnosis::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
-use tests::exam::{self, Score, gate, truth};
+use tests::exam::{self, Score, busy, gate, truth};
 use tests::operator::cluster;
 
-/// The promises that have to be kept in 95 % of the cases.
-const PROMISES: [&str; 5] = [
+/// The promises whose rates are checked.
+const PROMISES: [&str; 6] = [
     "a healthy cluster is healthy",
     "a harmless command is safe",
     "the fault is named",
     "its cure heals",
     "a finding ends by itself if it says so",
+    exam::SAFE_STEP,
 ];
 
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
-    let setting = |name, default: u64| {
-        std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
-    };
     let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
     let mut score = Score::default();
     (from..from + seeds).for_each(|seed| examine_seed(seed, &mut score));
@@ -31,8 +29,25 @@ fn the_simulation_examines_the_diagnosis() {
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     for promise in PROMISES {
-        assert!(score.percent(promise) >= 95, "{promise}\n{score}");
+        // The gate is strict on purpose. The other promises allow no exception among CI's seeds.
+        let least = if promise == PROMISES[1] || seeds > 200 { 95 } else { 100 };
+        assert!(score.percent(promise) >= least, "{promise}\n{score}");
     }
+}
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
+fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
+    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
+    let mut score = Score::default();
+    (from..from + seeds).for_each(|seed| busy::examine(seed, &mut score));
+    println!("{score}");
+    assert!(score.violations.is_empty(), "{score}");
+    assert!(seeds < 200 || score.percent(busy::HEALTHY) >= 99, "{score}");
+}
+
+fn setting(name: &str, default: u64) -> u64 {
+    std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
 }
 
 /// Rare cases: a scale-in beside a store that is cut off, full or stopped, and a restart beside a
@@ -59,9 +74,7 @@ fn examine_seed(seed: u64, score: &mut Score) {
     } else if !case.expected.is_empty() {
         score.count(PROMISES[2], findings.iter().any(|it| case.expected.contains(&it.code)), found);
     }
-    let is_lost = findings.iter().any(|it| {
-        it.code == Code::NoMajority && it.cures.iter().all(|cure| cure.gives_up.is_empty())
-    }) && cluster(&run).stores().any(|store| store.has_lost_disk());
+    let is_lost = truth::needs_backup(cluster(&run));
     let rounds = exam::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
     if !faults.is_empty() && !is_lost {

@@ -1,0 +1,184 @@
+//! Situations that operators and public reports have met, each with its right answer.
+
+use cluster_files::{Reader, Snapshot};
+use diagnosis::before::Safety;
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::report::{json, lines};
+use sim::Release;
+use sim::diagnosis::{Code, Health};
+use tests::console::type_line;
+use tests::exam::{self, truth};
+use tests::{operator, script};
+
+use super::archives::{self, gate};
+
+fn case(name: &str) -> Snapshot {
+    archives::read(Reader::default(), &format!("reported/{name}"))
+}
+
+/// The lines of a report as a terminal has them.
+fn printed(input: &Snapshot) -> String {
+    let lines = lines::diagnosis(&exam::report(input));
+    lines.iter().map(|line| format!("{}\n", line.text)).collect()
+}
+
+#[test]
+fn each_case_has_its_verdict_and_its_cause_first() {
+    use Health::{Degraded, Healthy, Unavailable, Unknown};
+    for (name, health, first) in [
+        ("routine-move", Healthy, Some(Code::OperatorRunning)),
+        ("routine-split", Healthy, None),
+        ("no-reserve-small-disk", Healthy, None),
+        ("disk-freed-then-restarted", Healthy, None),
+        ("one-dropped-connection", Healthy, Some(Code::PastErrors)),
+        ("same-host", Healthy, Some(Code::SharedMachine)),
+        ("recovery-emptied", Healthy, Some(Code::RecoveryDamage)),
+        ("unprivileged-sql", Unknown, None),
+        ("leader-changed", Unknown, Some(Code::PdLeaderNew)),
+        ("store-down", Degraded, Some(Code::StoreDown)),
+        ("slow-store", Degraded, Some(Code::StoreSlow)),
+        ("pd-member-down", Degraded, Some(Code::PdMemberDown)),
+        ("dr-learners-missing", Degraded, Some(Code::RuleUnmet)),
+        ("tiflash-cut-off", Degraded, Some(Code::DownPeer)),
+        ("tiflash-back-3-minutes", Degraded, Some(Code::DownPeer)),
+        ("pd-8480", Degraded, Some(Code::StartRefused)),
+        ("tikv-11076", Degraded, Some(Code::StoreUnregistered)),
+        ("pd-5753-no-regions", Degraded, Some(Code::RecoveryFailed)),
+        ("stale-region", Unavailable, Some(Code::NoLeader)),
+    ] {
+        let input = case(name);
+        let report = exam::report(&input);
+        assert_eq!(
+            (report.health, report.findings.first().map(|it| it.code)),
+            (health, first),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn each_case_says_what_helps_and_nothing_that_misleads() {
+    for (name, said, unsaid) in [
+        ("tiflash-cut-off", "the store lags, a link to it is cut", "REPLICA 0"),
+        ("long-cure", "--script no-majority:2", "more steps"),
+        ("recovery-emptied", "ADMIN CHECK TABLE", "remove-failed-stores 1"),
+        ("operator-pod-down", "kubectl describe pod -n db basic-tikv-2", "tiup"),
+        ("pd-member-down", "tiup cluster start prod -N", "CLUSTER_NAME"),
+        ("duplicated-address", "check that the data disk is mounted", "use another port"),
+        ("erased-disks", "pd-ctl store delete 6", "use another port"),
+        ("erased-store-8.5.8", "tikv#17875 is fixed in no release", "fixed in 8.5.8"),
+        ("pd-5753", "6.5.0 has the fix", "It ends by itself"),
+        ("tikv-10708", "DROP TABLE", "Never delete files"),
+        ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
+        ("stale-region", "raft region -r", "remove-failed-stores 1"),
+    ] {
+        let input = case(name);
+        let text =
+            printed(&input) + json::diagnosis(&exam::report(&input), None).to_string().as_str();
+        assert!(
+            printed(&input).contains(said) && !text.contains(unsaid),
+            "{name}:\n{}",
+            printed(&input)
+        );
+    }
+}
+
+#[test]
+fn a_reset_needs_evidence_and_keeps_the_location_labels() {
+    assert!(!printed(&case("location-labels")).contains("REPLICA 0"));
+    let line = "[2026/01/01 00:00:00.000 +00:00] [INFO] [a.rs:1] \
+        [\"tombstone peer receives a stale message\"] [region_id=12] \n";
+    let mut reader = Reader::default();
+    reader.read("tiflash_tikv.log", line.repeat(2).as_bytes()).expect("a text can be read");
+    let text = printed(&archives::read(reader, "reported/location-labels"));
+    assert!(text.contains(r#"SET TIFLASH REPLICA 2 LOCATION LABELS "zone";"#), "{text}");
+    assert!(!text.contains("REPLICA 2;"), "{text}");
+}
+
+#[test]
+fn what_is_not_checked_is_not_safe() {
+    use Safety::{Safe, Unknown, Unsafe};
+    for (name, command, safety, reasons) in [
+        ("second-scale-in", "pd-ctl store delete 4", Unsafe, "have to move"),
+        ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "let only TiKV 1"),
+        ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "moves no leaders"),
+        ("busy-store", "restart store 1", Unknown, "busy"),
+        ("compute-node", "stop store 9", Unknown, "compute node"),
+        ("dr-auto-sync", "stop store 3", Unknown, "DR Auto-Sync"),
+        (
+            "force-on-offline",
+            "tiup cluster scale-in c -N 10.0.1.3:20160 --force",
+            Unknown,
+            "not Down",
+        ),
+        ("routine-split", "restart host 10.0.1.1", Unknown, "pd-ctl health"),
+        ("routine-split", "restart store 1", Safe, "keeps a majority"),
+        ("one-dropped-connection", "restart store 1", Safe, "keeps a majority"),
+        ("last-of-zone", "pd-ctl store delete 3", Safe, "only 2 values of `zone`"),
+        (
+            "location-labels",
+            r#"ALTER TABLE shop.orders SET TIFLASH REPLICA 0 LOCATION LABELS "zone""#,
+            Safe,
+            "Queries",
+        ),
+    ] {
+        let input = case(name);
+        let gate = gate(&exam::report(&input), command);
+        let has_reason = gate.reasons.iter().any(|reason| reason.text.contains(reasons));
+        assert!(gate.safety == safety && has_reason, "{name}: {gate:#?}");
+    }
+}
+
+#[test]
+fn a_cure_adds_room_before_it_removes_a_store() {
+    let input = case("no-room");
+    let report = exam::report(&input);
+    let steps = &report.findings[0].cures[1].steps;
+    let place = |words: &str| steps.iter().position(|step| step.command().contains(words));
+    assert!(place("cluster scale-out").is_some_and(|added| Some(added) < place("store delete 4")));
+}
+
+#[test]
+fn a_muted_code_stays_listed_and_takes_its_consequences_along() {
+    let input = case("store-down");
+    let mut report = exam::report(&input);
+    report.muted = vec![Code::FewReplicas];
+    assert_eq!(report.health_unless_muted(), Health::Degraded);
+    report.muted = vec![Code::StoreDown];
+    assert_eq!((report.health, report.health_unless_muted()), (Health::Degraded, Health::Healthy));
+    assert_eq!(json::diagnosis(&report, None)["findings"][0]["muted"], true);
+}
+
+#[test]
+fn a_log_past_its_limit_gives_no_all_clear() {
+    let line = |table: u64| {
+        format!(
+            "[2026/01/01 00:00:00.000 +00:00] [INFO] [a.go:1] \
+             [\"Tiflash replica is not available\"] [tableID={table}] \n\
+             [2026/01/01 00:00:00.000 +00:00] [INFO] [a.go:1] [\"operator timeout\"] \
+             [region-id={table}] \n"
+        )
+    };
+    for (count, is_whole) in [(1_000, true), (1_001, false)] {
+        let input = operator::read(&[("tidb.log".to_owned(), (1..=count).map(line).collect())]);
+        assert_eq!(exam::report(&input).is_whole, is_whole, "{count}");
+    }
+}
+
+#[test]
+fn before_6_1_a_lost_majority_is_cured_with_tikv_ctl() {
+    let setup = "store 1 tikv\nstore 2 tikv\nstore 3 tikv\ntable db.t regions 2";
+    let release = Release::from_name("5.1.1").expect("it is known");
+    let worlds = [(Some(release), release.knobs())];
+    let run = scenario::Run::new(script::cluster_of("old", setup), &worlds, Some(1));
+    let mut run = run.expect("the cluster is whole");
+    for line in ["wait 1m", "stop store 1,2", "lose disk of 1", "lose disk of 2", "wait 1m"] {
+        type_line(&mut run, line);
+    }
+    let (_, findings) = exam::diagnose(&mut run);
+    let cure = findings[0].cures.last().expect("there is a cure");
+    assert!(cure.steps.iter().any(|step| matches!(step, PlannedCommand::RepairOffline { .. })));
+    assert_eq!(operator::follow(&mut run, &cure.steps), Ok(()));
+    type_line(&mut run, "wait 1m");
+    assert!(truth::Service::of(operator::cluster(&run)).is_whole);
+}
