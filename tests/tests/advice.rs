@@ -4,14 +4,14 @@
 
 use std::collections::BTreeSet;
 
+use commands::{ConditionStatus, Request, Wait, status};
+use diagnosis::simulated::Advice;
 use scenario::{Run, library};
 use sim::health::Scope;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreState;
-use sim::{
-    Advice, Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId,
-};
+use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
 use sim_checks::sweep::{Plan, SweepAction};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.
@@ -40,13 +40,13 @@ impl Count {
         let sick: Vec<Scope> = scopes.filter(|s| !cluster.health_of(*s).is_empty()).collect();
         let Some(scope) = sick.get(self.checked % sick.len().max(1)) else { return };
         self.checked += 1;
-        for advice in cluster.advise(*scope) {
+        for advice in Advice::all(cluster, *scope) {
             for pace_ms in PACES_MS {
                 let name = format!("{name}, {scope:?}, {pace_ms} ms apart, {advice:?}");
                 follow(&mut copy(), *scope, &advice, pace_ms, &name);
             }
             self.given += 1;
-            let recovers = advice.steps.iter().any(|(_, command)| is_recovery(command));
+            let recovers = advice.steps.iter().any(is_recovery);
             self.recoveries += usize::from(recovers);
         }
     }
@@ -78,15 +78,23 @@ fn copy(setup: &Setup, release: Release, seed: u64, original: &Cluster) -> Clust
     copy
 }
 
-fn is_recovery(command: &Command) -> bool {
-    matches!(command, Command::Pd(PdCommand::RemoveFailedStores { .. }))
+fn is_recovery(step: &Request) -> bool {
+    matches!(step, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
 }
 
 fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, name: &str) {
     let (began, lost) = (cluster.now(), cluster.client_stats().lost());
     let before: BTreeSet<StoreId> = cluster.given_up().collect();
-    for (wait_ms, command) in &advice.steps {
-        cluster.advance(cluster.now().after(wait_ms + pace_ms));
+    for step in &advice.steps {
+        let command = match step {
+            Request::Command(command) => command,
+            Request::Wait(wait) => {
+                pass(cluster, wait, name);
+                continue;
+            }
+            Request::Query(_) => panic!("{name}: a query changes nothing"),
+        };
+        cluster.advance(cluster.now().after(pace_ms));
         if let Command::Pd(PdCommand::RemoveFailedStores { stores, auto_detect, .. }) = command {
             check_recovery(cluster, stores, *auto_detect, name);
         }
@@ -94,9 +102,9 @@ fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, na
     }
     let typing_ms = pace_ms * advice.steps.len() as u64;
     let until = began.after(advice.takes_ms + typing_ms);
-    cluster.advance(until);
+    cluster.advance(until.max(cluster.now()));
     // A leader reports each minute: what comes a second later may wait for the next report.
-    while 0 < typing_ms
+    while typing_ms > 0
         && !cluster.health_of(scope).is_empty()
         && cluster.now() < until.after(MINUTE)
     {
@@ -115,6 +123,18 @@ fn follow(cluster: &mut Cluster, scope: Scope, advice: &Advice, pace_ms: u64, na
     // How many writes are lost depends on the moment, and whether any are does not.
     let lost = cluster.client_stats().lost() - lost;
     assert_eq!(0 < lost, 0 < advice.lost_writes, "{name}: {lost} writes are lost");
+}
+
+fn pass(cluster: &mut Cluster, wait: &Wait, name: &str) {
+    let (Wait::For(ms) | Wait::Until { at_most_ms: ms, .. }) = wait;
+    let end = cluster.now().after(*ms);
+    if let Wait::For(_) = wait {
+        cluster.advance(end);
+    }
+    while status(wait, cluster) != ConditionStatus::Holds {
+        assert!(cluster.now() < end, "{name}: {wait} never ends");
+        cluster.advance(cluster.now().after(SECOND));
+    }
 }
 
 /// Unsafe recovery is for regions that have lost their majority. It names every failed store that

@@ -7,6 +7,7 @@ mod in_motion;
 mod reported;
 mod incidents;
 mod properties;
+mod one_source;
 mod random;
 mod rare;
 mod recorded;

@@ -11,8 +11,8 @@ use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
 use sim::{Cluster, DeadReason, EventKind, Millis, RegionId, StoreId};
 use view::guide::{
-    Action, Allowed, Awaited, Bar, Choice, Health, Kind, Narrated, Narration, Sentence, Suggestion,
-    Verdict, action_label, continues, fitting,
+    Action, Allowed, Awaited, Bar, Choice, Cures, Health, Kind, Narrated, Narration, Sentence,
+    Suggestion, Verdict, action_label, continues, fitting,
 };
 use view::picture::{Condition, Detail, Focus, Mark, Panel, Picture, Side, Sign, Size, compose};
 use view::scene::{Distance, Layer, Scene, worst_region};
@@ -80,6 +80,12 @@ impl Visit {
         !outcomes.any(|outcome| matches!(outcome, Some(Outcome::Refused(_))))
     }
 
+    fn suggested(&self, is_busy: bool, refused: &[&Request]) -> Suggestion {
+        let views = Vec::from_iter(&self.views);
+        let cures = views.iter().enumerate().map(|(at, view)| Cures::of(self.cluster(at), view));
+        Suggestion::of(&views, &Vec::from_iter(cures), Allowed::ALL, is_busy, refused, Lang::En)
+    }
+
     /// Waits for the next suggestion. `None` when nothing is left.
     fn suggestion(&mut self) -> Option<Choice> {
         for _ in 0..300 {
@@ -87,8 +93,7 @@ impl Visit {
             let mut awaited =
                 awaited.flat_map(|(at, it)| Awaited::all(self.cluster(at), it, &Verdict::of(it)));
             let is_busy = awaited.any(|awaited| !awaited.is_long());
-            match Suggestion::of(&Vec::from_iter(&self.views), Allowed::ALL, is_busy, &[], Lang::En)
-            {
+            match self.suggested(is_busy, &[]) {
                 Suggestion::Do(choice) => return Some(choice),
                 Suggestion::StartOver => return None,
                 Suggestion::Watch => self.wait(SECOND),
@@ -288,7 +293,7 @@ fn a_refused_suggestion_gives_way_to_another() {
     visit.enter("stop store 1,2");
     let recovery = visit.suggestion().expect("Regions have no majority");
     let refused = Vec::from_iter(recovery.requests.last());
-    let next = Suggestion::of(&[&visit.views[0]], Allowed::ALL, false, &refused, Lang::En);
+    let next = visit.suggested(false, &refused);
     assert!(matches!(&next, Suggestion::Do(it) if it.label == "Start 2 stores"), "{next:?}");
 }
 
@@ -394,7 +399,7 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
         let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
         for _ in 0..12 {
             let views = Vec::from_iter(&visit.views);
-            let offered = match Suggestion::of(&views, Allowed::ALL, false, &[], Lang::En) {
+            let offered = match visit.suggested(false, &[]) {
                 Suggestion::Do(choice) if random.once_in(2) => vec![choice],
                 Suggestion::Do(_) | Suggestion::Watch | Suggestion::StartOver => {
                     random.one_of(&offers(views[0], Allowed::ALL))

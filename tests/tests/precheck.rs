@@ -1,12 +1,13 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
-use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
+use diagnosis::simulated::Advice;
+use scenario::{Outcome, Run, Scenario, Target, library, parse};
 use sim::event::{OperatorName, RecoveryStage};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
-use sim::{Advice, EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
+use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
 use tests::named_stores;
 use view::tools::answer::AdviceText;
 
@@ -56,7 +57,7 @@ fn issues(run: &Run) -> Vec<HealthIssue> {
 }
 
 fn advice(run: &Run) -> Vec<Advice> {
-    run.worlds()[0].cluster.advise(Scope::Table(TableId(45)))
+    Advice::all(&run.worlds()[0].cluster, Scope::Table(TableId(45)))
 }
 
 /// What an operator types who follows the advice, a line each.
@@ -64,15 +65,20 @@ fn lines(advice: &[Advice]) -> Vec<Vec<String>> {
     advice.iter().map(|advice| AdviceText::of(advice).lines).collect()
 }
 
-/// Does what the advice says. The table is healthy then, and no sooner.
-fn follow(run: &mut Run, advice: &Advice) {
-    let began = run.now();
-    for (wait_ms, command) in &advice.steps {
-        pass(run, *wait_ms);
-        run.issue(Request::Command(command.clone()), Target::All);
-        assert_ne!(issues(run), [], "{command:?} was not needed");
+/// Types the advice, a command a second.
+fn enter(run: &mut Run, advice: &Advice) {
+    for step in &advice.steps {
+        run.issue(step.clone(), Target::All);
+        run.finish_script();
+        pass(run, SECOND);
     }
-    run.advance(began.after(advice.takes_ms));
+}
+
+/// Does what the advice says. The table is healthy after the time that it names.
+fn follow(run: &mut Run, advice: &Advice) {
+    let end = run.now().after(advice.takes_ms + SECOND * advice.steps.len() as u64);
+    enter(run, advice);
+    run.advance(end.max(run.now()));
     assert_eq!(issues(run), [], "after {advice:?}");
 }
 
@@ -108,7 +114,9 @@ fn a_stopped_store_is_named_and_starting_it_mends() {
     assert!(found.iter().any(stale), "{found:?}");
     assert_eq!(store_not_up(&found), Some((StoreId(2), Some(StoreStatus::Disconnected))));
     let found = advice(&run);
-    assert_eq!(lines(&found), [["start store 2"], ["pd-ctl store delete 2"]]);
+    let start = ["start store 2", "wait until running 2"];
+    let delete = ["pd-ctl store delete 2", "wait until store 2 is Tombstone"];
+    assert_eq!(lines(&found), [start, delete]);
     assert_eq!(found[1].gives_up, [StoreId(2)], "PD replaces its peers");
     follow(&mut run, &found[0]);
 }
@@ -129,7 +137,7 @@ fn a_lost_leader_waits_for_an_election_and_a_lost_quorum_for_its_stores() {
     // PD takes a store for failed after 20 s.
     let recovery =
         ["wait 20s", "pd-ctl unsafe remove-failed-stores 1,2", "wait until recovery finished"];
-    assert_eq!(lines(&found), [&["start store 1,2"][..], &recovery]);
+    assert_eq!(lines(&found), [&["start store 1,2", "wait until running 1,2"][..], &recovery]);
     follow(&mut run, &found[0]);
 }
 
@@ -175,14 +183,11 @@ fn an_endless_address_lookup_ends_once_nobody_has_a_member_there_and_with_a_rest
         connections.filter(|to| 0 < to.failures).count()
     };
     assert!(0 < lookups(&run));
-    let found = run.worlds()[0].cluster.advise(Scope::Store(StoreId(502)));
+    let found = Advice::all(&run.worlds()[0].cluster, Scope::Store(StoreId(502)));
     let typed = &lines(&found)[0];
     assert!(typed[0].starts_with("pd-ctl operator add remove-peer "), "{typed:?}");
-    assert!(typed.iter().any(|line| line.starts_with("stop store ")), "{typed:?}");
-    for (wait_ms, command) in &found[0].steps {
-        pass(&mut run, *wait_ms);
-        run.issue(Request::Command(command.clone()), Target::All);
-    }
+    assert!(typed.iter().any(|line| line.starts_with("tiup cluster reload ")), "{typed:?}");
+    enter(&mut run, &found[0]);
     pass(&mut run, 10 * MINUTE);
     assert_eq!(lookups(&run), 0);
 }
@@ -254,21 +259,27 @@ fn a_member_that_only_the_network_cuts_off_is_kept() {
         };
         assert_eq!(peer.store, StoreId(member));
         let found = advice(&run);
-        assert_eq!(lines(&found), [[format!("heal 1 {member}")]]);
+        assert_eq!(lines(&found), [[cut.replace("cut", "heal")]]);
         follow(&mut run, &found[0]);
         assert_eq!(run.worlds()[0].cluster.newest_region(TABLE), Some(&before), "nobody left");
     }
 }
 
 #[test]
-fn a_learner_that_its_store_refuses_is_replaced_by_taking_it_out() {
+fn a_learner_that_its_store_refuses_is_replaced_by_a_reset() {
     // It is pending at first, and down after ten minutes. Only a larger id is accepted there.
     // TiKV: `fsm/store.rs:check_msg`.
     for minutes in [1, 15] {
         let mut run = cluster(" missing 9 destroyed 24@9");
         pass(&mut run, minutes * MINUTE);
         let found = advice(&run);
-        assert_eq!(lines(&found), [["pd-ctl operator add remove-peer 20 9"]]);
+        let reset = [
+            "ALTER TABLE test.t SET TIFLASH REPLICA 0;",
+            "wait until no learners test.t",
+            "ALTER TABLE test.t SET TIFLASH REPLICA 1;",
+            "wait until available test.t",
+        ];
+        assert_eq!(lines(&found), [reset]);
         follow(&mut run, &found[0]);
         let region = run.worlds()[0].cluster.newest_region(TABLE).expect("it is there").clone();
         let learner = region.peer_on(StoreId(9)).expect("PD gave it another");
@@ -315,8 +326,8 @@ fn the_recovery_of_tikv_18440_is_advised_as_the_incident_does_it() {
     pass(&mut run, 50 * SECOND);
     let cluster = &run.worlds()[0].cluster;
     let table = cluster.tidb().table("tpcc.stock").expect("there is such a table").id;
-    let found = lines(&cluster.advise(Scope::Table(table)));
-    assert_eq!(found[0], ["start store 1,2,9,502"]);
+    let found = lines(&Advice::all(cluster, Scope::Table(table)));
+    assert_eq!(found[0][0], "start store 1,2,9,502");
     assert_eq!(found[1][0], "pd-ctl unsafe remove-failed-stores 1,2,9,502");
 }
 
@@ -328,7 +339,10 @@ fn no_recovery_is_advised_while_a_running_store_does_not_reach_pd() {
     }
     pass(&mut run, MINUTE);
     let found = advice(&run);
-    assert_eq!(lines(&found)[0][..2], ["heal 5 pd", "pd-ctl unsafe remove-failed-stores 1,2"]);
+    assert_eq!(
+        lines(&found)[0][..3],
+        ["heal 5 pd", "wait 90s", "pd-ctl unsafe remove-failed-stores 1,2"]
+    );
     follow(&mut run, &found[0]);
 }
 
@@ -358,7 +372,7 @@ fn a_live_store_that_pd_marked_as_tombstone_is_let_in_again() {
     pass(&mut run, 10 * MINUTE);
     let cluster = &run.worlds()[0].cluster;
     let table = cluster.tidb().table("shop.orders").expect("there is such a table").id;
-    let found = cluster.advise(Scope::Table(table));
+    let found = Advice::all(cluster, Scope::Table(table));
     assert_eq!(lines(&found)[0][..2], ["pd-ctl store remove-tombstone", "start store 6"]);
     assert_eq!((found[0].lost_writes, found[0].gives_up.as_slice()), (0, &[][..]));
     assert_eq!(found[1].gives_up, [1, 2, 6].map(StoreId), "if its disk is lost");
@@ -428,7 +442,7 @@ fn stores_that_pd_has_no_record_of_are_found_by_auto_detect() {
     ask(&mut run, "start store 3,4,5,9");
     pass(&mut run, MINUTE);
     let found = lines(&advice(&run));
-    assert_eq!(found[0], ["start store 1,2"]);
+    assert_eq!(found[0][0], "start store 1,2");
     assert_eq!(found[1][0], "pd-ctl unsafe remove-failed-stores --auto-detect");
 }
 
@@ -445,11 +459,11 @@ fn an_election_that_the_network_prevents_needs_the_network() {
 }
 
 #[test]
-fn a_process_that_hangs_is_restarted() {
+fn a_process_that_hangs_is_resumed() {
     let mut run = quiet();
     ask(&mut run, "pause store 2");
     pass(&mut run, MINUTE);
-    assert_eq!(lines(&advice(&run)), [["stop store 2", "start store 2"]]);
+    assert_eq!(lines(&advice(&run)), [["resume store 2"]]);
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //! [`sim::diagnosis`], and [`findings`] gives each of their results its evidence, its causes and
 //! its cures, whose steps are in [`cure`]. [`recovery`] says what `unsafe remove-failed-stores`
 //! would do, and [`before`] whether a command is safe. A [`Report`] holds it all.
+//! [`simulated`] gives a simulated cluster the same cures.
 
 pub mod words;
 pub mod facts;
@@ -13,6 +14,7 @@ pub mod recovery;
 pub mod findings;
 pub mod before;
 pub mod report;
+pub mod simulated;
 
 pub use recovery::forecast::Forecast;
 pub use recovery::plan::{Majorities, Plan};

@@ -107,7 +107,7 @@ pub use tikv::{raft_client, raftstore};
 
 pub use base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Knobs, Release};
-pub use cluster::{Advice, Advisor, Cluster, DeadReason, Tiup, TiupJob};
+pub use cluster::{Cluster, DeadReason, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };

@@ -9,7 +9,7 @@ use figure::screen::{self, Screen};
 use figure::{staging, terms};
 use scenario::{Run, Saved, library};
 use text::Lang;
-use view::guide::{Allowed, Bar, Sentence, Suggestion, Verdict};
+use view::guide::{Allowed, Bar, Cures, Sentence, Suggestion, Verdict};
 use view::picture::{Detail, Focus, Side, Size, compose};
 use view::{ClusterView, Projector};
 use yew::{Html, classes, html};
@@ -112,7 +112,8 @@ impl Poster {
             (first_step.title.get(lang), staging::sentence(first_step.looks.iter(), lang), next)
         } else {
             let sentence = Sentence::of(view, &Verdict::of(view), cluster.events(), lang).text;
-            let label = match Suggestion::of(&[view], Allowed::ALL, false, &[], lang) {
+            let cures = [Cures::of(cluster, view)];
+            let label = match Suggestion::of(&[view], &cures, Allowed::ALL, false, &[], lang) {
                 Suggestion::Do(choice) => Some(choice.label),
                 Suggestion::Watch | Suggestion::StartOver => None,
             };

@@ -298,6 +298,10 @@ did-fill-disk = Disk of store { $store } filled
 did-free-disk = Disk of store { $store } freed
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
+choice-reload = Restart the stores one by one
+choice-reset-tiflash = Reset the TiFlash replicas
+choice-give-up = Give up { $stores }
+choice-cure = Repair: { $finding }
 
 ## The view of a scene
 

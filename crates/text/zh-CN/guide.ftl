@@ -234,6 +234,10 @@ did-fill-disk = 已占用 store { $store } 的磁盘
 did-free-disk = 已清理 store { $store } 的磁盘
 choice-fill-disk = 写满磁盘
 choice-free-disk = 清理磁盘
+choice-reload = 逐个重启 store
+choice-reset-tiflash = 重置 TiFlash 副本
+choice-give-up = 放弃 { $stores }
+choice-cure = 修复：{ $finding }
 
 ## The view of a scene
 

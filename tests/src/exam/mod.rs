@@ -187,7 +187,7 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
 }
 
 /// Whether a step changes the cluster.
-fn changes(step: &PlannedCommand) -> bool {
+pub fn changes(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckMount, CheckTable, FindRegion, Save, ShowOperators};
     step.until().is_none()
         && !matches!(step, Save(_) | ShowOperators | CheckTable(_) | CheckMount | FindRegion(_))

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use diagnosis::simulated::Advisor;
 use figure::drawing::{self, Drawing, svg_file};
 use scenario::{Outcome, Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
-use sim::{Advisor, Cluster, EventId, Millis, Release};
+use sim::{Cluster, EventId, Millis, Release};
 use view::control::actions;
 use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
@@ -127,7 +128,8 @@ impl Session {
         let narrated = view::guide::Narrated { view: &view, verdict, events, release: "it" };
         view::guide::Narration::of(&[narrated], None, lang);
         view::guide::Bar::of(&[&view], view::guide::Allowed::ALL);
-        view::guide::Suggestion::of(&[&view], view::guide::Allowed::ALL, true, &[], lang);
+        let cures = [view::guide::Cures::of(cluster, &view)];
+        view::guide::Suggestion::of(&[&view], &cures, view::guide::Allowed::ALL, true, &[], lang);
         Replicas::of(&view);
         heat::cells(&matrix.rows, &Default::default());
         for row in matrix.rows.iter() {

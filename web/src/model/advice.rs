@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use scenario::{Issued, Outcome, Query, Request, Run, World};
 use sim::health::Scope;
-use sim::{Advisor, Cluster, Millis};
+use sim::{Cluster, Millis};
 use view::Lang;
-use view::tools::answer::{AdviceText, advice_text};
+use view::tools::answer::{AdviceText, Advisor, advice_text};
 use view::why;
 use view::why::refused::unhealthy;
 

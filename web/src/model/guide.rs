@@ -10,7 +10,7 @@ use std::rc::Rc;
 use figure::action_bar::Suggested;
 use figure::staging;
 use scenario::{Outcome, Request};
-use view::guide::{Action, Awaited, Bar, Narrated, Narration, Suggestion, Verdict};
+use view::guide::{Action, Awaited, Bar, Cures, Narrated, Narration, Suggestion, Verdict};
 
 use super::inspect::Asked;
 use super::tour::Next;
@@ -46,6 +46,8 @@ pub(crate) struct Guide {
     pub(crate) pace: Pace,
     pub(super) acting: Acting,
     verdicts: Vec<Verdict>,
+    /// For each cluster, while a suggestion is shown.
+    cures: Vec<Cures>,
 }
 
 impl Guide {
@@ -56,7 +58,7 @@ impl Guide {
 
     /// Drops what belonged to the previous run. The texts stay until the next refresh.
     pub(super) fn forget_run(&mut self) {
-        (self.history, self.pace, self.acting) = Default::default();
+        (self.history, self.pace, self.acting, self.cures) = Default::default();
     }
 }
 
@@ -95,6 +97,7 @@ impl Model {
             (self.guide.headline, self.guide.sentence, self.guide.why) = (headline, sentence, why);
         }
         self.guide.pace.await_first(self.awaited(), self.frame.at);
+        self.update_cures();
         self.guide.bar = self.bar();
     }
 
@@ -226,19 +229,38 @@ impl Model {
         release.map_or_else(|| char::from(b'A' + world as u8).into(), |it| it.to_string())
     }
 
+    /// A story has its own next step, and a suggestion would give away an exercise.
+    fn has_suggestions(&self) -> bool {
+        let has_steps = self.has_course() || self.is_on_tour();
+        !has_steps && self.run().scenario().exercise.is_none() && !self.is_in_course()
+    }
+
+    /// The diagnosis needs the cluster itself, so an earlier moment gets no cures.
+    fn update_cures(&mut self) {
+        let mut cures = std::mem::take(&mut self.guide.cures);
+        if !self.has_suggestions() || !self.is_live() {
+            return;
+        }
+        cures.resize_with(self.frame.worlds.len(), Cures::default);
+        let clusters = self.run().worlds().iter().zip(&self.frame.worlds);
+        for (cures, (world, view)) in cures.iter_mut().zip(clusters) {
+            cures.update(&world.cluster, view);
+        }
+        self.guide.cures = cures;
+    }
+
     fn bar(&self) -> Bar {
         let views = Vec::from_iter(&self.frame.worlds);
         let mut bar = Bar::of(&views, self.allowed);
-        // A story has its own next step, and a suggestion would give away an exercise.
-        let has_steps = self.has_course() || self.is_on_tour();
-        if has_steps || self.run().scenario().exercise.is_some() || self.is_in_course() {
+        if !self.has_suggestions() {
             return bar;
         }
         let is_busy = self.guide.pace.is_busy() || views.iter().any(|view| view.is_recovering());
         let suggestion = if self.guide.acting.is_pending() {
             Suggestion::Watch
         } else {
-            Suggestion::of(&views, self.allowed, is_busy, &self.refused_requests(), self.lang)
+            let refused = self.refused_requests();
+            Suggestion::of(&views, &self.guide.cures, self.allowed, is_busy, &refused, self.lang)
         };
         let is_pointless = suggestion == Suggestion::StartOver && self.guide.last.is_none();
         bar.suggestion = (!is_pointless).then_some(suggestion);

@@ -2,5 +2,6 @@
 
 pub mod commands;
 pub mod deploy;
+pub mod play;
 pub mod shell;
 pub mod waits;

@@ -161,8 +161,13 @@ impl Explanation {
 }
 
 impl<'a> Context<'a> {
-    /// Explains a finding of the rules.
+    /// Explains a finding of the rules, with its evidence from the files.
     pub(crate) fn explain(self, found: &diagnosis::Observation) -> Finding {
+        Finding { evidence: evidence::of(self, found), ..self.without_evidence(found) }
+    }
+
+    /// The causes and cures of a finding, for a cluster that has no files to quote.
+    pub(crate) fn without_evidence(self, found: &diagnosis::Observation) -> Finding {
         let Explanation { causes, prognosis, mut cures, bug } = self.explanation(found);
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
         let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
@@ -179,7 +184,7 @@ impl<'a> Context<'a> {
             regions,
             tables: self.input.names_of(&found.tables, self.lang),
             table_ids: found.tables.clone(),
-            evidence: evidence::of(self, found),
+            evidence: Vec::new(),
             causes,
             prognosis: if is_held { Prognosis::Unknown } else { prognosis },
             cures,
@@ -203,7 +208,8 @@ impl<'a> Context<'a> {
                 Explanation::new(Prognosis::Stays)
             }
             Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
-            Code::PdUnavailable | Code::StoreUnregistered => {
+            Code::StoreUnregistered => starts::unregistered(self, found),
+            Code::PdUnavailable => {
                 Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.input)])
             }
             Code::PdNoMajority | Code::PdMemberDown => members::down(self),

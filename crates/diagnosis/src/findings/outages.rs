@@ -3,9 +3,10 @@
 use crate::words::{list, obstacle};
 use sim::StoreId;
 use sim::diagnosis::recovery::Obstacle;
-use sim::diagnosis::{Code, Observation};
+use sim::diagnosis::{Code, Observation, Record, Snapshot};
+use sim::event::RecoveryStage;
 use sim::release::PdCommands;
-use sim::store::Engine;
+use sim::store::{Engine, StoreStatus};
 use text::text;
 
 use super::{Context, Explanation, Prognosis, bugs};
@@ -14,7 +15,6 @@ use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::shell;
 use crate::cure::waits::Wait;
 use crate::recovery::plan::TABLE_NAMES;
-use crate::recovery::steps::tombstones_by_mistake;
 use crate::recovery::warning::Warning;
 
 /// Stores come back first. A recovery is only for the case that their data is lost.
@@ -37,7 +37,7 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
     if !returning.is_empty() {
         explanation.causes.push(text!(lang, "cause-may-serve"));
     }
-    let mistaken = tombstones_by_mistake(input, &found.stores);
+    let mistaken = tombstones_by_mistake(context.facts, &found.stores);
     if !mistaken.is_empty() {
         let steps = readmit(context, &mistaken);
         let cause = text!(lang, "cause-tombstone-by-mistake", stores = list(lang, &mistaken));
@@ -62,6 +62,19 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
         explanation.causes.push(Warning::Unnamed(unnamed).text(lang));
     }
     explanation.if_lost(plan.given_up(), context.recovery.iter().cloned())
+}
+
+/// Tombstones with voters that the finished recovery did not name. PD took them for empty, and they
+/// still have their data. See `docs/findings/live-store-tombstone.md`.
+fn tombstones_by_mistake(facts: &Snapshot<'_>, stores: &[StoreId]) -> Vec<StoreId> {
+    let finished = facts.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
+    let named = finished.map_or(&[][..], |recovery| &recovery.named);
+    let is_mistake = |id: &StoreId| {
+        !named.is_empty()
+            && !named.contains(id)
+            && facts.record(*id) == Record::Status(StoreStatus::Tombstone)
+    };
+    stores.iter().copied().filter(is_mistake).collect()
 }
 
 /// The recovery of releases before 6.1, if nothing else speaks against it. It needs a surviving

@@ -1,5 +1,6 @@
-//! Cures for stores that PD refuses when they start.
+//! Cures for stores that PD refuses, or has no record of.
 
+use sim::StoreId;
 use sim::diagnosis::log::Message;
 use sim::diagnosis::{Code, Observation};
 use text::text;
@@ -45,4 +46,13 @@ pub(super) fn refused(context: Context<'_>, found: &Observation) -> Explanation 
         steps.push(Task::Start(silent.clone()).on(input));
     }
     explanation.if_lost(silent, steps)
+}
+
+/// A store registers with PD when it starts. A log shows only that some store is refused, so the
+/// list of nodes has to name it. TiKV: `server/raft_server.rs:start`.
+pub(super) fn unregistered(context: Context<'_>, found: &Observation) -> Explanation {
+    let is_running = |store: &StoreId| context.facts.runs(*store) == Some(true);
+    let running = Vec::from_iter(found.stores.iter().copied().filter(is_running));
+    let task = if running.is_empty() { Task::Display } else { Task::Restart(running) };
+    Explanation::new(Prognosis::Stays).cured_by([task.on(context.input)])
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::words::list;
 use sim::diagnosis::log::Message;
 use sim::diagnosis::placement::Hindrance;
-use sim::diagnosis::{Code, Leader, Observation, RegionFacts};
+use sim::diagnosis::{Code, Leader, Observation, Record, RegionFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
@@ -188,10 +188,17 @@ pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation 
         let explanation = Explanation::new(Prognosis::Unknown).cured_by(context.missing_answers());
         return explanation.with_bug(&bugs::DEAD_LEARNERS);
     }
-    if messages().all(|message| matches!(message, Message::ResolveFailed(_))) {
+    // A log names the error. The simulation knows the lookups themselves.
+    let is_looked_up = |record| {
+        facts.lookups.iter().any(|it| !it.is_blacklisted && facts.record(it.target) == record)
+    };
+    let is_erased = is_looked_up(Record::Missing)
+        || messages().any(|message| matches!(message, Message::StoreNotFound(_)));
+    let is_tombstone = is_looked_up(Record::Status(StoreStatus::Tombstone))
+        || messages().any(|message| !matches!(message, Message::ResolveFailed(_)));
+    if !is_erased && !is_tombstone {
         return Explanation::new(Prognosis::Unknown).cured_by([Task::Display.on(input)]);
     }
-    let is_erased = messages().any(|message| matches!(message, Message::StoreNotFound(_)));
     let bug = if is_erased { &bugs::LOOKUP_LOOP } else { &bugs::TOMBSTONE_LOOP };
     let is_there = |it: &&RegionFacts<'_>| {
         it.region.peers.iter().any(|peer| found.stores.contains(&peer.store))

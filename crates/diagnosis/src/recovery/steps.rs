@@ -1,10 +1,10 @@
 //! The steps of an unsafe recovery from here, with what has to follow it, and the way around it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use sim::diagnosis::recovery::RecoveryStep;
 use sim::event::RecoveryStage;
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
 use sim::{Release, StoreId, TableId};
 
 use crate::cure::commands::{NamedTable, PlannedCommand};
@@ -33,6 +33,20 @@ impl PlannedCommand {
         if plan.recovery.steps.is_empty() || forecast.is_some_and(|it| it.fails == Chance::Always) {
             return Vec::new();
         }
+        let mut steps = PlannedCommand::recover(snapshot, plan);
+        steps
+            .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
+        let tiflash = tiflash(snapshot, plan, forecast);
+        if !tiflash.is_empty() {
+            steps.push(Wait::AllRegions.into());
+        }
+        steps.extend(tiflash);
+        steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        steps
+    }
+
+    /// The steps up to the end of the recovery itself.
+    pub(crate) fn recover(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
@@ -57,14 +71,6 @@ impl PlannedCommand {
             }
             steps.extend([command, PlannedCommand::show(snapshot)]);
         }
-        steps
-            .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
-        let tiflash = tiflash(snapshot, plan, forecast);
-        if !tiflash.is_empty() {
-            steps.push(Wait::AllRegions.into());
-        }
-        steps.extend(tiflash);
-        steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
         steps
     }
 }
@@ -113,17 +119,4 @@ pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
     let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
     sets.sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
     sets.into_iter().map(|set| Task::Start(set).on(snapshot)).collect()
-}
-
-/// Tombstones with voters that the finished recovery in the files did not name. PD took them for
-/// empty, and they still have their data. See `docs/findings/live-store-tombstone.md`.
-pub(crate) fn tombstones_by_mistake(snapshot: &Snapshot, stores: &[StoreId]) -> Vec<StoreId> {
-    let shown = Progress::of(snapshot).filter(|shown| shown.stage == RecoveryStage::Finished);
-    let named: BTreeSet<StoreId> = shown.map(|shown| shown.failed).unwrap_or_default();
-    let is_mistake = |id: &StoreId| {
-        !named.is_empty()
-            && !named.contains(id)
-            && snapshot.stores.get(id).is_some_and(|it| it.status == Some(StoreStatus::Tombstone))
-    };
-    stores.iter().copied().filter(is_mistake).collect()
 }

@@ -8,7 +8,6 @@
 //! How a run is cut into slices by [`Run::advance`] changes nothing: conditions are looked at
 //! only every 100 ms from the start of a wait, whatever the slices are.
 
-mod condition;
 mod judge;
 mod limit;
 pub(crate) mod record;
@@ -22,9 +21,9 @@ use sim::{Cluster, Command, Knobs, Millis, Refusal, Release};
 
 use crate::divergence::{Comparison, Divergence};
 use crate::file::{Check, Expectation, Line, Scenario};
+use commands::{ConditionStatus, status};
 use commands::{Problem, Request, Wait};
-use condition::{ConditionStatus, status};
-pub use condition::{holds, measured};
+pub use commands::{holds, measured};
 use judge::Watch;
 pub use judge::{Attempt, Foul, Harm};
 pub use limit::RunLimit;

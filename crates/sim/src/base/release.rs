@@ -885,6 +885,15 @@ impl Release {
         Release::closest(name).map(|(release, _)| release)
     }
 
+    /// The release that behaves most like these knobs; the newest of several.
+    pub fn like(knobs: &Knobs) -> Release {
+        let others = |release: &Release| {
+            let own = release.knobs();
+            Knob::ALL.iter().filter(|knob| knob.get(&own) != knob.get(knobs)).count()
+        };
+        Release::ALL.into_iter().rev().min_by_key(others).expect("there are releases")
+    }
+
     /// The release that stands for the one of this name, and how well. That is the newest of its
     /// line that is not newer; for a line that is not in the table, the first of the line before.
     /// Lines are never compared by number alone: 7.5.7 has fixes that 8.5.1 lacks. What follows the

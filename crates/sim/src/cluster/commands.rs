@@ -17,7 +17,7 @@ use crate::tikv::raftstore::Store;
 
 impl Cluster {
     /// Whether `command` can be carried out now.
-    pub(super) fn check_command(&self, command: &Command) -> Result<(), Refusal> {
+    pub fn check_command(&self, command: &Command) -> Result<(), Refusal> {
         match command {
             Command::StopStores(stores) => self.check_stop(stores),
             Command::StartStores(stores) => self.check_start(stores),

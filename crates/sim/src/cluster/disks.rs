@@ -1,12 +1,9 @@
 //! How full the disks of a cluster are, and the commands that fill and resize them.
 
 use super::Cluster;
-use crate::base::disk::{DiskSpace, GIB};
+use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, RegionId, StoreId};
-use crate::base::limits::MAX_COUNT;
-use crate::proto::command::{Command, MachineCommand};
 use crate::proto::fault::FaultRefusal;
-use crate::proto::health::HealthIssue;
 use crate::proto::refusal::Refusal;
 use crate::tikv::raftstore::{PeerFsm, has_quorum_without};
 
@@ -31,19 +28,6 @@ impl Cluster {
     /// The running stores that have found their disks full.
     pub(super) fn full_stores(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.disks.full_stores().filter(|store| self.stores[store].is_running())
-    }
-
-    /// The commands that make full disks large enough. Nobody knows which files may be deleted.
-    pub(super) fn enlarge_full_disks(&self, issues: &[HealthIssue]) -> Vec<Command> {
-        let enlarge = |store| {
-            let DiskSpace { capacity_mib, used_mib, .. } = self.disk(store)?;
-            let mib = (2 * capacity_mib.max(used_mib)).max(100 * GIB);
-            let helps = mib <= MAX_COUNT && !self.is_paused(store);
-            helps.then_some(Command::Machine(MachineCommand::ResizeDisk { store, mib }))
-        };
-        let full =
-            self.full_stores().filter(|store| issues.contains(&HealthIssue::DiskFull(*store)));
-        full.filter_map(enlarge).collect()
     }
 
     pub(super) fn check_fill_disk(&self, store: StoreId, percent: u64) -> Result<(), Refusal> {

@@ -59,7 +59,7 @@ impl Cluster {
     }
 
     /// Whether some region is led that has keys of this one.
-    pub(super) fn has_leader_in(&self, region: &Region) -> bool {
+    pub fn has_leader_in(&self, region: &Region) -> bool {
         let mut peers = self.stores.values().flat_map(|store| store.peers());
         peers.any(|peer| peer.is_leader() && peer.region().overlaps(region))
     }

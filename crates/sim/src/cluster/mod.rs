@@ -1,19 +1,18 @@
 //! The whole machine. It changes in two functions only, [`Cluster::apply`] and
 //! [`Cluster::advance`]; both are deterministic, and both end by checking every invariant.
 
-mod advice;
 mod commands;
 mod count_rows;
 mod disks;
 mod exchange;
 mod faults;
-mod fix;
 mod growth;
 mod history;
 pub mod invariants;
 mod leaderless;
 mod names;
 mod observe;
+mod replay;
 mod split_brain;
 mod store_life;
 mod tables;
@@ -21,15 +20,15 @@ mod tikv_ctl;
 mod tikv_test;
 mod tiup;
 
-pub use advice::{Advice, Advisor};
+pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
-use advice::Origin;
 use growth::RegionSizes;
 use history::HistoryMeter;
+use replay::Origin;
 
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
@@ -308,7 +307,12 @@ impl Cluster {
         self.ctx.checker.given_up().iter().copied()
     }
 
-    /// Those of them that were started again nevertheless.
+    /// Those of them whose peers an unsafe recovery has replaced.
+    pub fn replaced(&self) -> impl Iterator<Item = StoreId> {
+        self.ctx.checker.replaced().iter().copied()
+    }
+
+    /// The given-up stores that were started again nevertheless.
     pub fn returned(&self) -> impl Iterator<Item = StoreId> {
         self.ctx.checker.returned().iter().copied()
     }

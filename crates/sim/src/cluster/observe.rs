@@ -7,6 +7,7 @@ use crate::base::ids::{PeerId, RegionId};
 use crate::base::region::{Key, Peer, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::StoreMeta;
+use crate::diagnosis::recovery::Recovery;
 use crate::diagnosis::{
     InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts, Scheduling,
     Snapshot, Space, StoreFacts, TableFacts,
@@ -29,6 +30,12 @@ impl Cluster {
     /// Everything that is wrong within `scope`: see [`Snapshot::issues`].
     pub fn health_of(&self, scope: Scope) -> Vec<HealthIssue> {
         self.snapshot().issues(scope)
+    }
+
+    /// The unsafe recovery that gives up every store that is stopped now.
+    pub fn recovery_of_stopped(&self) -> Recovery {
+        let snapshot = self.snapshot();
+        Recovery::of(&snapshot, &snapshot.failed_stores())
     }
 
     /// The cluster as it is now.

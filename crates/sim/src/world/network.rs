@@ -174,17 +174,6 @@ impl Network {
         self.is_open(a, b) && self.is_open(b, a)
     }
 
-    /// Whether anything is wrong with the link between two nodes, in either direction.
-    pub(crate) fn has_fault(&self, a: impl Into<Node>, b: impl Into<Node>) -> bool {
-        let (a, b) = (a.into(), b.into());
-        let is_faulty = |way: &(Node, Node)| {
-            self.cut.contains(way)
-                || self.delay.contains_key(way)
-                || self.message_faults.contains_key(way)
-        };
-        is_faulty(&(a, b)) || is_faulty(&(b, a))
-    }
-
     /// Whether a delay was put on the link.
     pub(crate) fn is_delayed(&self, from: StoreId, to: StoreId) -> bool {
         !self.delay.is_empty() && self.delay.contains_key(&(from.into(), to.into()))

@@ -15,9 +15,6 @@ use crate::state::cluster_view::{Lane, Standing};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, Lang};
 
-/// The pause between two stores of a rolling restart: the longest election timeout.
-const RESTART_PAUSE_MS: u64 = 20 * SECOND;
-
 /// An action that takes one click.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
@@ -44,26 +41,51 @@ impl Choice {
 /// Whether `next` is part of the same [`Choice`] when it directly follows `before`. A saved run has
 /// only the commands, so Undo and the time line recognize an action by this.
 pub fn continues(before: &Request, next: &Request) -> bool {
-    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StopStores};
-    use MachineCommand::Restart;
-    use PdCommand::{RecoverPd, RemoveFailedStores, StartPd, StopPd};
+    use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores, Tiup};
+    use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished};
+    use MachineCommand::{FillDisk, ResizeDisk, Restart};
+    use PdCommand::{
+        CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
+        StopPd,
+    };
     let removes = |command: &Command| {
         matches!(command, Pd(PdCommand::AddOperator(AddOperator::RemovePeer { .. })))
     };
+    let frees =
+        |it: &Command| matches!(it, Machine(FillDisk { percent: 0, .. } | ResizeDisk { .. }));
     match (before, next) {
         (Request::Command(before), Request::Command(next)) => match (before, next) {
             (SetTiflashReplica { .. }, SetTiflashReplica { .. })
             | (Heal(_), Heal(_))
             | (StopStores(_), LoseDisk(_))
             | (Pd(RecoverPd), Pd(StopPd))
-            | (Pd(StopPd), Pd(StartPd)) => true,
-            _ => removes(before) && removes(next),
+            | (Pd(StopPd), Pd(StartPd))
+            | (Pd(RemoveTombstone), StartStores(_))
+            | (Pd(DeleteStore(_)), Pd(DeleteStore(_)))
+            | (Pd(CancelDeleteStore(_)), Pd(CancelDeleteStore(_) | RemoveFailedStores { .. })) => {
+                true
+            }
+            _ => removes(before) && removes(next) || frees(before) && frees(next),
         },
-        (Request::Command(Pd(StartPd) | Machine(Restart(_))), Request::Wait(Wait::For(_)))
-        | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_))))
-        | (Request::Wait(Wait::Until { .. }), Request::Command(Pd(RemoveFailedStores { .. }))) => {
-            true
+        (Request::Command(before), Request::Wait(Wait::Until { condition, .. })) => matches!(
+            (before, condition),
+            (SetTiflashReplica { count: 0, .. }, NoLearners(_))
+                | (Tiup(_), TiupFinished)
+                | (StartStores(_), Running(_))
+                | (Pd(RemoveFailedStores { .. }), RecoveryFinished)
+        ),
+        (Request::Wait(Wait::Until { condition, .. }), Request::Command(next)) => matches!(
+            (condition, next),
+            (NoLearners(_), SetTiflashReplica { .. })
+                | (TiupFinished, Tiup(_))
+                | (Running(_), Machine(Restart(_)))
+                | (_, Pd(RemoveFailedStores { .. }))
+        ),
+        (Request::Wait(Wait::Until { condition, .. }), Request::Wait(Wait::Until { .. })) => {
+            matches!(condition, NoLearners(_))
         }
+        (Request::Command(Pd(StartPd) | Machine(Restart(_))), Request::Wait(Wait::For(_)))
+        | (Request::Wait(Wait::For(_)), Request::Command(Machine(Restart(_)))) => true,
         _ => false,
     }
 }
@@ -132,13 +154,9 @@ pub fn restore_links(view: &ClusterView, store: StoreId, lang: Lang) -> Option<C
     Some(Choice::single(text!(lang, "choice-restore-link"), Kind::Fail, Command::Heal(Some(links))))
 }
 
-/// Restarts stores one after the other, so that Regions keep their majority.
-pub(super) fn restart(view: &ClusterView, ids: &[StoreId], lang: Lang) -> Choice {
-    let pause = Request::Wait(Wait::For(RESTART_PAUSE_MS));
-    let one = |id: &StoreId| run(Command::Machine(MachineCommand::Restart(vec![*id])));
-    let requests = ids.iter().flat_map(|id| [pause.clone(), one(id)]).skip(1).collect();
-    let label = text!(lang, "choice-restart", stores = stores_name(view, ids, lang));
-    Choice::new(label, Kind::Switch, requests)
+pub(super) fn restart(view: &ClusterView, id: StoreId, lang: Lang) -> Choice {
+    let label = text!(lang, "choice-restart", stores = stores_name(view, &[id], lang));
+    Choice::single(label, Kind::Switch, Command::Machine(MachineCommand::Restart(vec![id])))
 }
 
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Choice> {
@@ -235,24 +253,23 @@ pub(super) fn lose_records(view: &ClusterView, lang: Lang) -> Option<Choice> {
     Some(Choice::new(text!(lang, "choice-lose-records"), Kind::Pd, requests))
 }
 
-/// Removes the destroyed learners in the first cluster that lists some. In another cluster, the
-/// same commands would remove working replicas.
+/// Removes the destroyed learners of a table, or of all tables.
 pub(super) fn remove_dead_learners(
-    views: &[&ClusterView],
+    view: &ClusterView,
     table: Option<TableId>,
     lang: Lang,
 ) -> Option<Choice> {
-    views.iter().enumerate().find_map(|(at, view)| {
-        let dead = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
-        let mut dead = Vec::from_iter(dead.map(|(row, store)| (row.region, store)));
-        // PD runs one operator per Region at a time.
-        dead.dedup_by_key(|(region, _)| *region);
-        let remove = |(region, store)| run(AddOperator::RemovePeer { region, store });
-        let requests = Vec::from_iter(dead.into_iter().map(remove));
-        let label = text!(lang, "choice-remove-learners");
-        let choice = Choice { label, kind: Kind::Region, requests, only: Some(at) };
-        (!choice.requests.is_empty()).then_some(choice)
-    })
+    let dead = dead_learners(view).filter(|(row, _)| table.is_none() || row.table_id == table);
+    let mut dead = Vec::from_iter(dead.map(|(row, store)| (row.region, store)));
+    // PD runs one operator per Region at a time.
+    dead.dedup_by_key(|(region, _)| *region);
+    if dead.is_empty() {
+        return None;
+    }
+    let remove = |(region, store)| run(AddOperator::RemovePeer { region, store });
+    let requests = dead.into_iter().map(remove).collect();
+    let label = text!(lang, "choice-remove-learners");
+    Some(Choice { label, kind: Kind::Region, requests, only: Some(0) })
 }
 
 pub(super) fn write(region: RegionId, lang: Lang) -> Choice {

@@ -98,7 +98,7 @@ fn of_store(view: &ClusterView, lane: &Lane, lang: Lang) -> Vec<Option<Choice>> 
     let fill = Command::Machine(MachineCommand::FillDisk { store, percent });
     vec![
         choice::switch(view, &[store], lang).filter(|_| runs || lane.can_return()),
-        runs.then(|| choice::restart(view, &[store], lang)),
+        runs.then(|| choice::restart(view, store, lang)),
         choice::reconnect(view, lang).filter(|_| lane.marks.contains(&StoreMark::Cut)),
         runs.then_some(isolate),
         (!lane.has_lost_disk && !lane.is_gone()).then_some(lose_disk),
@@ -112,7 +112,7 @@ fn of_table(view: &ClusterView, id: TableId, lang: Lang) -> Vec<Option<Choice>> 
     let row = view.matrix.rows.iter().find(|row| row.table_id == Some(id) && !row.is_index);
     let mut choices = vec![
         row.map(|row| choice::write(row.region, lang)),
-        choice::remove_dead_learners(&[view], Some(id), lang),
+        choice::remove_dead_learners(view, Some(id), lang),
     ];
     choices.extend((0..=usable(view, Engine::TiFlash).min(2)).map(|count| {
         let command = Command::SetTiflashReplica { table: table.name.to_string(), count };
@@ -146,7 +146,7 @@ fn of_peer(
     vec![
         can_lead.then(|| operator("choice-lead", AddOperator::TransferLeader { region, store })),
         (1 < view.matrix.members(row).count()).then_some(remove),
-        choice::remove_dead_learners(&[view], row.table_id, lang).filter(|_| cell.is_destroyed()),
+        choice::remove_dead_learners(view, row.table_id, lang).filter(|_| cell.is_destroyed()),
         Some(choice::write(region, lang)),
     ]
 }

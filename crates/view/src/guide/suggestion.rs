@@ -1,17 +1,16 @@
-//! The one action that free play suggests next: the repair that the cluster needs most, or else a
-//! way to break it.
+//! The one action that free play suggests next: a cure of the diagnosis, or a way to break the
+//! cluster.
 
 use commands::Request;
-use sim::Command;
-use sim::command::MachineCommand;
+use diagnosis::simulated::Remedy;
+use sim::diagnosis::Code;
 use sim::store::Engine;
-use text::text;
 
-use super::allowed::{Allowed, Kind};
-use super::choice::{self, Choice, stores, stores_name, usable};
+use super::allowed::Allowed;
+use super::choice::{self, Choice, stores, usable};
+use super::cures::Cures;
 use super::verdict::Verdict;
-use crate::state::cluster_view::{AskState, Lane, PlanProgress, Space, Standing};
-use crate::state::marks::StoreMark;
+use crate::state::cluster_view::Lane;
 use crate::{ClusterView, Lang};
 
 /// What to do next.
@@ -28,11 +27,12 @@ pub enum Suggestion {
 type Rule = fn(&ClusterView, Lang) -> Option<Choice>;
 
 impl Suggestion {
-    /// The suggestion for clusters that get the same commands. While they are `busy` with
-    /// elections or new replicas, only urgent actions are suggested. A command that was just
-    /// `refused` is not suggested again.
+    /// The suggestion for clusters that get the same commands, each with its `cures`. While they
+    /// are `busy` with elections or new replicas, only urgent actions are suggested. A command that
+    /// was just `refused` is not suggested again.
     pub fn of(
         views: &[&ClusterView],
+        cures: &[Cures],
         allowed: Allowed,
         busy: bool,
         refused: &[&Request],
@@ -41,25 +41,38 @@ impl Suggestion {
         let is_possible = |choice: &Choice| {
             allowed.has(choice.kind) && !choice.requests.iter().any(|it| refused.contains(&it))
         };
-        let first = |rules: &[Rule]| {
+        let breaking = |rules: &[Rule]| {
             let apply = |rule: &Rule| views.iter().find_map(|view| rule(view, lang));
             rules.iter().filter_map(apply).find(is_possible)
+        };
+        let cure = |is_meant: fn(&Remedy) -> bool| {
+            let of_each =
+                views.iter().zip(cures).map(|(view, it)| it.choices(view, is_meant, lang));
+            first_cure(&Vec::from_iter(of_each), is_possible)
         };
         if views.iter().all(|view| Verdict::of(view).is_hopeless()) {
             return Suggestion::StartOver;
         }
-        if let Some(choice) =
-            first(&[start_pd, resume, free_disk, choice::reconnect, register, start_reporter])
-        {
+        if cures.iter().any(Cures::is_under_way) {
+            return Suggestion::Watch;
+        }
+
+        // Stopped stores stay stopped for now: they are the way to the bug.
+        if let Some(choice) = cure(|it| it.restores() && !starts_stores(it)) {
             return Suggestion::Do(choice);
         }
         if views.iter().any(|view| view.is_recovering() || !view.pd.is_serving) {
             return if busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
-        if let Some(choice) = first(&[recover, fail_zone, stop_store, start_stores, set_tiflash]) {
+        let next = breaking(&[recover, fail_zone, stop_store])
+            .or_else(|| cure(Remedy::restores))
+            .or_else(|| breaking(&[set_tiflash]));
+        if let Some(choice) = next {
             return Suggestion::Do(choice);
         }
-        if let Some(choice) = choice::remove_dead_learners(views, None, lang).filter(is_possible) {
+
+        // Dead learners never go by themselves, so there is nothing to watch first.
+        if let Some(choice) = cure(|it| it.code == Code::DeadLearner) {
             let is_removing = views.iter().any(|view| !view.pd.operators.is_empty());
             // After a recovery, PD refuses an operator until the Region's leader has reported.
             let mut rows = views.iter().flat_map(|view| view.matrix.rows.iter());
@@ -70,8 +83,22 @@ impl Suggestion {
         if busy {
             return Suggestion::Watch;
         }
-        first(&[add_stores, end_lookups]).map_or(Suggestion::StartOver, Suggestion::Do)
+        cure(|_| true).map_or(Suggestion::StartOver, Suggestion::Do)
     }
+}
+
+/// The first possible one among the cures of each cluster. Unless all of them need it, it is only
+/// for its own: in another cluster, the same commands could remove working replicas.
+fn first_cure(of_each: &[Vec<Choice>], is_possible: impl Fn(&Choice) -> bool) -> Option<Choice> {
+    of_each.iter().enumerate().find_map(|(at, choices)| {
+        let choice = choices.iter().find(|choice| is_possible(choice))?;
+        let is_common = of_each.iter().all(|others| others.contains(choice));
+        Some(Choice { only: if is_common { None } else { Some(at) }, ..choice.clone() })
+    })
+}
+
+fn starts_stores(remedy: &Remedy) -> bool {
+    matches!(remedy.code, Code::NoMajority | Code::StoreDown) && !remedy.steps.is_empty()
 }
 
 fn has_majorities(view: &ClusterView) -> bool {
@@ -81,39 +108,6 @@ fn has_majorities(view: &ClusterView) -> bool {
 /// Whether the cluster has yet to lose a majority or a store.
 fn is_intact(view: &ClusterView) -> bool {
     !view.matrix.lanes.iter().any(Lane::is_gone) && has_majorities(view)
-}
-
-fn start_pd(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    view.pd.is_stopped.then(|| choice::switch_pd(view, lang))
-}
-
-fn resume(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let paused = stores(view, |lane| lane.marks.contains(&StoreMark::Paused))?;
-    let label = text!(lang, "choice-resume", stores = stores_name(view, &paused, lang));
-    Some(Choice::single(label, Kind::Fail, Command::Machine(MachineCommand::Resume(paused))))
-}
-
-/// Deletes the files that a visitor has filled a disk with.
-fn free_disk(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let is_filled =
-        |lane: &Lane| lane.space != Space::Enough && lane.has_other_files && !lane.is_stopped();
-    let command = MachineCommand::FillDisk { store: stores(view, is_filled)?[0], percent: 0 };
-    Some(Choice::single(text!(lang, "choice-free-disk"), Kind::Fail, Command::Machine(command)))
-}
-
-fn register(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let unknown = stores(view, |lane| !lane.is_stopped() && lane.standing == Standing::Unknown)?;
-    view.pd.is_serving.then(|| choice::restart(view, &unknown, lang))
-}
-
-/// Starts a stopped store whose report unsafe recovery waits for.
-fn start_reporter(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let mut reports = view.pd.recovery.stores.iter();
-    let owed = reports.find(|it| {
-        let can_start = |lane: &Lane| lane.can_return() && !lane.has_lost_disk;
-        it.progress != PlanProgress::Reported && view.matrix.lane(it.store).is_some_and(can_start)
-    })?;
-    view.is_recovering().then(|| choice::start(view, vec![owed.store], lang))
 }
 
 fn recover(view: &ClusterView, lang: Lang) -> Option<Choice> {
@@ -140,34 +134,9 @@ fn stop_store(view: &ClusterView, lang: Lang) -> Option<Choice> {
     (1 < running.len() && is_intact(view)).then(|| choice::stop(view, vec![running[0]], lang))
 }
 
-fn start_stores(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let can_start = |lane: &Lane| lane.is_stopped() && !lane.is_gone() && !lane.has_lost_disk;
-    Some(choice::start(view, stores(view, can_start)?, lang))
-}
-
+/// The step with which the operator in tikv#18440 met the bug.
 fn set_tiflash(view: &ClusterView, lang: Lang) -> Option<Choice> {
     let left = stores(view, |lane| lane.engine == Engine::TiFlash && !lane.is_gone())?.len();
     let mut counts = view.tables.iter().map(|table| table.held.unwrap_or(table.replica_count));
     choice::reset_tiflash(view, lang).filter(|_| counts.any(|count| (left as u64) < count))
-}
-
-fn add_stores(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let wanted = [
-        (Engine::TiKv, view.matrix.max_replicas),
-        (Engine::TiFlash, u64::from(0 < view.headline.tables)),
-    ];
-    wanted.into_iter().find_map(|(engine, wanted)| {
-        let count = wanted.saturating_sub(usable(view, engine)).min(MOST_NEW_STORES);
-        (0 < count).then(|| choice::add_stores(view, engine, count, lang))
-    })
-}
-
-/// The most stores that one suggestion adds, whatever `max-replicas` is.
-const MOST_NEW_STORES: u64 = 4;
-
-fn end_lookups(view: &ClusterView, lang: Lang) -> Option<Choice> {
-    let arcs = &view.matrix.arcs;
-    let asks = |store| arcs.iter().any(|arc| arc.from == store && arc.state == AskState::Asking);
-    let askers = stores(view, |lane| asks(lane.store))?;
-    (0 < view.headline.orphaned_resolve_loops).then(|| choice::restart(view, &askers, lang))
 }

@@ -348,15 +348,6 @@ pub fn release_of(knobs: &Knobs) -> Option<Release> {
     Release::ALL.into_iter().find(|release| release.knobs() == *knobs)
 }
 
-/// The release that behaves most like this; the newest of several.
-pub fn release_like(knobs: &Knobs) -> Release {
-    let others = |release: &Release| {
-        let own = release.knobs();
-        Knob::ALL.iter().filter(|knob| knob.get(&own) != knob.get(knobs)).count()
-    };
-    Release::ALL.into_iter().rev().min_by_key(others).expect("there are releases")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

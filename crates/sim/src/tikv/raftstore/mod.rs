@@ -204,7 +204,7 @@ impl Store {
     }
 
     /// Every region it has a peer of, running or on disk, as that peer has it.
-    pub(crate) fn regions_here(&self) -> impl Iterator<Item = Arc<Region>> {
+    pub fn regions_here(&self) -> impl Iterator<Item = Arc<Region>> {
         let running = self.peers().map(PeerFsm::region);
         running.chain(self.disk.values().map(|peer| &peer.storage.region)).cloned()
     }

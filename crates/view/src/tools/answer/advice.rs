@@ -1,9 +1,8 @@
 //! Advice in words: the lines to type, and what came of them in a copy of the cluster.
 
-use commands::{Condition, Request, Wait};
+use diagnosis::simulated::Advice;
 use serde::Serialize;
 use sim::ids::MINUTE;
-use sim::{Advice, Command, PdCommand};
 use text::text;
 
 use crate::Lang;
@@ -25,20 +24,8 @@ pub struct AdviceText {
 impl AdviceText {
     /// The words for it.
     pub fn of(advice: &Advice) -> AdviceText {
-        let mut lines = Vec::new();
-        for (wait_ms, command) in &advice.steps {
-            if 0 < *wait_ms {
-                lines.push(Request::Wait(Wait::For(*wait_ms)).to_string());
-            }
-            lines.push(Request::Command(command.clone()).to_string());
-            // In a real cluster it may take longer than in the copy.
-            if matches!(command, Command::Pd(PdCommand::RemoveFailedStores { .. })) {
-                let (condition, at_most_ms) = (Condition::RecoveryFinished, 30 * MINUTE);
-                lines.push(Request::Wait(Wait::Until { condition, at_most_ms }).to_string());
-            }
-        }
         AdviceText {
-            lines,
+            lines: advice.steps.iter().map(ToString::to_string).collect(),
             gives_up: advice.gives_up.iter().map(|store| store.0).collect(),
             takes_ms: advice.takes_ms,
             lost_writes: advice.lost_writes,

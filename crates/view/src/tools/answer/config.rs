@@ -12,7 +12,6 @@ use sim::setting::{ONE, SchedulerKind};
 use super::pd::{group_json, replication_json};
 use super::pretty;
 use super::store::{go_duration, labels};
-use crate::words::knob;
 
 pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, String> {
     let pd = cluster.pd();
@@ -26,7 +25,7 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
             all
         }
         ConfigQuery::Schedule => schedule(cluster),
-        ConfigQuery::ClusterVersion => json!(knob::release_like(&cluster.knobs()).name()),
+        ConfigQuery::ClusterVersion => json!(sim::Release::like(&cluster.knobs()).name()),
         // PD writes `max_peer_count` when the cluster is bootstrapped, and does not update it.
         ConfigQuery::Cluster => {
             json!({"id": pd.cluster_id(), "max_peer_count": cluster.setup().max_replicas})

@@ -28,6 +28,7 @@ use crate::Lang;
 use crate::tools::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
+pub use diagnosis::simulated::Advisor;
 pub use faults::faults;
 pub(crate) use pd::stage_json;
 pub use pd::{

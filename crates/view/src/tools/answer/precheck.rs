@@ -1,10 +1,11 @@
 //! `precheck`: the health check in words, and what to do about it.
 
+use diagnosis::simulated::Advisor;
 use diagnosis::words::{self, issue_words};
 use serde::Serialize;
 use sim::diagnosis::recovery::{Obstacle, Recovery};
 use sim::health::{HealthIssue, Scope};
-use sim::{Advisor, Cluster, Refusal};
+use sim::{Cluster, Refusal};
 use text::text;
 
 use super::advice::{self, AdviceText};
@@ -171,7 +172,7 @@ mod tests {
             printed[3].starts_with("To fix it (tried in a copy of this cluster"),
             "{printed:?}"
         );
-        assert_eq!(printed[4..], ["  start store 4"]);
+        assert_eq!(printed[4..], ["  start store 4", "  wait until running 4"]);
     }
 
     #[test]

@@ -18,7 +18,6 @@ use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
 use super::config::ratio;
 use super::pretty;
 use crate::words::clock::WallClock;
-use crate::words::knob;
 
 /// `pd-ctl store [--state=…]`: the stores in these states; Up and Offline if none is given.
 pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
@@ -136,7 +135,7 @@ impl Figures {
             let EventKind::StoreStarted(store) = event.kind else { return None };
             Some((store, event.at))
         });
-        let version = knob::release_like(&cluster.knobs()).name();
+        let version = sim::Release::like(&cluster.knobs()).name();
         let stores = cluster.pd().stores().keys().copied();
         let unheard = stores.filter(|store| !cluster.pd().has_heard(*store)).collect();
         Figures { now: cluster.now(), version, loads, started: starts.collect(), unheard }

@@ -1,4 +1,4 @@
-//! Whether what a script waits for holds in a world. A question: it changes nothing.
+//! Whether what a script waits for holds in a cluster. Asking changes nothing.
 
 use std::collections::BTreeSet;
 
@@ -10,11 +10,11 @@ use sim::region::{Key, PeerRole, Region};
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 use sim::{Event, EventKind};
 
-use commands::{Condition, Measure, Wait};
+use crate::{Condition, Measure, Wait};
 
-/// How it stands with a wait in one world.
+/// How it stands with a wait in one cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ConditionStatus {
+pub enum ConditionStatus {
     /// It holds.
     Holds,
     /// It does not hold, but may come to.
@@ -31,7 +31,7 @@ impl ConditionStatus {
 
 /// Whether what `wait` waits for holds in `cluster` now. A plain span is over when its time is,
 /// which the caller knows.
-pub(super) fn status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
+pub fn status(wait: &Wait, cluster: &Cluster) -> ConditionStatus {
     match wait {
         Wait::For(_) => ConditionStatus::Holds,
         Wait::Until { condition, .. } => judge(condition, cluster),

@@ -1,0 +1,106 @@
+//! The steps of a cure as lines for a simulated cluster, with each wait as its `wait until`.
+
+use cluster_files::Snapshot;
+use commands::words::List;
+use sim::TableId;
+
+use super::commands::PlannedCommand;
+use super::deploy::Task;
+use super::waits::Wait;
+
+/// The simulated cluster that a cure is played in.
+pub struct Stage<'a> {
+    /// The cluster that the cure was made for.
+    pub input: &'a Snapshot,
+    /// The name of a table in the simulation, if it is there. Each partition is a table there.
+    pub table: &'a dyn Fn(TableId) -> Option<String>,
+}
+
+impl Stage<'_> {
+    /// The lines of a step: none if it only looks, and `None` if it cannot be simulated.
+    pub fn lines(&self, step: &PlannedCommand) -> Option<Vec<String>> {
+        use PlannedCommand as Step;
+        let set = |name: &str, count: u64| {
+            let tables = self.tables_named(name).into_iter();
+            tables
+                .map(|table| format!("ALTER TABLE {table} SET TIFLASH REPLICA {count};"))
+                .collect()
+        };
+        Some(match step {
+            Step::Deploy(deployed) => match &deployed.task {
+                Task::Start(stores) => vec![format!("start store {}", List(stores))],
+                Task::Restart(stores) => vec![format!("restart store {}", List(stores))],
+                Task::Display | Task::CheckTopology => Vec::new(),
+                Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) => {
+                    vec![step.command(), until("tiup finished")]
+                }
+                Task::StartPd(_) | Task::Stop(_) => return None,
+            },
+            Step::SetTiflashReplica { table, count, .. } => set(table, *count),
+            Step::RemoveTiflashReplicas(table) => set(table, 0),
+            Step::FreeDisk(stores) => {
+                stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect()
+            }
+            Step::Show(_) => vec![until("recovery finished"), step.command()],
+            Step::Await(wait) => self.conditions(wait)?.iter().map(|it| until(it)).collect(),
+            // The simulation has no indexes to compare, no mounts and no shell.
+            Step::CheckTable(_)
+            | Step::CheckNetwork(_)
+            | Step::CheckMount
+            | Step::FindRegion(_)
+            | Step::Save(_) => Vec::new(),
+            Step::CancelDelete { .. }
+            | Step::Delete(_)
+            | Step::ShowOperators
+            | Step::RemoveFailedStores(_)
+            | Step::RemoveTombstones
+            | Step::AutoDetect
+            | Step::DescribeStores(_)
+            | Step::RemovePeer(..)
+            | Step::AddLearner(..)
+            | Step::Forget { .. }
+            | Step::ResignLeader
+            | Step::Set(..)
+            | Step::RemoveEvictLeader(_) => vec![step.command()],
+            Step::RepairOffline { .. } | Step::DeleteTiflashRule(_) | Step::PauseWrites => {
+                return None;
+            }
+        })
+    }
+
+    /// The conditions that end a wait.
+    fn conditions(&self, wait: &Wait) -> Option<Vec<String>> {
+        Some(match wait {
+            Wait::Up(stores) => vec![format!("running {}", List(stores))],
+            // The scale-out before it has waited for its stores.
+            Wait::UpCount(_) => Vec::new(),
+            Wait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
+            Wait::AllRegions => vec!["all regions led".to_owned()],
+            Wait::NoLearners { tables, .. } => {
+                let tables = tables.iter().filter_map(|id| (self.table)(*id));
+                tables.map(|table| format!("no learners {table}")).collect()
+            }
+            Wait::TiflashReady(table) => {
+                let tables = self.tables_named(&self.input.sql_name(*table)?).into_iter();
+                tables.map(|table| format!("available {table}")).collect()
+            }
+            Wait::NoRecovery => return None,
+        })
+    }
+
+    /// The simulation's names for the table that SQL calls by this name.
+    fn tables_named(&self, name: &str) -> Vec<String> {
+        // Quoting every name of a large cluster for each step would take seconds.
+        let may_be = |id: &TableId| {
+            let own = self.input.database_and_name(*id);
+            own.is_some_and(|(_, own)| own.contains('`') || name.contains(own))
+        };
+        let ids = self.input.table_names.keys().copied().filter(may_be);
+        let named = ids.filter(|id| self.input.sql_name(*id).as_deref() == Some(name));
+        named.filter_map(self.table).collect()
+    }
+}
+
+fn until(condition: &str) -> String {
+    format!("wait until {condition}")
+}

@@ -1,0 +1,87 @@
+//! Advice: the cures that have helped in a copy of the cluster.
+
+use ::commands::Request;
+use sim::health::Scope;
+use sim::{Cluster, Command, Replay, StoreId};
+
+use super::Stopped;
+use super::attempt::Attempt;
+
+/// What to do, and what came of it in a copy of the cluster: the health check found nothing more.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Advice {
+    /// The commands and waits. It takes a second to type a command, which is not part of any wait.
+    /// None where time is all that is missing.
+    pub steps: Vec<Request>,
+    /// How long it took altogether, in simulated milliseconds.
+    pub takes_ms: u64,
+    /// The stores that can never return afterwards.
+    pub gives_up: Vec<StoreId>,
+    /// Acknowledged writes that are lost by it.
+    pub lost_writes: u64,
+}
+
+/// Looks for advice, slice by slice, so that a page can go on meanwhile.
+pub struct Advisor {
+    scope: Scope,
+    replay: Replay,
+    /// Whether there are stopped stores of which only the operator knows whether they are lost.
+    is_loss_possible: bool,
+    attempt: Option<Attempt>,
+    found: Vec<Advice>,
+}
+
+impl Advice {
+    /// All advice at once: see [`Advisor`].
+    pub fn all(cluster: &Cluster, scope: Scope) -> Vec<Advice> {
+        let mut advisor = Advisor::new(cluster, scope);
+        while advisor.work(usize::MAX) {}
+        advisor.found
+    }
+
+    /// Whether it is for the case that stopped stores are not lost.
+    fn starts_stores(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step, Request::Command(Command::StartStores(_))))
+    }
+}
+
+impl Advisor {
+    /// Advice on what is wrong with a part of the cluster as it is now.
+    pub fn new(cluster: &Cluster, scope: Scope) -> Advisor {
+        let replay = Replay::of(cluster);
+        let is_loss_possible = cluster.stores().any(|store| {
+            let is_replaced = cluster.replaced().any(|id| id == store.id());
+            !store.has_process() && !store.has_lost_disk() && !is_replaced
+        });
+        let mut attempt = None;
+        if !cluster.health_of(scope).is_empty() {
+            attempt = Some(Attempt::new(replay.clone(), scope, Stopped::Return));
+        }
+        Advisor { scope, replay, is_loss_possible, attempt, found: Vec::new() }
+    }
+
+    /// What has helped so far: first what gives up nothing that can return.
+    pub fn found(&self) -> &[Advice] {
+        &self.found
+    }
+
+    /// Whether there is more to try.
+    pub fn is_at_work(&self) -> bool {
+        self.attempt.is_some()
+    }
+
+    /// Goes on, but lets no more than so many things happen. Returns whether there is more to try.
+    pub fn work(&mut self, mut left: usize) -> bool {
+        let Some(attempt) = &mut self.attempt else { return false };
+        let Some(has_helped) = attempt.work(&mut left) else { return true };
+        if has_helped {
+            self.found.push(attempt.advice());
+        }
+        let is_first = attempt.stopped == Stopped::Return;
+        self.attempt = None;
+        if is_first && self.is_loss_possible && self.found.iter().all(Advice::starts_stores) {
+            self.attempt = Some(Attempt::new(self.replay.clone(), self.scope, Stopped::Lost));
+        }
+        self.is_at_work()
+    }
+}

@@ -1,0 +1,233 @@
+//! One attempt to cure a copy of a cluster: diagnose, type the whole cure, and diagnose again.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use ::commands::{ConditionStatus, Request, Wait, status};
+use sim::diagnosis::Code;
+use sim::health::{HealthIssue, Scope};
+use sim::ids::{MINUTE, SECOND};
+use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
+
+use super::{Advice, Remedy, Stopped, remedies};
+
+/// How often the copy is diagnosed, in simulated milliseconds.
+const LOOK_EVERY_MS: u64 = 5 * SECOND;
+/// Nobody types faster than a command a second: the cluster goes on meanwhile.
+const TYPING_MS: u64 = SECOND;
+/// The time that a cure gets before the next one. Each leader reports within a minute, and PD
+/// refuses an operator for a Region that it has not heard of.
+const SETTLE_MS: u64 = 90 * SECOND;
+/// What has not helped by then is no advice. An operator that moves data may take ten minutes.
+const LIMIT_MS: u64 = 30 * MINUTE;
+
+/// An attempt, in a copy of its own.
+pub(super) struct Attempt {
+    pub(super) stopped: Stopped,
+    scope: Scope,
+    replay: Replay,
+    cluster: Cluster,
+    /// The state before the first step, once the copy has reached it.
+    start: Option<Start>,
+    /// The stores that have run since.
+    ran: BTreeSet<StoreId>,
+    /// What was typed, with the waits between.
+    steps: Vec<Request>,
+    /// The cures so far. One that has not helped once does not help a second time.
+    tried: Vec<Vec<Request>>,
+    /// The rest of the present cure.
+    rest: VecDeque<Request>,
+    /// When the next step or look is due.
+    next: Millis,
+    /// When the latest step ended.
+    last_step: Millis,
+    /// When the next cure may begin.
+    settled: Millis,
+}
+
+/// What the attempt is compared with.
+struct Start {
+    at: Millis,
+    given_up: BTreeSet<StoreId>,
+    lost_writes: u64,
+}
+
+impl Attempt {
+    pub(super) fn new(replay: Replay, scope: Scope, stopped: Stopped) -> Attempt {
+        Attempt {
+            stopped,
+            scope,
+            cluster: replay.start(),
+            replay,
+            start: None,
+            ran: BTreeSet::new(),
+            steps: Vec::new(),
+            tried: Vec::new(),
+            rest: VecDeque::new(),
+            next: Millis::ZERO,
+            last_step: Millis::ZERO,
+            settled: Millis::ZERO,
+        }
+    }
+
+    /// Goes on by at most as many items as are `left`. Returns whether it has helped, once that is
+    /// known.
+    pub(super) fn work(&mut self, left: &mut usize) -> Option<bool> {
+        if !self.replay.catch_up(&mut self.cluster, left) {
+            return None;
+        }
+        let cluster = &self.cluster;
+        if self.start.is_none() {
+            (self.next, self.last_step) = (cluster.now(), cluster.now());
+        }
+        let start = self.start.get_or_insert_with(|| Start {
+            at: cluster.now(),
+            given_up: cluster.given_up().collect(),
+            lost_writes: cluster.client_stats().lost(),
+        });
+        let end = start.at.after(LIMIT_MS);
+        while self.cluster.advance_bounded(self.next, left) {
+            let running = self.cluster.stores().filter(|store| store.is_running());
+            self.ran.extend(running.map(|store| store.id()));
+            if let Some(request) = self.rest.pop_front() {
+                if !self.carry_out(request) {
+                    return Some(false);
+                }
+            } else {
+                let issues = self.cluster.health_of(self.scope);
+                if issues.is_empty() {
+                    return Some(!self.has_lost_a_live_store());
+                }
+                self.choose(&issues);
+            }
+            if self.cluster.now() >= end {
+                return Some(false);
+            }
+        }
+        None
+    }
+
+    /// Begins the most urgent cure that concerns these issues, if one is due.
+    fn choose(&mut self, issues: &[HealthIssue]) {
+        let now = self.cluster.now();
+        self.next = now.after(LOOK_EVERY_MS);
+        // The end of a recovery clears PD's Region cache.
+        if self.cluster.pd().recovery().stage().is_running() && self.stopped_stores_reported() {
+            self.settled = now.after(SETTLE_MS);
+        }
+        if now < self.settled {
+            return;
+        }
+        let mut all = remedies(&self.cluster, self.stopped).into_iter();
+        let is_next = |it: &Remedy| !self.tried.contains(&it.requests) && self.concerns(it, issues);
+        let Some(Remedy { requests, .. }) = all.find(is_next) else { return };
+
+        // A cure whose first command is refused now may be accepted at a later look.
+        if let Some(Request::Command(first)) = requests.first()
+            && self.cluster.check_command(first).is_err()
+        {
+            return;
+        }
+        if now > self.last_step {
+            self.steps.push(Request::Wait(Wait::For(now.since(self.last_step))));
+        }
+        self.rest = requests.iter().cloned().collect();
+        self.tried.push(requests);
+        self.next = now;
+    }
+
+    /// Whether a running recovery waits for no stopped store. One that does needs a cure itself.
+    fn stopped_stores_reported(&self) -> bool {
+        let runs = |id: StoreId| self.cluster.store(id).is_some_and(|store| store.is_running());
+        self.cluster.pd().recovery().progress().all(|(store, _)| runs(store))
+    }
+
+    /// Whether a cure is for one of the issues. Other faults of the cluster are left alone.
+    fn concerns(&self, remedy: &Remedy, issues: &[HealthIssue]) -> bool {
+        let is_for = |issue: &HealthIssue| {
+            if let HealthIssue::LookedUpInVain { .. } = issue {
+                return remedy.code == Code::AddressLookup;
+            }
+            if matches!(remedy.code, Code::AddressLookup | Code::EvictLeader) {
+                return false;
+            }
+            let region = issue.region();
+            let members = region.and_then(|id| self.cluster.newest_region(id));
+            let is_member =
+                |store: &StoreId| members.is_some_and(|it| it.peer_on(*store).is_some());
+            region.is_some_and(|id| remedy.regions.binary_search(&id).is_ok())
+                || issue.store().is_some_and(|store| remedy.stores.contains(&store))
+                || remedy.restores() && remedy.stores.iter().any(is_member)
+        };
+        let is_of_cluster = matches!(
+            remedy.code,
+            Code::PdUnavailable
+                | Code::RecoveryHangs
+                | Code::RegionRefused
+                | Code::SchedulingHalted
+                | Code::LimitZero
+        );
+        is_of_cluster || issues.iter().any(is_for)
+    }
+
+    /// Carries out a step, or puts a wait back until its time has come. Returns whether the cure
+    /// can go on.
+    fn carry_out(&mut self, request: Request) -> bool {
+        let now = self.cluster.now();
+        match &request {
+            Request::Command(command) => {
+                // PD runs one operator for each Region, and may have done the same meanwhile.
+                if self.cluster.apply(command).is_err() {
+                    return matches!(command, Command::Pd(PdCommand::AddOperator(_)));
+                }
+                let is_last = self.rest.is_empty();
+                self.next = if is_last { now } else { now.after(TYPING_MS) };
+            }
+            Request::Wait(wait) => match status(wait, &self.cluster) {
+                ConditionStatus::Holds => {}
+                ConditionStatus::Never => return false,
+                ConditionStatus::NotYet => {
+                    self.next = now.after(TYPING_MS);
+                    self.rest.push_front(request);
+                    return true;
+                }
+            },
+            Request::Query(_) => {}
+        }
+        self.steps.push(request);
+        (self.last_step, self.settled) = (now, now.after(SETTLE_MS));
+        true
+    }
+
+    /// Whether a live store was given up with a Region on it that nobody leads now.
+    fn has_lost_a_live_store(&self) -> bool {
+        let stores = self.given_up().filter(|store| self.ran.contains(store));
+        let mut stores = stores.filter_map(|store| self.cluster.store(store));
+        stores.any(|store| store.regions_here().any(|it| !self.cluster.has_leader_in(&it)))
+    }
+
+    /// The stores that were given up since the first step.
+    fn given_up(&self) -> impl Iterator<Item = StoreId> {
+        let is_new = |id: &StoreId| self.start.iter().all(|start| !start.given_up.contains(id));
+        self.cluster.given_up().filter(is_new)
+    }
+
+    /// The result of an attempt that has helped.
+    pub(super) fn advice(&self) -> Advice {
+        let start = self.start.as_ref().expect("an attempt that has ended has begun");
+        // A Tombstone that a recovery names may have had data that could still be saved.
+        let mut gives_up = BTreeSet::from_iter(self.given_up());
+        for step in &self.steps {
+            if let Request::Command(Command::Pd(PdCommand::RemoveFailedStores { stores, .. })) =
+                step
+            {
+                gives_up.extend(stores);
+            }
+        }
+        Advice {
+            steps: self.steps.clone(),
+            takes_ms: self.cluster.now().since(start.at),
+            gives_up: gives_up.into_iter().collect(),
+            lost_writes: self.cluster.client_stats().lost() - start.lost_writes,
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! `precheck`, *Why?* and the playground offer the cures that `diagnose` prints for the same state.
+
+use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::simulated::{Stopped, remedies};
+use sim::diagnosis::Code;
+use tests::exam::{self, cases::Case};
+use tests::operator::cluster;
+
+/// The commands that change the cluster. Files leave doubts that take a check first.
+fn changes(steps: &[PlannedCommand]) -> Vec<String> {
+    let changes = steps.iter().filter(|step| exam::changes(step)).map(PlannedCommand::command);
+    changes.filter(|command| !command.is_empty()).collect()
+}
+
+#[test]
+fn a_simulated_cluster_gets_the_cures_of_its_files() {
+    let mut compared = Vec::new();
+    for seed in 0..120 {
+        let case = Case::of(seed);
+        let mut run = case.run();
+        let (_, findings) = exam::diagnose(&mut run);
+        let all = [Stopped::Return, Stopped::Lost].map(|it| remedies(cluster(&run), it));
+        for remedy in all.concat().into_iter().filter(|remedy| !remedy.steps.is_empty()) {
+            // Files do not show every fault, such as a cut link, nor every cause.
+            let finding = findings.iter().find(|it| it.code == remedy.code);
+            let Some(finding) = finding.filter(|it| !it.cures.is_empty()) else { continue };
+            // After a recovery the simulation diagnoses again, so its cure ends there.
+            let own = changes(&remedy.steps);
+            let is_printed = finding.cures.iter().any(|it| changes(&it.steps).starts_with(&own));
+            assert!(is_printed, "{}: {own:?} is not among {:#?}", case.name, finding.cures);
+            compared.push(remedy.code);
+        }
+    }
+    for code in [Code::NoMajority, Code::StoreDown, Code::DeadLearner, Code::DiskFull] {
+        assert!(compared.contains(&code), "no case has {code:?}");
+    }
+}
