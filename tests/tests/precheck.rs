@@ -1,7 +1,7 @@
 //! The health check: each issue is found where it is and not where it is not, and the advice, when
 //! carried out, makes the table healthy and gives up no store that can return.
 
-use diagnosis::simulated::Advice;
+use diagnosis::simulated::{Advice, Stopped, playable_cures};
 use scenario::{Outcome, Run, Scenario, Target, library, parse};
 use sim::event::{OperatorName, RecoveryStage};
 use sim::health::{HealthIssue, Scope};
@@ -185,7 +185,7 @@ fn an_endless_address_lookup_ends_once_nobody_has_a_member_there_and_with_a_rest
     assert!(0 < lookups(&run));
     let found = Advice::all(&run.worlds()[0].cluster, Scope::Store(StoreId(502)));
     let typed = &lines(&found)[0];
-    assert!(typed[0].starts_with("pd-ctl operator add remove-peer "), "{typed:?}");
+    assert!(typed[0].ends_with("SET TIFLASH REPLICA 0;"), "{typed:?}");
     assert!(typed.iter().any(|line| line.starts_with("tiup cluster reload ")), "{typed:?}");
     enter(&mut run, &found[0]);
     pass(&mut run, 10 * MINUTE);
@@ -327,7 +327,7 @@ fn the_recovery_of_tikv_18440_is_advised_as_the_incident_does_it() {
     let cluster = &run.worlds()[0].cluster;
     let table = cluster.tidb().table("tpcc.stock").expect("there is such a table").id;
     let found = lines(&Advice::all(cluster, Scope::Table(table)));
-    assert_eq!(found[0][0], "start store 1,2,9,502");
+    assert_eq!(found[0][0], "start store 1,2,9", "only the voters are urgent");
     assert_eq!(found[1][0], "pd-ctl unsafe remove-failed-stores 1,2,9,502");
 }
 
@@ -456,6 +456,13 @@ fn an_election_that_the_network_prevents_needs_the_network() {
     let found = advice(&run);
     assert_eq!(lines(&found), [["heal 1 2,3", "heal 2 3"]]);
     follow(&mut run, &found[0]);
+}
+
+#[test]
+fn no_scale_out_is_planned_for_an_absurd_number_of_replicas() {
+    let mut run = quiet();
+    ask(&mut run, "pd-ctl config set max-replicas 4000000000");
+    assert_eq!(playable_cures(&run.worlds()[0].cluster, Stopped::Return), []);
 }
 
 #[test]

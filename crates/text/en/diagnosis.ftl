@@ -129,6 +129,7 @@ cure-instead = Or instead
 cure-if-lost = Only if the data of these stores ({ $stores }) is lost for good
 wait-up = Wait until PD shows the stores as Up
 wait-tombstone = Wait until PD has moved all replicas
+wait-removed = Wait until the member is gone. PD runs one operator for a Region at a time
 wait-learners-gone = Wait until PD has removed every TiFlash learner of these tables. Going on earlier keeps the dead ones
 wait-tiflash = Wait until the TiFlash replica is complete
 wait-no-recovery = Wait until PD has a new leader

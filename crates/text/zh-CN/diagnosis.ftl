@@ -126,6 +126,7 @@ cure-instead = 或者
 cure-if-lost = 仅当这些 store（{ $stores }）的数据永久丢失时
 wait-up = 等待 PD 显示这些 store 为 Up
 wait-tombstone = 等待 PD 迁走所有副本
+wait-removed = 等待该成员被移除。PD 对每个 Region 同时只运行一个 operator
 wait-learners-gone = 等待 PD 移除这些表的所有 TiFlash learner。提前继续会导致 learner 残留
 wait-tiflash = 等待 TiFlash 副本同步完成
 wait-no-recovery = 等待 PD 选出新的 leader

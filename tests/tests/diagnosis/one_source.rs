@@ -1,7 +1,7 @@
 //! `precheck`, *Why?* and the playground offer the cures that `diagnose` prints for the same state.
 
 use diagnosis::cure::commands::PlannedCommand;
-use diagnosis::simulated::{Stopped, remedies};
+use diagnosis::simulated::{Stopped, playable_cures};
 use sim::diagnosis::Code;
 use tests::exam::{self, cases::Case};
 use tests::operator::cluster;
@@ -19,16 +19,16 @@ fn a_simulated_cluster_gets_the_cures_of_its_files() {
         let case = Case::of(seed);
         let mut run = case.run();
         let (_, findings) = exam::diagnose(&mut run);
-        let all = [Stopped::Return, Stopped::Lost].map(|it| remedies(cluster(&run), it));
-        for remedy in all.concat().into_iter().filter(|remedy| !remedy.steps.is_empty()) {
+        let all = [Stopped::Return, Stopped::Lost].map(|it| playable_cures(cluster(&run), it));
+        for cure in all.concat().into_iter().filter(|cure| !cure.steps.is_empty()) {
             // Files do not show every fault, such as a cut link, nor every cause.
-            let finding = findings.iter().find(|it| it.code == remedy.code);
+            let finding = findings.iter().find(|it| it.code == cure.code);
             let Some(finding) = finding.filter(|it| !it.cures.is_empty()) else { continue };
             // After a recovery the simulation diagnoses again, so its cure ends there.
-            let own = changes(&remedy.steps);
+            let own = changes(&cure.steps);
             let is_printed = finding.cures.iter().any(|it| changes(&it.steps).starts_with(&own));
             assert!(is_printed, "{}: {own:?} is not among {:#?}", case.name, finding.cures);
-            compared.push(remedy.code);
+            compared.push(cure.code);
         }
     }
     for code in [Code::NoMajority, Code::StoreDown, Code::DeadLearner, Code::DiskFull] {

@@ -60,7 +60,6 @@ fn each_case_has_its_verdict_and_its_cause_first() {
 fn each_case_says_what_helps_and_nothing_that_misleads() {
     for (name, said, unsaid) in [
         ("tiflash-cut-off", "the store lags, a link to it is cut", "REPLICA 0"),
-        ("long-cure", "--script no-majority:2", "more steps"),
         ("recovery-emptied", "ADMIN CHECK TABLE", "remove-failed-stores 1"),
         ("operator-pod-down", "kubectl describe pod -n db basic-tikv-2", "tiup"),
         ("pd-member-down", "tiup cluster start prod -N", "CLUSTER_NAME"),
@@ -81,6 +80,17 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
             printed(&input)
         );
     }
+}
+
+#[test]
+fn a_cure_is_printed_whole_or_as_the_command_for_its_script() {
+    let input = case("long-cure");
+    let mut report = exam::report(&input);
+    let steps = report.findings[0].cures[1].steps.clone();
+    let text = printed(&input);
+    assert!(steps.len() > 30 && steps.iter().all(|step| text.contains(&step.command())), "{text}");
+    report.findings[0].cures[1].steps = vec![steps; 20].concat();
+    assert!(lines::diagnosis(&report).iter().any(|it| it.text.contains("--script no-majority:2")));
 }
 
 #[test]

@@ -297,7 +297,7 @@ fn causes_of_something_broken_end_with_what_has_fixed_it_in_a_copy() {
     }
     let answer = model.side.answer.clone().expect("it is shown");
     let found = answer.fix.as_ref().and_then(|fix| fix.found.as_ref()).expect("it can be started");
-    assert_eq!(found[0].lines, ["start store 6"]);
+    assert_eq!(found[0].lines, ["start store 6", "wait until running 6"]);
     assert_eq!(ask(&mut model, 5), None, "nothing is wrong with it");
     assert!(!model.wants_frames(), "nobody waits for the other fix");
 }

@@ -199,6 +199,25 @@ impl PlannedCommand {
         steps
     }
 
+    /// Removes these members. PD refuses a second operator for a Region while the first one runs,
+    /// so they go in rounds of one for each Region.
+    pub(crate) fn remove_peers(
+        members: impl IntoIterator<Item = (RegionId, StoreId)>,
+    ) -> Vec<PlannedCommand> {
+        let members = Vec::from_iter(members);
+        let mut left = Vec::from_iter(members.chunk_by(|a, b| a.0 == b.0));
+        let mut steps = Vec::new();
+        while !left.is_empty() {
+            steps.extend(left.iter().map(|its| PlannedCommand::RemovePeer(its[0].0, its[0].1)));
+            left.retain(|its| its.len() > 1);
+            for its in &mut left {
+                steps.push(Wait::Removed(its[0].0, its[0].1).into());
+                *its = &its[1..];
+            }
+        }
+        steps
+    }
+
     /// Whether it gives up stores for good.
     pub fn gives_up(&self) -> bool {
         use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};

@@ -75,6 +75,7 @@ impl Stage<'_> {
             // The scale-out before it has waited for its stores.
             Wait::UpCount(_) => Vec::new(),
             Wait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
+            Wait::Removed(..) => vec!["operators at most 0".to_owned()],
             Wait::AllRegions => vec!["all regions led".to_owned()],
             Wait::NoLearners { tables, .. } => {
                 let tables = tables.iter().filter_map(|id| (self.table)(*id));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use sim::region::Key;
 use sim::store::Engine;
-use sim::{StoreId, TableId};
+use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
 
 use cluster_files::Snapshot;
@@ -19,6 +19,8 @@ pub enum Wait {
     UpCount(usize),
     /// The store is Tombstone.
     Tombstone(StoreId),
+    /// The Region has no member on the store any more.
+    Removed(RegionId, StoreId),
     /// PD has a Region for every key.
     AllRegions,
     /// No Region of these tables has a learner on a TiFlash store.
@@ -84,6 +86,9 @@ impl Wait {
             Wait::Tombstone(store) => {
                 format!(r#"pd-ctl store {store} --jq='.store.state_name == "Tombstone"'"#)
             }
+            Wait::Removed(region, store) => {
+                format!("pd-ctl region {region} --jq='all(.peers[]; .store_id != {store})'")
+            }
             // Without gaps, each end is another Region's start, and the empty key is both.
             Wait::AllRegions => concat!(
                 "pd-ctl region --jq='[.regions[]?] | length > 0 and ",
@@ -112,6 +117,7 @@ impl Wait {
             Wait::Up(_)
             | Wait::UpCount(_)
             | Wait::Tombstone(_)
+            | Wait::Removed(..)
             | Wait::AllRegions
             | Wait::NoLearners { .. } => Until::True,
             Wait::TiflashReady(_) => Until::Row,
@@ -124,6 +130,7 @@ impl Wait {
         lang.text(match self {
             Wait::Up(_) | Wait::UpCount(_) => "wait-up",
             Wait::Tombstone(_) => "wait-tombstone",
+            Wait::Removed(..) => "wait-removed",
             Wait::AllRegions => "step-await-regions",
             Wait::NoLearners { .. } => "wait-learners-gone",
             Wait::TiflashReady(_) => "wait-tiflash",

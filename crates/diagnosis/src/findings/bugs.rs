@@ -156,9 +156,12 @@ fn line(version: &str) -> &str {
     version.match_indices('.').nth(1).map_or(version, |(at, _)| &version[..at])
 }
 
-/// The bug that has made the recovery in the files fail or hang, and would do so again.
-pub(crate) fn of_recovery(snapshot: &Snapshot) -> Option<&'static Bug> {
-    let shown = Progress::facts(snapshot).filter(|shown| shown.stage != RecoveryStage::Idle)?;
+/// The bug that has made the latest recovery fail or hang, and would do so again.
+pub(crate) fn of_recovery(
+    snapshot: &Snapshot,
+    latest: Option<&RecoveryFacts>,
+) -> Option<&'static Bug> {
+    let shown = latest.filter(|shown| shown.stage != RecoveryStage::Idle)?;
     if shown.stage == RecoveryStage::Finished {
         let has_tiflash = snapshot.stores.values().any(|it| it.meta.engine == Engine::TiFlash);
         return TIFLASH_SKIPPED.if_in(snapshot).filter(|_| has_tiflash);

@@ -1,9 +1,11 @@
 //! Cures for Regions that cannot be read or written, and for recoveries that do not end.
 
+use std::collections::BTreeSet;
+
 use crate::words::{list, obstacle};
 use sim::StoreId;
 use sim::diagnosis::recovery::Obstacle;
-use sim::diagnosis::{Code, Observation, Record, Snapshot};
+use sim::diagnosis::{Code, InPd, Observation, Record, Snapshot};
 use sim::event::RecoveryStage;
 use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
@@ -50,7 +52,7 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
         }
         explanation = explanation.cured_by(steps);
     }
-    explanation.bug = explanation.bug.or(bugs::of_recovery(input));
+    explanation.bug = explanation.bug.or(bugs::of_recovery(input, context.facts.recovery.as_ref()));
     if plan.recovery.is_needed() {
         explanation.causes.extend(plan.recovery.obstacles.iter().map(|it| obstacle(it, lang)));
     }
@@ -170,7 +172,17 @@ const MOST_STALE: usize = 10;
 
 fn forget(context: Context<'_>, found: &Observation) -> Vec<PlannedCommand> {
     let from_storage = offers(context.input, PdCommands::DeleteStoredRegion);
-    found.regions.iter().map(|id| PlannedCommand::Forget { region: *id, from_storage }).collect()
+    // A log names the Region that is in the way. The simulation names the one that is refused.
+    let mut stale = BTreeSet::new();
+    for refused in context.regions(found) {
+        if let Some(InPd::RefusedFor(region)) = refused.in_pd {
+            stale.insert(region);
+        }
+    }
+    if stale.is_empty() {
+        stale.extend(&found.regions);
+    }
+    stale.into_iter().map(|region| PlannedCommand::Forget { region, from_storage }).collect()
 }
 
 pub(super) fn region_refused(context: Context<'_>, found: &Observation) -> Explanation {
@@ -203,7 +215,7 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Expla
     }
     // What follows depends on the state after the recovery has ended.
     let save = PlannedCommand::Save("pd-ctl region > region.json".to_owned());
-    match bugs::of_recovery(input) {
+    match bugs::of_recovery(input, context.facts.recovery.as_ref()) {
         Some(bug) => Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-tiflash-ahead")])
             .cured_by(bug.upgrade(input).into_iter().chain([save]))
@@ -217,7 +229,7 @@ pub(super) fn recovery_failed(context: Context<'_>) -> Explanation {
         let cause = text!(context.lang, "cause-auto-detect");
         return Explanation::new(Prognosis::WithOthers).because([cause]);
     }
-    let bug = bugs::of_recovery(context.input);
+    let bug = bugs::of_recovery(context.input, context.facts.recovery.as_ref());
     Explanation::new(Prognosis::WithOthers)
         .because(bug.map(|_| text!(context.lang, "cause-tiflash-ahead")))
         .with_bug(bug.or(bugs::NEVER_REPORTS.if_in(context.input)))

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::words::list;
 use sim::diagnosis::placement::{Hindrance, Placement, Shortfall};
 use sim::diagnosis::{self, Record, RegionFacts};
+use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
@@ -81,7 +82,9 @@ impl Blockage {
         // A store with certain labels may also do for a rule that asks for none.
         shortfalls.sort_by_key(|it| std::cmp::Reverse((it.rule.constraints.len(), it.missing)));
         let mut stores: Vec<NewStore> = Vec::new();
-        for shortfall in shortfalls.into_iter().filter(|it| it.hindrance != Hindrance::Checker) {
+        // No scale-out meets a rule that asks for more replicas than a Region can have.
+        shortfalls.retain(|it| it.hindrance != Hindrance::Checker && it.missing <= MAX_REPLICAS);
+        for shortfall in shortfalls {
             let mut unused = stores.clone();
             for nth in 0..shortfall.missing as usize {
                 let (needed, usual) = labels(facts, shortfall, nth);

@@ -21,10 +21,12 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
     let Context { input, facts, lang, .. } = context;
     let is_dead =
         |peer: &&Peer| found.stores.contains(&peer.store) && !facts.serves_tiflash(**peer);
-    let removals = |facts: &RegionFacts<'_>| -> Vec<PlannedCommand> {
+    let dead = |facts: &RegionFacts<'_>| {
         let dead = facts.region.peers.iter().filter(is_dead);
-        dead.map(|peer| PlannedCommand::RemovePeer(facts.region.id, peer.store)).collect()
+        Vec::from_iter(dead.map(|peer| (facts.region.id, peer.store)))
     };
+
+    // A reset costs nothing only where a Region of the table has no working learner anyway.
     let is_unserved =
         |it: &&RegionFacts<'_>| !it.region.peers.iter().any(|peer| facts.serves_tiflash(*peer));
     let unserved = context.regions(found).filter(is_unserved);
@@ -40,8 +42,8 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
         let mut of_region = facts.tiflash_tables_of(region).peekable();
         of_region.peek().is_some() && of_region.all(|table| reset.contains(&table.id))
     };
-    let mut steps: Vec<PlannedCommand> =
-        context.regions(found).filter(|region| !is_reset(region)).flat_map(removals).collect();
+    let others = context.regions(found).filter(|region| !is_reset(region));
+    let mut steps = PlannedCommand::remove_peers(others.flat_map(dead));
     steps.extend(PlannedCommand::reset_tiflash(input, &tables, tiflash_stores(context)));
     steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
@@ -60,7 +62,8 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
     if tables.is_empty() {
         return explanation;
     }
-    explanation.cured_by(check.into_iter().chain(context.regions(found).flat_map(removals)))
+    let removals = PlannedCommand::remove_peers(context.regions(found).flat_map(dead));
+    explanation.cured_by(check.into_iter().chain(removals))
 }
 
 pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Explanation {
@@ -180,11 +183,9 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Observation) -> Explanatio
         found.stores.contains(store) && !blocked.contains(region) && is_surely_dead(store)
     });
     match (kept.is_empty(), is_blocked) {
-        (false, _) => {
-            Explanation::new(Prognosis::Stays).because([text!(lang, "cause-kept")]).cured_by(
-                kept.into_iter().map(|(region, store)| PlannedCommand::RemovePeer(region, store)),
-            )
-        }
+        (false, _) => Explanation::new(Prognosis::Stays)
+            .because([text!(lang, "cause-kept")])
+            .cured_by(PlannedCommand::remove_peers(kept)),
         (true, true) => Explanation::new(Prognosis::WithOthers),
         (true, false) => Explanation::new(prognosis(context)),
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use sim::diagnosis::RecoveryFacts;
 use sim::diagnosis::recovery::RecoveryStep;
 use sim::event::RecoveryStage;
 use sim::store::Engine;
@@ -33,7 +34,7 @@ impl PlannedCommand {
         if plan.recovery.steps.is_empty() || forecast.is_some_and(|it| it.fails == Chance::Always) {
             return Vec::new();
         }
-        let mut steps = PlannedCommand::recover(snapshot, plan);
+        let mut steps = PlannedCommand::recover(snapshot, plan, Progress::facts(snapshot).as_ref());
         steps
             .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
         let tiflash = tiflash(snapshot, plan, forecast);
@@ -45,13 +46,17 @@ impl PlannedCommand {
         steps
     }
 
-    /// The steps up to the end of the recovery itself.
-    pub(crate) fn recover(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
+    /// The steps up to the end of the recovery itself. An `earlier` one may have met a bug.
+    pub(crate) fn recover(
+        snapshot: &Snapshot,
+        plan: &Plan,
+        earlier: Option<&RecoveryFacts>,
+    ) -> Vec<PlannedCommand> {
         let mut steps = Vec::new();
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
         }
-        steps.extend(bugs::of_recovery(snapshot).and_then(|bug| bug.upgrade(snapshot)));
+        steps.extend(bugs::of_recovery(snapshot, earlier).and_then(|bug| bug.upgrade(snapshot)));
         if bugs::auto_detect_fails(snapshot) {
             steps.push(Task::Upgrade(Release::V6_5_10).on(snapshot));
         }

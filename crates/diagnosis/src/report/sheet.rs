@@ -7,13 +7,12 @@ use std::collections::BTreeSet;
 
 use crate::words::list;
 use sim::event::RecoveryStage;
-use sim::release::PdCommands;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 use text::{Lang, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, PlannedCommand, offers};
+use crate::cure::commands::{self, PlannedCommand};
 use crate::cure::deploy::is_kubernetes;
 use crate::cure::shell;
 use crate::findings::bugs;
@@ -297,11 +296,11 @@ impl Page<'_> {
         // Where the names are known, the commands check the tables.
         let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
         let check = is_unnamed.then_some("report-check-all");
-        // Without a known release, both ways are named.
-        let has_route = offers(snapshot, PdCommands::DeleteStoredRegion);
-        let storage = has_route.then_some("report-delete-from-storage");
-        let cache =
-            (!has_route || snapshot.version().is_none()).then_some("report-delete-from-cache");
+        // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
+        // The knobs cannot tell, because 7.1 stands for 7.2 to 7.4.
+        let is_old = snapshot.is_before((7, 3));
+        let storage = (is_old != Some(true)).then_some("report-delete-from-storage");
+        let cache = (is_old != Some(false)).then_some("report-delete-from-cache");
         let keys = [check, Some("report-remove-tombstone"), Some("report-restart"), storage, cache];
         lines.extend(keys.into_iter().flatten().map(|key| lang.text(key).to_owned()));
         self.section("report-afterwards", lines)

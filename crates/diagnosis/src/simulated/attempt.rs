@@ -6,9 +6,10 @@ use ::commands::{ConditionStatus, Request, Wait, status};
 use sim::diagnosis::Code;
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
+use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};
 
-use super::{Advice, Remedy, Stopped, remedies};
+use super::{Advice, PlayableCure, Stopped, playable_cures};
 
 /// How often the copy is diagnosed, in simulated milliseconds.
 const LOOK_EVERY_MS: u64 = 5 * SECOND;
@@ -94,7 +95,7 @@ impl Attempt {
                 }
             } else {
                 let issues = self.cluster.health_of(self.scope);
-                if issues.is_empty() {
+                if issues.is_empty() && !self.is_removing_a_store() {
                     return Some(!self.has_lost_a_live_store());
                 }
                 self.choose(&issues);
@@ -114,12 +115,13 @@ impl Attempt {
         if self.cluster.pd().recovery().stage().is_running() && self.stopped_stores_reported() {
             self.settled = now.after(SETTLE_MS);
         }
-        if now < self.settled {
+        if now < self.settled || issues.is_empty() {
             return;
         }
-        let mut all = remedies(&self.cluster, self.stopped).into_iter();
-        let is_next = |it: &Remedy| !self.tried.contains(&it.requests) && self.concerns(it, issues);
-        let Some(Remedy { requests, .. }) = all.find(is_next) else { return };
+        let mut all = playable_cures(&self.cluster, self.stopped).into_iter();
+        let is_next =
+            |it: &PlayableCure| !self.tried.contains(&it.requests) && self.concerns(it, issues);
+        let Some(PlayableCure { requests, .. }) = all.find(is_next) else { return };
 
         // A cure whose first command is refused now may be accepted at a later look.
         if let Some(Request::Command(first)) = requests.first()
@@ -142,24 +144,24 @@ impl Attempt {
     }
 
     /// Whether a cure is for one of the issues. Other faults of the cluster are left alone.
-    fn concerns(&self, remedy: &Remedy, issues: &[HealthIssue]) -> bool {
+    fn concerns(&self, cure: &PlayableCure, issues: &[HealthIssue]) -> bool {
         let is_for = |issue: &HealthIssue| {
             if let HealthIssue::LookedUpInVain { .. } = issue {
-                return remedy.code == Code::AddressLookup;
+                return cure.code == Code::AddressLookup;
             }
-            if matches!(remedy.code, Code::AddressLookup | Code::EvictLeader) {
+            if matches!(cure.code, Code::AddressLookup | Code::EvictLeader) {
                 return false;
             }
             let region = issue.region();
             let members = region.and_then(|id| self.cluster.newest_region(id));
             let is_member =
                 |store: &StoreId| members.is_some_and(|it| it.peer_on(*store).is_some());
-            region.is_some_and(|id| remedy.regions.binary_search(&id).is_ok())
-                || issue.store().is_some_and(|store| remedy.stores.contains(&store))
-                || remedy.restores() && remedy.stores.iter().any(is_member)
+            region.is_some_and(|id| cure.regions.binary_search(&id).is_ok())
+                || issue.store().is_some_and(|store| cure.stores.contains(&store))
+                || cure.restores() && cure.stores.iter().any(is_member)
         };
         let is_of_cluster = matches!(
-            remedy.code,
+            cure.code,
             Code::PdUnavailable
                 | Code::RecoveryHangs
                 | Code::RegionRefused
@@ -196,6 +198,13 @@ impl Attempt {
         self.steps.push(request);
         (self.last_step, self.settled) = (now, now.after(SETTLE_MS));
         true
+    }
+
+    /// Whether an Offline store is empty, and about to become a Tombstone. Advice has to name it.
+    fn is_removing_a_store(&self) -> bool {
+        let pd = self.cluster.pd();
+        let mut offline = pd.stores().values().filter(|record| record.state == StoreState::Offline);
+        offline.any(|record| pd.regions().all(|it| it.region.peer_on(record.meta.id).is_none()))
     }
 
     /// Whether a live store was given up with a Region on it that nobody leads now.

@@ -1,6 +1,6 @@
 //! A simulated cluster as the files of a real one would describe it, as far as cures read them.
 
-use cluster_files::{Snapshot, Store};
+use cluster_files::{Snapshot, Store, TiflashProgress};
 use sim::diagnosis::{self, Leader};
 use sim::{Cluster, Release};
 
@@ -42,6 +42,8 @@ pub(super) fn of(cluster: &Cluster, facts: &diagnosis::Snapshot<'_>) -> Snapshot
         input.table_names.insert(table.id, table.name.clone());
         if let count @ 1.. = table.held.unwrap_or(table.replica_count) {
             input.tiflash_replicas.insert(table.id, count);
+            let (is_available, progress_bp) = (table.available, table.progress_bp);
+            input.tiflash_progress.insert(table.id, TiflashProgress { is_available, progress_bp });
         }
     }
     input

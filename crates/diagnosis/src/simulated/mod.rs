@@ -25,7 +25,7 @@ use crate::findings::{Context, Finding, by_cause};
 
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Remedy {
+pub struct PlayableCure {
     /// The finding that it is for.
     pub code: Code,
     /// The stores of that finding.
@@ -50,33 +50,34 @@ pub enum Stopped {
 }
 
 /// The first cure of each finding that can be carried out, the most urgent first.
-pub fn remedies(cluster: &Cluster, stopped: Stopped) -> Vec<Remedy> {
+pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> {
     // TiUP stops and starts stores by itself, and a command would race with it.
     if cluster.tiup().is_busy() {
         return Vec::new();
     }
     if cluster.pd().presence() == PdState::Stopped {
-        return vec![Remedy::of_simulation(
+        return vec![PlayableCure::of_simulation(
             Code::PdUnavailable,
             Vec::new(),
             PdCommand::StartPd.into(),
         )];
     }
     let mut facts = cluster.snapshot();
-    let mut remedies = Vec::from_iter(resume(&facts));
+    let mut all = Vec::from_iter(resume(&facts));
     if !cluster.pd().is_serving() {
-        return remedies;
+        return all;
     }
 
     // The rules judge the simulation's own facts. The cures read the rest as if from files.
+    let destroyed = with_destroyed_peers(&facts);
     if let Some(recovery) = &mut facts.recovery {
-        recovery.named = cluster.replaced().collect();
+        (recovery.named, recovery.destroyed) = (cluster.replaced().collect(), destroyed);
     }
     let input = input::of(cluster, &facts);
     let plan = Plan::of(&input, Some(&facts.failed_stores()));
     let mut recovery = Vec::new();
     if !plan.recovery.steps.is_empty() {
-        recovery = PlannedCommand::recover(&input, &plan);
+        recovery = PlannedCommand::recover(&input, &plan, facts.recovery.as_ref());
     }
     let diagnosis = Diagnosis::of(&facts);
     let context = Context {
@@ -95,15 +96,24 @@ pub fn remedies(cluster: &Cluster, stopped: Stopped) -> Vec<Remedy> {
         let playable = cures.into_iter().find_map(|cure| Some((player.requests(&cure)?, cure)));
         if let Some((requests, cure)) = playable {
             let (gives_up, steps) = (cure.gives_up, cure.steps);
-            remedies.push(Remedy { code, stores, regions, gives_up, steps, requests });
+            all.push(PlayableCure { code, stores, regions, gives_up, steps, requests });
         }
     }
-    remedies.sort_by_key(Remedy::rank);
-    remedies
+    all.sort_by_key(PlayableCure::rank);
+    all
+}
+
+/// The Regions with a member that its store has destroyed, ascending.
+fn with_destroyed_peers(facts: &Snapshot<'_>) -> Vec<RegionId> {
+    let regions = facts.regions.iter().map(|known| known.region);
+    let regions = regions.filter(|it| it.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
+    let mut ids = Vec::from_iter(regions.map(|region| region.id));
+    ids.sort_unstable();
+    ids
 }
 
 /// Ends the pause of processes. To the rules they are down, and no real command ends that fault.
-fn resume(facts: &Snapshot<'_>) -> Option<Remedy> {
+fn resume(facts: &Snapshot<'_>) -> Option<PlayableCure> {
     let in_state = |process| {
         let stores = facts.stores.values().filter(|store| store.process == Some(process));
         Vec::from_iter(stores.map(|store| store.meta.id))
@@ -111,16 +121,16 @@ fn resume(facts: &Snapshot<'_>) -> Option<Remedy> {
     let paused = in_state(Process::Paused);
     if !paused.is_empty() {
         let command = Command::Machine(MachineCommand::Resume(paused.clone()));
-        return Some(Remedy::of_simulation(Code::StoreDown, paused, command));
+        return Some(PlayableCure::of_simulation(Code::StoreDown, paused, command));
     }
     let held = *in_state(Process::NotApplying).first()?;
     let command = Command::Machine(MachineCommand::ResumeApply(held));
-    Some(Remedy::of_simulation(Code::StoreDown, vec![held], command))
+    Some(PlayableCure::of_simulation(Code::StoreDown, vec![held], command))
 }
 
-impl Remedy {
-    fn of_simulation(code: Code, stores: Vec<StoreId>, command: Command) -> Remedy {
-        Remedy {
+impl PlayableCure {
+    fn of_simulation(code: Code, stores: Vec<StoreId>, command: Command) -> PlayableCure {
+        PlayableCure {
             code,
             stores,
             regions: Vec::new(),

@@ -1,5 +1,7 @@
 //! A cure as commands and waits, with what only the simulation knows of disks and links.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use ::commands::Request;
 use cluster_files::Snapshot;
 use sim::command::MachineCommand;
@@ -34,6 +36,7 @@ impl Player<'_> {
             requests.extend(self.of_step(step)?);
         }
         requests.retain(|request| !matches!(request, Request::Query(_)));
+        requests.dedup();
         requests.iter().any(|request| matches!(request, Request::Command(_))).then_some(requests)
     }
 
@@ -100,7 +103,8 @@ impl Player<'_> {
         cuts.retain(is_theirs);
         others.retain(is_theirs);
         let broken = if cuts.is_empty() { others } else { cuts };
-        broken.into_iter().map(|links| Request::Command(Command::Heal(Some(links)))).collect()
+        let heal = |links| Request::Command(Command::Heal(Some(links)));
+        grouped(broken).into_iter().map(heal).collect()
     }
 
     /// Deletes the other files on a disk. Without any, only a larger disk helps.
@@ -115,4 +119,20 @@ impl Player<'_> {
         };
         Some(Request::Command(Command::Machine(command)))
     }
+}
+
+/// The same links in few groups, each in both directions.
+fn grouped(all: Vec<Links>) -> Vec<Links> {
+    let mut by_start: BTreeMap<Node, BTreeSet<Node>> = BTreeMap::new();
+    for links in all {
+        for from in links.from {
+            by_start.entry(from).or_default().extend(&links.to);
+        }
+    }
+    let mut by_ends: BTreeMap<BTreeSet<Node>, Vec<Node>> = BTreeMap::new();
+    for (from, to) in by_start {
+        by_ends.entry(to).or_default().push(from);
+    }
+    let links = |(to, from)| Links { from, to: Vec::from_iter::<BTreeSet<_>>(to), both_ways: true };
+    by_ends.into_iter().map(links).collect()
 }

@@ -1,6 +1,6 @@
 //! Actions that take one click, and the commands that they run.
 
-use commands::{Condition, Request, Wait};
+use commands::{Condition, Measure, Request, Wait};
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::ids::{MINUTE, SECOND};
@@ -42,7 +42,7 @@ impl Choice {
 /// only the commands, so Undo and the time line recognize an action by this.
 pub fn continues(before: &Request, next: &Request) -> bool {
     use Command::{Heal, LoseDisk, Machine, Pd, SetTiflashReplica, StartStores, StopStores, Tiup};
-    use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished};
+    use Condition::{NoLearners, RecoveryFinished, Running, TiupFinished, Within};
     use MachineCommand::{FillDisk, ResizeDisk, Restart};
     use PdCommand::{
         CancelDeleteStore, DeleteStore, RecoverPd, RemoveFailedStores, RemoveTombstone, StartPd,
@@ -70,6 +70,7 @@ pub fn continues(before: &Request, next: &Request) -> bool {
         (Request::Command(before), Request::Wait(Wait::Until { condition, .. })) => matches!(
             (before, condition),
             (SetTiflashReplica { count: 0, .. }, NoLearners(_))
+                | (Pd(PdCommand::AddOperator(_)), Within(Measure::Operators, _))
                 | (Tiup(_), TiupFinished)
                 | (StartStores(_), Running(_))
                 | (Pd(RemoveFailedStores { .. }), RecoveryFinished)
@@ -77,6 +78,7 @@ pub fn continues(before: &Request, next: &Request) -> bool {
         (Request::Wait(Wait::Until { condition, .. }), Request::Command(next)) => matches!(
             (condition, next),
             (NoLearners(_), SetTiflashReplica { .. })
+                | (Within(Measure::Operators, _), Pd(PdCommand::AddOperator(_)))
                 | (TiupFinished, Tiup(_))
                 | (Running(_), Machine(Restart(_)))
                 | (_, Pd(RemoveFailedStores { .. }))

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use commands::Request;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::Task;
-use diagnosis::simulated::{Remedy, Stopped, remedies};
+use diagnosis::simulated::{PlayableCure, Stopped, playable_cures};
 use sim::command::MachineCommand;
 use sim::diagnosis::Code;
 use sim::{Cluster, Command, Millis, PdCommand};
@@ -24,7 +24,7 @@ const KEPT_MS: u64 = 10_000;
 pub struct Cures {
     /// The findings that they are for, whether TiUP was at work, and the moment.
     made_for: Option<(Rc<Findings>, bool, Millis)>,
-    remedies: Vec<Remedy>,
+    all: Vec<PlayableCure>,
 }
 
 impl Cures {
@@ -46,9 +46,9 @@ impl Cures {
             return;
         }
         self.made_for = Some((Rc::clone(&view.findings), is_tiup_busy, now));
-        self.remedies.clear();
+        self.all.clear();
         if !view.findings.faults.is_empty() {
-            self.remedies = remedies(cluster, Stopped::Return);
+            self.all = playable_cures(cluster, Stopped::Return);
         }
     }
 
@@ -61,43 +61,43 @@ impl Cures {
     pub(super) fn choices(
         &self,
         view: &ClusterView,
-        is_meant: fn(&Remedy) -> bool,
+        is_meant: fn(&PlayableCure) -> bool,
         lang: Lang,
     ) -> Vec<Choice> {
-        self.remedies.iter().filter(|it| is_meant(it)).map(|it| choice(it, view, lang)).collect()
+        self.all.iter().filter(|it| is_meant(it)).map(|it| choice(it, view, lang)).collect()
     }
 }
 
-fn choice(remedy: &Remedy, view: &ClusterView, lang: Lang) -> Choice {
+fn choice(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choice {
     // The picture shows the waits at the end, and they would hold up the visitor's next action.
-    let mut requests = remedy.requests.clone();
+    let mut requests = cure.requests.clone();
     while let Some(Request::Wait(_)) = requests.last() {
         requests.pop();
     }
 
     // `add store` is the simulation's short form of a scale-out, and needs no host names. The next
     // diagnosis brings the rest of the cure.
-    if let Some(PlannedCommand::DescribeStores(stores)) = remedy.steps.first() {
+    if let Some(PlannedCommand::DescribeStores(stores)) = cure.steps.first() {
         let engine = stores[0].engine;
         let count = stores.iter().filter(|store| store.engine == engine).count();
         return choice::add_stores(view, engine, count as u64, lang);
     }
-    let (label, kind) = label(remedy, view, lang);
+    let (label, kind) = label(cure, view, lang);
     Choice::new(label, kind, requests)
 }
 
 /// The words on the button, after the first command.
 #[expect(clippy::wildcard_enum_match_arm, reason = "rare cures share a label")]
-fn label(remedy: &Remedy, view: &ClusterView, lang: Lang) -> (String, Kind) {
+fn label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, Kind) {
     let name = |ids: &[_]| stores_name(view, ids, lang);
-    if remedy.steps.iter().any(|step| matches!(step.task(), Some(Task::Reload(..)))) {
+    if cure.steps.iter().any(|step| matches!(step.task(), Some(Task::Reload(..)))) {
         return (text!(lang, "choice-reload"), Kind::Switch);
     }
-    let mut commands = remedy.requests.iter().filter_map(|request| match request {
+    let mut commands = cure.requests.iter().filter_map(|request| match request {
         Request::Command(command) => Some(command),
         Request::Query(_) | Request::Wait(_) => None,
     });
-    let first = commands.next().expect("a remedy has a command");
+    let first = commands.next().expect("a cure has a command");
     match first {
         Command::Pd(PdCommand::StartPd) => (text!(lang, "choice-start-pd"), Kind::Pd),
         Command::StartStores(ids) => {
@@ -107,32 +107,32 @@ fn label(remedy: &Remedy, view: &ClusterView, lang: Lang) -> (String, Kind) {
             (text!(lang, "choice-restart", stores = name(ids)), Kind::Switch)
         }
         Command::Machine(MachineCommand::Resume(_) | MachineCommand::ResumeApply(_)) => {
-            (text!(lang, "choice-resume", stores = name(&remedy.stores)), Kind::Fail)
+            (text!(lang, "choice-resume", stores = name(&cure.stores)), Kind::Fail)
         }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
             (text!(lang, "choice-free-disk"), Kind::Fail)
         }
         Command::Heal(_) => (text!(lang, "choice-reconnect"), Kind::Fail),
-        Command::SetTiflashReplica { count: 0, .. } if remedy.requests.len() > 1 => {
+        Command::SetTiflashReplica { count: 0, .. } if cure.requests.len() > 1 => {
             (text!(lang, "choice-reset-tiflash"), Kind::Tiflash)
         }
         Command::SetTiflashReplica { count, .. } => {
             (text!(lang, "choice-tiflash", count), Kind::Tiflash)
         }
-        Command::Pd(PdCommand::AddOperator(_)) if remedy.code == Code::DeadLearner => {
+        Command::Pd(PdCommand::AddOperator(_)) if cure.code == Code::DeadLearner => {
             (text!(lang, "choice-remove-learners"), Kind::Region)
         }
         Command::Pd(PdCommand::CancelDeleteStore(_)) => {
             (text!(lang, "choice-cancel-scale-in"), Kind::Scale)
         }
         Command::Pd(PdCommand::DeleteStore(_)) => {
-            (text!(lang, "choice-give-up", stores = name(&remedy.gives_up)), Kind::Scale)
+            (text!(lang, "choice-give-up", stores = name(&cure.gives_up)), Kind::Scale)
         }
         Command::Pd(PdCommand::RemoveFailedStores { .. }) => {
             (text!(lang, "choice-recover"), Kind::Recovery)
         }
         _ => {
-            let finding = diagnosis::words::name(remedy.code, lang);
+            let finding = diagnosis::words::name(cure.code, lang);
             (text!(lang, "choice-cure", finding), Kind::Scale)
         }
     }

@@ -2,7 +2,7 @@
 //! cluster.
 
 use commands::Request;
-use diagnosis::simulated::Remedy;
+use diagnosis::simulated::PlayableCure;
 use sim::diagnosis::Code;
 use sim::store::Engine;
 
@@ -45,7 +45,7 @@ impl Suggestion {
             let apply = |rule: &Rule| views.iter().find_map(|view| rule(view, lang));
             rules.iter().filter_map(apply).find(is_possible)
         };
-        let cure = |is_meant: fn(&Remedy) -> bool| {
+        let cure = |is_meant: fn(&PlayableCure) -> bool| {
             let of_each =
                 views.iter().zip(cures).map(|(view, it)| it.choices(view, is_meant, lang));
             first_cure(&Vec::from_iter(of_each), is_possible)
@@ -65,7 +65,7 @@ impl Suggestion {
             return if busy { Suggestion::Watch } else { Suggestion::StartOver };
         }
         let next = breaking(&[recover, fail_zone, stop_store])
-            .or_else(|| cure(Remedy::restores))
+            .or_else(|| cure(PlayableCure::restores))
             .or_else(|| breaking(&[set_tiflash]));
         if let Some(choice) = next {
             return Suggestion::Do(choice);
@@ -97,8 +97,8 @@ fn first_cure(of_each: &[Vec<Choice>], is_possible: impl Fn(&Choice) -> bool) ->
     })
 }
 
-fn starts_stores(remedy: &Remedy) -> bool {
-    matches!(remedy.code, Code::NoMajority | Code::StoreDown) && !remedy.steps.is_empty()
+fn starts_stores(cure: &PlayableCure) -> bool {
+    matches!(cure.code, Code::NoMajority | Code::StoreDown) && !cure.steps.is_empty()
 }
 
 fn has_majorities(view: &ClusterView) -> bool {

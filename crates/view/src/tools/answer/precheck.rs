@@ -172,7 +172,8 @@ mod tests {
             printed[3].starts_with("To fix it (tried in a copy of this cluster"),
             "{printed:?}"
         );
-        assert_eq!(printed[4..], ["  start store 4", "  wait until running 4"]);
+        assert_eq!(printed[4..6], ["  start store 4", "  wait until running 4"]);
+        assert!(printed[6].starts_with("Only if the stores 4 can never return"), "{printed:?}");
     }
 
     #[test]
