@@ -95,7 +95,7 @@ impl Attempt {
                 }
             } else {
                 let issues = self.cluster.health_of(self.scope);
-                if issues.is_empty() && !self.is_removing_a_store() {
+                if issues.is_empty() && !self.is_about_to_change() {
                     return Some(!self.has_lost_a_live_store());
                 }
                 self.choose(&issues);
@@ -200,11 +200,20 @@ impl Attempt {
         true
     }
 
-    /// Whether an Offline store is empty, and about to become a Tombstone. Advice has to name it.
-    fn is_removing_a_store(&self) -> bool {
-        let pd = self.cluster.pd();
-        let mut offline = pd.stores().values().filter(|record| record.state == StoreState::Offline);
-        offline.any(|record| pd.regions().all(|it| it.region.peer_on(record.meta.id).is_none()))
+    /// Whether PD is about to notice a stopped store, or to make an empty one a Tombstone. Advice
+    /// has to hold a moment later too.
+    fn is_about_to_change(&self) -> bool {
+        let (cluster, pd) = (&self.cluster, self.cluster.pd());
+        pd.stores().values().any(|record| {
+            let id = record.meta.id;
+            let is_stopped = cluster.store(id).is_some_and(|store| !store.is_running());
+            let is_empty = || pd.regions().all(|it| it.region.peer_on(id).is_none());
+            match record.state {
+                StoreState::Up => is_stopped && !record.is_disconnected(cluster.now()),
+                StoreState::Offline => is_empty(),
+                StoreState::Tombstone => false,
+            }
+        })
     }
 
     /// Whether a live store was given up with a Region on it that nobody leads now.
