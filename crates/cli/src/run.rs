@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::{Args, ValueEnum};
-use scenario::{Origin, Run};
+use scenario::{Origin, Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use view::Lang;
@@ -24,13 +24,13 @@ pub(crate) struct Options {
     #[command(flatten)]
     source: Source,
     /// The release of TiKV and PD [default: the faulty release of the scenario]
-    #[arg(long, value_name = "RELEASE", value_parser = source::release)]
-    tikv: Option<Release>,
+    #[arg(long, value_name = "RELEASE", value_parser = named_release)]
+    tikv: Option<(Release, String)>,
     /// When to stop, in simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::moment)]
     until: Option<Millis>,
-    /// Also fail on an unexpected refusal, a `wait until` that was not reached, or a broken
-    /// invariant
+    /// Also fail on an unexpected refusal, a `wait until` that was not reached, a broken
+    /// invariant, or a release that is not known here
     #[arg(long)]
     strict: bool,
     /// Print the logs of TiKV, PD and TiDB, too
@@ -76,7 +76,8 @@ struct Report<'a> {
 
 /// Carries it out.
 pub(crate) fn run(options: &Options) -> Result<Ending> {
-    let mut playback = Playback::begin(options.source.load_in(options.tikv)?, options.until)?;
+    let release = options.tikv.as_ref().map(|(release, _)| *release);
+    let mut playback = Playback::begin(options.source.load_in(release)?, options.until)?;
     let transcript = Transcript::of(&mut playback.run);
     let Played { run, cut_short } = playback.finish(|_| {});
     let world = WorldSummary::of(&run.worlds()[0].cluster, run.worlds()[0].release);
@@ -84,6 +85,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     let commands = transcript.take();
     let mut failures = failed_lines(&commands, options.strict);
     if options.strict {
+        failures.extend(substitutions(&run, options));
         let broken = world.invariants.broken.first();
         failures.extend(broken.map(|broken| format!("broken invariant: {broken}")));
         let is_checked = !expected.is_empty() || commands.iter().any(|at| !at.checks.is_empty());
@@ -130,6 +132,31 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
         failures.extend(unmet.map(|unmet| format!("line {}: {}", unmet.line, unmet.check)));
     }
     failures
+}
+
+/// The unknown releases for which this run has simulated others.
+fn substitutions(run: &Run, options: &Options) -> Vec<String> {
+    let failure = |name: &str| format!("{name} is not known here, and was not simulated");
+    let mut failures = Vec::new();
+    if let Some((_, name)) = options.tikv.as_ref().filter(|(_, it)| is_unknown_release(it)) {
+        failures.push(failure(name));
+    }
+    let scenario = run.scenario();
+    for (number, name) in &scenario.unknown_releases {
+        let mut lines = scenario.steps.iter().flat_map(|step| &step.lines);
+        let is_upgrade = lines.any(|line| line.number == *number);
+        let is_first =
+            options.tikv.is_none() && Release::from_name(name) == run.record().worlds[0].0;
+        if is_upgrade || is_first {
+            failures.push(format!("line {number}: {}", failure(name)));
+        }
+    }
+    failures
+}
+
+/// Reads a release for clap, and keeps the name that was asked for.
+fn named_release(name: &str) -> Result<(Release, String), String> {
+    Ok((source::release(name)?, name.to_owned()))
 }
 
 fn has_checks(run: &Run) -> bool {

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
-use scenario::{Issued, Origin, Outcome, Query, Request, Run, World};
+use scenario::{Issued, Origin, Outcome, Query, Request, Run, Scenario, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
@@ -43,10 +43,12 @@ impl Transcript {
     /// Follows a run from now on.
     pub(crate) fn of(run: &mut Run) -> Transcript {
         let (sender, receiver) = mpsc::channel();
-        let checks = Checks::of(run);
+        let (checks, scenario) = (Checks::of(run), Scenario::clone(run.scenario()));
         run.observe(Box::new(move |issued, worlds: &[World]| {
+            let mut exchange = Exchange::of(issued, &worlds[0].cluster, &checks);
+            exchange.command = scenario.named(&exchange.command);
             // Nobody listens any more once the transcript is gone.
-            let _ = sender.send(Exchange::of(issued, &worlds[0].cluster, &checks));
+            let _ = sender.send(exchange);
         }));
         Transcript(receiver)
     }

@@ -69,6 +69,7 @@ pub use select::{Comparison, Select};
 pub use status::{ConditionStatus, holds, measured, status};
 pub use syntax::{Syntax, Tool};
 pub use tikv_ctl::Place;
+pub use tiup::{cluster_name, with_cluster_name};
 pub use waits::condition;
 
 /// How each command is typed, in the order in which `help` lists them.

@@ -206,3 +206,27 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
     }
     line
 }
+
+/// The subcommands that are printed with the simulated cluster's name.
+const NAMED: [&str; 8] =
+    ["start", "stop", "restart", "reload", "upgrade", "scale-in", "scale-out", "prune"];
+
+/// The name by which a typed line calls the cluster, unless that is the simulation's own.
+pub fn cluster_name(line: &str) -> Option<&str> {
+    let words = Vec::from_iter(line.split_whitespace().take(4));
+    let ["tiup", "cluster", action, name] = words[..] else { return None };
+    let is_plain = name.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
+    let takes_name = action == "display" || NAMED.contains(&action);
+    (takes_name && is_plain && name != "regionscope").then_some(name)
+}
+
+/// A text in which printed commands of TiUP call the cluster by this name.
+pub fn with_cluster_name(text: &str, name: &str) -> String {
+    let mut text = text.replace("tiup cluster display", &format!("tiup cluster display {name}"));
+    for action in NAMED {
+        let command = format!("tiup cluster {action}");
+        text = text.replace(&format!("{command} regionscope"), &format!("{command} {name}"));
+    }
+    text
+}

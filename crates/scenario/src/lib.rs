@@ -40,7 +40,7 @@ pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,
 };
-pub use release_note::{release_named, release_note};
+pub use release_note::{is_unknown_release, release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
 pub use run::{Foul, Harm, holds, measured};

@@ -30,9 +30,41 @@ pub fn release_note(name: &str) -> Option<Text> {
     }))
 }
 
+/// The last minor version of each major version that was released.
+const LAST_MINORS: [(&str, u32); 4] = [("5", 4), ("6", 6), ("7", 6), ("8", 5)];
+
+/// Whether another release is simulated for this name although nothing is known of it: it is newer
+/// than the table, a special build, or of a line that does not exist. A release between the LTS
+/// lines has a documented stand-in.
+pub fn is_unknown_release(name: &str) -> bool {
+    match Release::closest(name) {
+        None | Some((_, Likeness::Same)) => false,
+        Some((_, Likeness::Newer)) => true,
+        Some((_, Likeness::NotRecorded)) => {
+            let numbers = Vec::from_iter(name.trim_start_matches('v').split('.'));
+            let [major, minor, patch] = numbers[..] else { return true };
+            let exists = |(known, last): &(&str, u32)| {
+                *known == major && minor.parse().is_ok_and(|minor: u32| minor <= *last)
+            };
+            let is_released = LAST_MINORS.iter().any(exists) && patch.parse::<u32>().is_ok();
+            !is_released && retired_release(name).is_none()
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_releases_of_which_nothing_is_known_are_unknown() {
+        for name in ["8.6.0", "99.1.1", "v8.5.9", "7.5.6-hotfix"] {
+            assert!(is_unknown_release(name), "{name}");
+        }
+        for name in ["8.5.2", "8.5.3", "8.3.0", "5.1.1", "proposed", "9.0.0-beta.2", "--force"] {
+            assert!(!is_unknown_release(name), "{name}");
+        }
+    }
 
     #[test]
     fn a_release_that_stands_for_another_is_named() {

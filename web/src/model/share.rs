@@ -275,7 +275,8 @@ impl Model {
             }
             Export::Mermaid => {
                 let from = Millis(last_drawn(events).unwrap_or(to).0.saturating_sub(STRETCH_MS));
-                ("text/plain", mermaid(events, from, to, &names, lang))
+                let diagram = mermaid(events, from, to, &names, lang);
+                ("text/plain", self.run().scenario().named(diagram))
             }
             Export::Itf => {
                 let timeline = self.runs.shown.timeline();

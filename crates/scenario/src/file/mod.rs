@@ -91,6 +91,10 @@ pub struct Scenario {
     pub minutes: Option<u64>,
     /// How a learner is expected to act.
     pub input: InputMode,
+    /// The name by which its TiUP commands call the cluster, if it is one of the author's own.
+    pub cluster_name: Option<String>,
+    /// The releases that its file names and that are not known here, each with its line.
+    pub unknown_releases: Vec<(usize, String)>,
     /// The cluster at the start.
     pub setup: Setup,
     /// What is done, in order.
@@ -129,6 +133,14 @@ impl Scenario {
         before.unwrap_or(self.steps.len())
     }
 
+    /// Printed commands, with the author's name for the cluster.
+    pub fn named(&self, commands: impl ToString) -> String {
+        match &self.cluster_name {
+            Some(name) => commands::with_cluster_name(&commands.to_string(), name),
+            None => commands.to_string(),
+        }
+    }
+
     /// The first step that solves the exercise.
     pub fn solution(&self) -> Option<usize> {
         self.steps.iter().position(Step::is_solution)
@@ -150,6 +162,8 @@ impl Scenario {
             title: Text::default(),
             opening: Text::default(),
             minutes: None,
+            cluster_name: None,
+            unknown_releases: Vec::new(),
             input: InputMode::default(),
             steps: self.steps.into_iter().map(bare).collect(),
             causes: Vec::new(),

@@ -44,6 +44,7 @@ pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
             words.extend(number, more);
         }
         reader.line(number, line, words)?;
+        reader.note_names(number, line);
     }
     let end = (text.lines().count().max(1), 1);
     reader.finish(end)
@@ -81,6 +82,8 @@ struct Reader {
     end: Option<Millis>,
     variant: u32,
     minutes: Option<u64>,
+    cluster_name: Option<String>,
+    unknown_releases: Vec<(usize, String)>,
     input: Option<InputMode>,
     cluster: Cluster,
     releases: Option<Releases>,
@@ -199,6 +202,20 @@ impl Reader {
         }
     }
 
+    /// Keeps the names in a line that its parsed form has lost: of the cluster, and of releases for
+    /// which others stand.
+    fn note_names(&mut self, number: usize, line: &str) {
+        if self.cluster_name.is_none() {
+            self.cluster_name = commands::cluster_name(line).map(str::to_owned);
+        }
+        let words = Vec::from_iter(line.split_whitespace());
+        if let ["releases", names @ ..] | ["tiup", "cluster", "upgrade", _, names @ ..] = &words[..]
+        {
+            let unknown = names.iter().filter(|name| crate::is_unknown_release(name));
+            self.unknown_releases.extend(unknown.map(|name| (number, (*name).to_owned())));
+        }
+    }
+
     /// `exercise`, or `exercise STEP`
     fn begin_exercise(&mut self, first: Word<'_>, words: Words<'_>) -> Result<(), ParseError> {
         let before = words.peek().is_some().then(|| self.step_number(words)).transpose()?;
@@ -265,6 +282,8 @@ impl Reader {
         Ok(Scenario {
             variant: self.variant,
             minutes: self.minutes,
+            cluster_name: self.cluster_name,
+            unknown_releases: self.unknown_releases,
             input: self.input.unwrap_or_default(),
             title: self.title.or(|| id.clone()),
             id,

@@ -30,7 +30,7 @@ impl fmt::Display for Scenario {
         write_setup(f, &self.setup)?;
         for step in self.steps.iter().filter(|step| step.role == Role::Plain) {
             writeln!(f)?;
-            write_step(f, step)?;
+            write_step(f, step, self)?;
         }
         for cause in &self.causes {
             writeln!(f, "\ncause {}", cause.step + 1)?;
@@ -41,7 +41,7 @@ impl fmt::Display for Scenario {
         }
         for step in self.steps.iter().filter(|step| step.role != Role::Plain) {
             writeln!(f)?;
-            write_step(f, step)?;
+            write_step(f, step, self)?;
         }
         for expected in &self.expectations {
             writeln!(f, "\nexpect {}", expected.release.name())?;
@@ -63,7 +63,7 @@ pub(super) fn write_text(f: &mut fmt::Formatter<'_>, what: &str, text: &Text) ->
     Ok(())
 }
 
-fn write_step(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
+fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> fmt::Result {
     f.write_str(match step.role {
         Role::Plain if step.optional => "optional step\n",
         Role::Plain => "step\n",
@@ -83,7 +83,7 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step) -> fmt::Result {
         write_text(f, "say", &look.sentence)?;
     }
     for line in &step.lines {
-        writeln!(f, "    {}", line.request)?;
+        writeln!(f, "    {}", scenario.named(&line.request))?;
         line.checks.iter().try_for_each(|check| writeln!(f, "    {check}"))?;
     }
     Ok(())

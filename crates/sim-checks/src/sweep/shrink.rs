@@ -231,6 +231,8 @@ pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
         seed: plan.seed,
         variant: 0,
         minutes: None,
+        cluster_name: None,
+        unknown_releases: Vec::new(),
         input: Default::default(),
         setup: plan.setup.clone(),
         steps: vec![
