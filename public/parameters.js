@@ -27,6 +27,12 @@
     ["a", "at", "seed"].some((name) => query.has(name));
   if (isOtherRun) dataset.asked = "";
 
+  // A page that was made from a scenario file has its run in itself, and a poster of that run.
+  if (dataset.run && !isOtherRun) {
+    address.hash = dataset.run;
+    history.replaceState(null, "", address);
+  }
+
   dataset.query = address.search;
   // An embed keeps its parameters: after a reload it must still be the same embed.
   const used = dataset.mode === "embed" ? ["touch"] : ["touch", "open", "side", "theme", "lang"];

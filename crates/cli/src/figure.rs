@@ -10,7 +10,7 @@ use figure::Story;
 
 use crate::folder::{self, Kind};
 use crate::source::{self, Language};
-use crate::{Ending, bundle, output, terminal};
+use crate::{Ending, bundle, output, soundness, terminal};
 
 /// What to write, and where.
 #[derive(Args)]
@@ -33,8 +33,14 @@ pub(crate) struct Options {
 /// Writes the figure.
 pub(crate) fn figure(options: &Options) -> Result<Ending> {
     let scenario = source::saved(&options.scenario)?.scenario;
-    let says_something = scenario.steps.iter().any(|step| !step.looks.is_empty());
-    ensure!(says_something, "the scenario does not say what to look at: it has no `look`");
+    let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());
+    ensure!(
+        has_story || !options.single_file,
+        "a single file tells a story, and no step has a `look`"
+    );
+    if !soundness::check(&scenario)? {
+        return Ok(Ending::NotAsExpected);
+    }
     let bundle = options.source.read()?;
     let story = Story::tell(&scenario);
     let mut out = options.out.clone().unwrap_or_else(|| story.id.clone().into());
@@ -50,7 +56,7 @@ pub(crate) fn figure(options: &Options) -> Result<Ending> {
         }
     } else {
         folder::write(&out, &site::build_figure(&bundle, story)?, Kind::Figure)?;
-        out.push("index.html");
+        out.push(if has_story { "index.html".to_owned() } else { site::live_page(&scenario) });
     }
     writeln!(terminal::stdout(), "{}", out.display())?;
     Ok(Ending::AsExpected)

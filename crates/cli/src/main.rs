@@ -26,6 +26,7 @@ mod serve;
 mod site;
 mod pd;
 mod snapshot;
+mod soundness;
 mod source;
 mod terminal;
 mod transcript;

@@ -77,6 +77,52 @@ fn contents(folder: &Path) -> Result<Files> {
     Ok(files)
 }
 
+const RUNBOOK: &str = "scenario runbook
+releases 8.5.8
+store 1,2,3,4 tikv
+table pay.ledger
+
+step
+title en Scale in
+look pay.ledger on 4
+    wait 10s
+    tiup cluster scale-in prod -N tikv-4:20160
+    check store 4 is Offline
+";
+
+#[test]
+fn a_runbook_shows_its_commands_and_a_broken_one_is_not_published() -> Result<()> {
+    let folder = Folder::new()?;
+    for (right, wrong, reason) in [
+        ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
+        ("4 is Offline", "3 is Offline", "line 11: "),
+        ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
+        ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
+        ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),
+    ] {
+        folder.put("runbook.scn", RUNBOOK.replace(right, wrong))?;
+        let output = folder.command("figure runbook.scn").output()?;
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(1) && said.contains(reason), "{wrong}: {said}");
+        assert!(!folder.path("runbook").exists(), "{wrong}");
+    }
+    folder.put("runbook.scn", RUNBOOK)?;
+    folder.succeeds("figure runbook.scn")?;
+    let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
+    assert!(page.contains(">tiup cluster scale-in prod -N tikv-4:20160</pre><button"), "{page}");
+    Ok(())
+}
+
+#[test]
+fn a_cluster_without_a_story_gets_a_live_page_in_both_languages() -> Result<()> {
+    let folder = Folder::new()?;
+    folder.put("ours.scn", "scenario ours\nstore 1,2,3 tikv\ntable pay.ledger\n")?;
+    let output = folder.command("figure ours.scn").output()?;
+    assert_eq!(String::from_utf8_lossy(&output.stdout).trim(), "ours/live/ours.html", "{output:?}");
+    assert!(folder.path("ours/zh/live/ours.html").exists());
+    Ok(())
+}
+
 #[test]
 fn files_of_others_are_kept() -> Result<()> {
     let folder = Folder::new()?;

@@ -13,6 +13,7 @@ pub mod screen;
 pub mod staging;
 pub mod story;
 pub mod terms;
+mod typed;
 
 pub use render::render;
 pub use staging::release;

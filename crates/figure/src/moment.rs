@@ -48,8 +48,9 @@ impl Format {
     }
 }
 
-/// A moment under an element ID. The parts of an interactive scene are buttons and switches.
-pub fn moment(moment: &Moment, id: &str, interactive: bool, lang: Lang) -> Html {
+/// A moment under an element ID, with `commands` above its scene. The parts of an interactive scene
+/// are buttons and switches.
+pub fn moment(moment: &Moment, id: &str, commands: Html, interactive: bool, lang: Lang) -> Html {
     let title = format!("{id}-title");
     let scene = |format: Format| {
         let Size { width, height, font } = format.size();
@@ -64,6 +65,7 @@ pub fn moment(moment: &Moment, id: &str, interactive: bool, lang: Lang) -> Html 
         <section class="moment" id={id.to_owned()} aria-labelledby={title.clone()}>
             <h2 id={title}>{ moment.title.get(lang) }</h2>
             <p class="say">{ terms::linked_with_code(&moment.sentence(lang)) }</p>
+            { commands }
             { for Format::ALL.map(scene) }
         </section>
     }

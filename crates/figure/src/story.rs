@@ -3,26 +3,20 @@
 use std::rc::Rc;
 
 use scenario::story::{Cause, Exercise, Health, Look, Subject};
-use scenario::{Issued, Outcome, Query, Record, Request, Run, Saved, Scenario, Step, Text, Wait};
-use sim::command::{Nodes, TiupAction, TiupCommand};
-use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis, RegionId, Release, StoreId};
-use text::{Lang, text};
+use scenario::{Issued, Outcome, Record, Run, Saved, Scenario, Step, Text};
+use sim::{Cluster, Millis, RegionId, Release, StoreId};
+use text::Lang;
 use view::guide::{self, Verdict};
 use view::picture::{Detail, Focus, Heading, Picture, Side, Size, compose};
 use view::scene::{Distance, Scene};
 use view::state::replicas::{Mark, Replicas, StoreColumn};
 use view::why::{Path, Question};
 use view::words::narration::Names;
-use view::words::phrases;
 use view::{ClusterView, Projector};
 
 use crate::drawing::Drawing;
-use crate::goals;
 use crate::staging::{self, Sides};
-
-/// What the commands of a real cluster begin with, if they are no SQL.
-const REAL_PROGRAMS: [&str; 6] = ["curl", "pd-ctl", "pd-recover", "pd-server", "tikv-ctl", "tiup"];
+use crate::{goals, typed};
 
 /// What happened, step by step, why, and what helps.
 #[derive(Clone)]
@@ -69,6 +63,8 @@ pub struct Moment {
     pub title: Text,
     /// The longer explanation.
     pub more: Text,
+    /// Its real commands; empty if it has none.
+    pub commands: Text,
     /// The scene that the step's `look` selects.
     pub scene: Scene,
     /// One side while both releases are the same, then one for each.
@@ -160,6 +156,12 @@ impl Story {
         }
     }
 
+    /// Whether it is a procedure to follow, whose commands are as important as its pictures.
+    pub fn is_runbook(&self) -> bool {
+        let has_commands = self.moments.iter().any(|moment| !moment.commands.en.is_empty());
+        has_commands && !self.is_comparison()
+    }
+
     /// Whether it shows two releases side by side at some step.
     pub fn is_comparison(&self) -> bool {
         self.moments.iter().any(|moment| 1 < moment.halves.len())
@@ -189,7 +191,8 @@ impl Moment {
         }
         let title = if step.has_title() { &step.title } else { &run.scenario().title };
         let (title, more, is_shared) = (title.clone(), step.text.clone(), sides == Sides::Shared);
-        Moment { at: run.now(), title, more, scene, halves, is_shared, is_as_expected }
+        let commands = typed::of_step(step, run.scenario());
+        Moment { at: run.now(), title, more, commands, scene, halves, is_shared, is_as_expected }
     }
 
     /// The narrator's sentence; empty if the scenario has none.
@@ -357,7 +360,7 @@ impl Cure {
         run.start_step(step);
         let address = address(scenario, run.record());
         run.finish_script();
-        let Step { title, text, lines, .. } = &scenario.steps[step];
+        let Step { title, text, .. } = &scenario.steps[step];
         let has_failed = |issued: &Issued| {
             let failed =
                 |outcome: &Outcome| matches!(outcome, Outcome::Refused(_) | Outcome::NotReached(_));
@@ -371,54 +374,12 @@ impl Cure {
         Cure {
             title: title.clone(),
             text: text.clone(),
-            commands: Text::of(|lang| {
-                let lines = lines.iter().map(|line| typed(&line.request, scenario, lang));
-                lines.collect::<Vec<_>>().join("\n")
-            }),
+            commands: typed::of_cure(&scenario.steps[step], scenario),
             took: Millis(run.now().0 - since.0),
             has_failed: run.issued()[before..].iter().any(has_failed),
             address,
             half,
         }
-    }
-}
-
-/// What one types for a real cluster. Where only the simulation has such a command, a comment.
-fn typed(request: &Request, scenario: &Scenario, lang: Lang) -> String {
-    let tiup = |action, stores: &[StoreId]| {
-        let metas = scenario.setup.stores.iter().map(|store| &store.meta);
-        let named = metas.filter(|meta| stores.contains(&meta.id));
-        let ids = named.map(|meta| sim::tiup::node_id(meta.engine, &meta.address));
-        let nodes = Nodes::At(ids.collect());
-        Request::Command(Command::Tiup(TiupCommand { action, nodes })).to_string()
-    };
-    let text = match request {
-        Request::Command(Command::StopStores(stores)) => tiup(TiupAction::Stop, stores),
-        Request::Command(Command::StartStores(stores)) => tiup(TiupAction::Start, stores),
-        Request::Wait(Wait::Until { condition, .. }) => {
-            text!(lang, "cure-wait-until", goal = phrases::goal(condition, true, lang))
-        }
-        Request::Wait(Wait::For(ms)) if *ms < 2 * MINUTE => {
-            text!(lang, "cure-wait-seconds", count = ms.div_ceil(SECOND))
-        }
-        Request::Wait(Wait::For(ms)) => {
-            text!(lang, "cure-wait-minutes", count = ms.div_ceil(MINUTE))
-        }
-        Request::Command(Command::SetLoad { writes_per_minute: 0, .. }) => {
-            lang.text("cure-load-off").to_owned()
-        }
-        Request::Command(Command::SetLoad { .. }) => lang.text("cure-load-on").to_owned(),
-        Request::Command(Command::AddStores(stores)) => {
-            let ids: Vec<String> = stores.iter().map(|store| store.id.to_string()).collect();
-            text!(lang, "cure-add-stores", stores = lang.list(&ids))
-        }
-        Request::Query(Query::Metrics(_)) => lang.text("cure-metrics").to_owned(),
-        Request::Command(_) | Request::Query(_) => request.to_string(),
-    };
-    let program = text.split(' ').next().unwrap_or_default();
-    match REAL_PROGRAMS.contains(&program) || text.ends_with(';') {
-        true => text,
-        false => format!("# {text}"),
     }
 }
 
@@ -433,10 +394,18 @@ impl Task {
         let mut half = Half::of(&run, 0, &view, Some(&look), &scene);
         let goals: Vec<_> = exercise.goals.iter().map(|goal| &goal.condition).collect();
         half.wanted = half.replicas.wanted(&goals);
-        let (title, more) = (exercise.title.clone(), Text::default());
+        let (title, more, commands) = (exercise.title.clone(), Text::default(), Text::default());
         let (at, halves) = (run.now(), vec![half]);
-        let start =
-            Moment { at, title, more, scene, halves, is_shared: true, is_as_expected: None };
+        let start = Moment {
+            at,
+            title,
+            more,
+            commands,
+            scene,
+            halves,
+            is_shared: true,
+            is_as_expected: None,
+        };
         Task {
             is_early: exercise.before.is_some(),
             start,

@@ -34,7 +34,7 @@ pub mod variant {
     pub use crate::file::variant::{mix, varies, with_variant};
 }
 pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
-pub use file::{Claim, LineCheck};
+pub use file::{Claim, FIRST_ELECTIONS, LineCheck};
 pub use link::{HandIn, file_in_link, learner_name, link_of_file};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,

@@ -18,8 +18,11 @@ pub(crate) const FIGURE_CSS: &str = concat!(
     include_str!("../assets/story.css"),
     include_str!("../assets/embed-dialog.css"),
 );
-pub(crate) const FIGURE_JS: &str =
-    concat!(include_str!("../assets/story-live.js"), include_str!("../assets/figure.js"));
+pub(crate) const FIGURE_JS: &str = concat!(
+    include_str!("../assets/copy.js"),
+    include_str!("../assets/story-live.js"),
+    include_str!("../assets/figure.js")
+);
 
 /// The style sheets and scripts of the static pages.
 const OWN: &[(&str, &str)] = &[

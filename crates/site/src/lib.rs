@@ -23,15 +23,14 @@ use std::collections::BTreeMap;
 
 use anyhow::Result;
 use figure::Story;
-use scenario::library;
+use scenario::{Scenario, library};
 
 use crate::assets::Assets;
-use crate::pages::Front;
 
 pub use assets::digest;
 pub use bundle::Bundle;
 pub use manifest::FILE as MANIFEST;
-pub use pages::rendered;
+pub use pages::{live_page, rendered};
 pub use single_file::{is_single_file, single_file};
 
 /// Contents by relative path, with `/` between folders.
@@ -49,27 +48,31 @@ pub fn stories() -> Vec<Story> {
 /// If the bundle is incomplete.
 pub fn build(bundle: &Bundle, stories: &[Story], address: Option<&str>) -> Result<Files> {
     let address = address.map(|address| format!("{}/", address.trim_end_matches('/')));
-    assemble(bundle, stories, Front::Playground, address.as_deref())
+    assemble(bundle, stories, None, address.as_deref())
 }
 
-/// Makes the site of one story, which is also its front page.
+/// Makes the site of one scenario: its live cluster, and as the front page its story, if a step has
+/// a `look`.
 ///
 /// # Errors
 /// If the bundle is incomplete.
 pub fn build_figure(bundle: &Bundle, story: Story) -> Result<Files> {
-    assemble(bundle, &[story], Front::Story, None)
+    let scenario = story.scenario.clone();
+    let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());
+    let stories = if has_story { vec![story] } else { Vec::new() };
+    assemble(bundle, &stories, Some(&scenario), None)
 }
 
 fn assemble(
     bundle: &Bundle,
     stories: &[Story],
-    front: Front,
+    own: Option<&Scenario>,
     address: Option<&str>,
 ) -> Result<Files> {
     let assets = Assets::of(bundle)?;
     let mut files: Files = assets.files().collect();
     // The lab's finished page replaces its template.
-    files.extend(pages::all(stories, front, &assets, address));
+    files.extend(pages::all(stories, own, &assets, address));
     manifest::add(&mut files, &assets);
     Ok(files)
 }

@@ -29,7 +29,7 @@ pub(crate) enum Mode {
 pub(crate) struct LivePage<'a> {
     pub(crate) mode: Mode,
     /// Its path in the folder of its language.
-    pub(crate) name: &'static str,
+    pub(crate) name: &'a str,
     pub(crate) place: Place<'a>,
     /// The ID of the playground's story, if the site has it.
     pub(crate) story: Option<&'a str>,
@@ -57,11 +57,11 @@ impl LivePage<'_> {
                 }
             </>
         };
-        fill(&self.template(), [self.head(), style, posters.collect(), dialogs].map(rendered))
+        fill(&self.template(poster), [self.head(), style, posters.collect(), dialogs].map(rendered))
     }
 
     /// The lab's page, moved to this page's folder and mode.
-    fn template(&self) -> String {
+    fn template(&self, poster: &Poster) -> String {
         let Place { lang, root, assets, .. } = self.place;
         let lab = String::from_utf8_lossy(&assets.0[LAB_PAGE].content);
         let mode = match self.mode {
@@ -80,7 +80,10 @@ impl LivePage<'_> {
             let path = file.strip_prefix("../").map_or(format!("lab/{file}"), str::to_owned);
             page = page.replace(&format!("\"{file}\""), &format!("\"{root}{path}\""));
         }
-        let attributes = format!("lang=\"{}\" data-lang=\"{}\"", lang.tag(), &lang.tag()[..2]);
+        let mut attributes = format!("lang=\"{}\" data-lang=\"{}\"", lang.tag(), &lang.tag()[..2]);
+        if let Some(link) = &poster.link {
+            attributes += &format!(" data-run=\"{link}\"");
+        }
         page.replacen("lang=\"en\" data-mode=\"lab\"", &format!("{attributes} {mode}"), 1)
     }
 
@@ -99,7 +102,7 @@ impl LivePage<'_> {
                 <meta property="og:description" content={description} />
                 if mode != Mode::Lab {
                     <title>{ title }</title>
-                    <script src={place.asset("forward.js")} data-page={name}
+                    <script src={place.asset("forward.js")} data-page={name.to_owned()}
                         data-story={story.map(str::to_owned)}></script>
                 }
                 if name == FRONT || mode == Mode::Course {

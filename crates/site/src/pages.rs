@@ -4,7 +4,7 @@
 use figure::header::{Section, folder};
 use figure::{Story, moment};
 use futures::executor::block_on;
-use scenario::library;
+use scenario::{Scenario, library};
 use text::{Lang, text};
 use yew::{Html, html};
 
@@ -72,18 +72,16 @@ const PLAN: &str = "plan.html";
 /// The incident that the playground reproduces. Its story was the front page of earlier releases.
 const PLAYGROUND_STORY: &str = "tikv-18440";
 
-/// What the front page shows.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Front {
-    Playground,
-    /// The site's only story.
-    Story,
+/// The path of the page that shows an author's cluster live.
+pub fn live_page(scenario: &Scenario) -> String {
+    format!("live/{}.html", scenario.id)
 }
 
-/// All files with a fixed address.
+/// All files with a fixed address. An author's `own` scenario gets a live page, and its story is the
+/// front page.
 pub(crate) fn all(
     stories: &[Story],
-    front: Front,
+    own: Option<&Scenario>,
     assets: &Assets,
     address: Option<&str>,
 ) -> Files {
@@ -94,6 +92,7 @@ pub(crate) fn all(
         library::tour().filter_map(library::load).map(|it| Story::tell(&it)).collect();
     let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
     let sides: Vec<_> = stories.iter().map(|story| sides::attribute(&story.scenario)).collect();
+    let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
     let place =
         |lang, root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
     for (lang, roots) in [(Lang::En, ["", "../"]), (Lang::Zh, ["../", "../../"])] {
@@ -110,9 +109,13 @@ pub(crate) fn all(
         for (story, sides) in stories.iter().zip(&sides) {
             let moments = story_page::moments(story, lang);
             add_story(&mut pages, story, &moments, sides, below);
-            if front == Front::Story {
+            if own.is_some() {
                 put(&mut pages, FRONT, &whole_story(story, &moments, sides, FRONT, top));
             }
+        }
+        if let Some((name, poster)) = &own {
+            let page = LivePage { mode: Mode::Embed, name, place: below, story };
+            put(&mut pages, name, &page.html(poster));
         }
         files.extend(pages.into_iter().map(|(name, page)| (folder(lang).to_owned() + &name, page)));
     }

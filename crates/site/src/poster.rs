@@ -7,7 +7,7 @@ use figure::drawing::{self, Drawing, SceneView};
 use figure::header::{Section, SiteHeader, other_language};
 use figure::screen::{self, Screen};
 use figure::{staging, terms};
-use scenario::{Run, Saved, library};
+use scenario::{FIRST_ELECTIONS, Run, Saved, Scenario, library};
 use text::Lang;
 use view::guide::{Allowed, Bar, Cures, Sentence, Suggestion, Verdict};
 use view::picture::{Detail, Focus, Side, Size, compose};
@@ -34,6 +34,8 @@ fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
 pub(crate) struct Poster {
     run: Run,
     view: ClusterView,
+    /// The link of the run, unless the app opens it by itself.
+    pub(crate) link: Option<String>,
 }
 
 impl Poster {
@@ -43,7 +45,22 @@ impl Poster {
         let Saved { scenario, record, .. } = Saved::opening(scenario);
         let run = Run::replay(scenario, &record).expect("the library's scenarios run");
         let view = Projector::default().project(&run.worlds()[0].cluster);
-        Poster { run, view }
+        Poster { run, view, link: None }
+    }
+
+    /// Simulates an author's scenario through its set-up: the steps before the first `look`.
+    pub(crate) fn after_set_up(scenario: &Scenario) -> Poster {
+        let run = Run::of_releases(scenario.clone(), &scenario.releases, None);
+        let mut run = run.expect("a scenario that was read can be run");
+        while run.next_step().is_some_and(|step| scenario.steps[step].looks.is_empty()) {
+            run.start_next_step();
+            run.finish_script();
+        }
+        run.advance(run.now().max(FIRST_ELECTIONS));
+        let view = Projector::default().project(&run.worlds()[0].cluster);
+        let saved =
+            Saved { scenario: scenario.clone(), record: run.record().clone(), looked_at: None };
+        Poster { run, view, link: Some(saved.link()) }
     }
 
     /// The whole cluster as a file, for a link in Markdown.
@@ -93,8 +110,8 @@ impl Poster {
         let LivePage { mode, place, .. } = *page;
         let (lang, view, cluster) = (place.lang, &self.view, &self.run.worlds()[0].cluster);
         let scenario = self.run.scenario();
-        let first_step = &scenario.steps[0];
-        let scene = staging::scene_of(&first_step.looks).unwrap_or_default();
+        let warm_up = scenario.warm_up().map(|_| &scenario.steps[0]);
+        let scene = warm_up.and_then(|step| staging::scene_of(&step.looks)).unwrap_or_default();
         let detail = Detail::of(cluster, view, &scene);
         let sized = |(name, size): (&'static str, Size)| {
             let side = Side { cluster: 0, view, detail: &detail, heading: None };
@@ -108,6 +125,7 @@ impl Poster {
 
         // The tour has its words in its file. Free play has those of the narrator.
         let (headline, sentence, label) = if scenario.is_tour() {
+            let first_step = &scenario.steps[0];
             let next = scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned());
             (first_step.title.get(lang), staging::sentence(first_step.looks.iter(), lang), next)
         } else {
@@ -117,7 +135,12 @@ impl Poster {
                 Suggestion::Do(choice) => Some(choice.label),
                 Suggestion::Watch | Suggestion::StartOver => None,
             };
-            (lang.text("guide-intro"), sentence, label)
+            if warm_up.is_some() {
+                (lang.text("guide-intro"), sentence, label)
+            } else {
+                // Only the app knows whether the next action is a step of the scenario.
+                (scenario.title.get(lang), sentence, None)
+            }
         };
         let suggested = label.map(|label| Suggested { label, is_waiting: false });
         let release = |release: sim::Release| {

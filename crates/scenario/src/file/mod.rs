@@ -112,7 +112,7 @@ pub struct Scenario {
 }
 
 /// When the Regions of a new cluster have elected their leaders.
-const FIRST_ELECTIONS: Millis = Millis(10_000);
+pub const FIRST_ELECTIONS: Millis = Millis(10_000);
 
 impl Scenario {
     /// Whether it has steps that are taken in turn, not only some to try.

@@ -308,7 +308,7 @@ fn line_of_step(
     words: Words<'_>,
 ) -> Result<(), ParseError> {
     match first.text {
-        "look" => step.looks.push(Look::read(words)?),
+        "look" => step.looks.push(Look { line: first.line, ..Look::read(words)? }),
         "say" | "broken" | "whole" => story::text_of_look(step, first, line, words)?,
         "check" => super::check::read(step, first, line, words)?,
         word if lesson::KEYWORDS.contains(&word) => lesson::read(step, first, line, words)?,

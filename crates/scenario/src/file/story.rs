@@ -32,6 +32,8 @@ use commands::words::{List, Word, Words, table_name};
 /// What the figure points at when a step is done, in both releases or in one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Look {
+    /// Its line in the file, from 1.
+    pub line: usize,
     /// The release that it is about; `None` while both are the same.
     pub release: Option<Release>,
     /// Whether the picture leaves the other release out, so that a later step can reveal it.

@@ -45,7 +45,7 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
             if let Some(task) = story.task.as_ref().filter(|_| !place.is_embedded) {
                 <section class="exercise" id="exercise">
                     <h2>{ lang.text("site-exercise") }</h2>
-                    { moment::moment(&task.start, "goal", false, lang) }
+                    { moment::moment(&task.start, "goal", Html::default(), false, lang) }
                     <a class="go" href={place.lab_at(&task.address)}>
                         { lang.text(if is_early { "site-prevent" } else { "site-repair" }) }
                     </a>
@@ -109,7 +109,7 @@ fn cure(cure: &Cure, place: Place<'_>) -> Html {
             <a href={place.lab_at(&cure.address)}>{ lang.text("cure-watch") }</a>
             <details>
                 <summary>{ lang.text("cure-commands") }</summary>
-                <pre>{ cure.commands.get(lang) }</pre>
+                { super::steps::commands(cure.commands.get(lang), lang) }
             </details>
         </li>
     }

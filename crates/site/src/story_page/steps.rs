@@ -1,5 +1,6 @@
 //! The steps of a story, and the controls that lead through them.
 
+use figure::story::Moment;
 use figure::{Story, moment, terms};
 use scenario::Text;
 use text::{Lang, text};
@@ -10,7 +11,12 @@ use crate::pages::{Place, rendered};
 /// The moments of a story, already rendered. Their pictures take most of the time of rendering a
 /// site, so a story's page and its page for frames share them.
 pub(crate) fn moments(story: &Story, lang: Lang) -> Vec<Html> {
-    let render = |(one, step)| rendered(moment::moment(one, &format!("step-{step}"), true, lang));
+    let render = |(one, step): (&Moment, usize)| {
+        // In a runbook, a step without commands keeps their room, so that the scene stays in place.
+        let commands =
+            html! { if story.is_runbook() { { commands(one.commands.get(lang), lang) } } };
+        rendered(moment::moment(one, &format!("step-{step}"), commands, true, lang))
+    };
     let texts = story.moments.iter().zip(1..).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
 }
@@ -23,7 +29,8 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
     let (title, opening) = (story.title.get(lang), story.opening.get(lang));
     let sides: Vec<String> = story.releases.iter().map(|it| figure::release(*it, lang)).collect();
     html! {
-        <article class="story" data-story={story.id.clone()} data-first={first}
+        <article class={classes!("story", story.is_runbook().then_some("runbook"))}
+            data-story={story.id.clone()} data-first={first}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
                 { text!(lang, "figure-simulation", title) }
@@ -92,19 +99,21 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
         false => "notes-not-as-expected",
     });
     let more = moment.more.get(lang);
+    let typed = if story.is_runbook() { "" } else { moment.commands.get(lang) };
     let causes = moment.halves.iter().map(|half| &half.why).find(|why| !why.is_empty());
     // Before the first step nothing has happened that would explain it.
     let has_reasons = causes.is_some() || story.moments[0].at < moment.at;
     let cause = |cause: &Text| html! { <li>{ cause.get(lang) }</li> };
     html! {
         <div class="doors">
-            if !more.is_empty() || causes.is_some() {
+            if !more.is_empty() || !typed.is_empty() || causes.is_some() {
                 <details>
                     <summary>
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
                         <p>{ terms::linked_with_code(more) }</p>
+                        if !typed.is_empty() { { commands(typed, lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>
                             <ol>
@@ -120,6 +129,21 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
             </a>
             if let Some(expected) = expected {
                 <p class="expected">{ lang.text(expected) }</p>
+            }
+        </div>
+    }
+}
+
+/// Lines to type, with the button that `copy.js` makes work.
+pub(super) fn commands(lines: &str, lang: Lang) -> Html {
+    html! {
+        <div class="commands">
+            if !lines.is_empty() {
+                <pre tabindex="0" role="group" aria-label={lang.text("cure-commands")}>{ lines }</pre>
+                <button type="button" data-copied={lang.text("plan-page-copied")}
+                    data-failed={lang.text("site-not-copied")}>
+                    { lang.text("plan-page-copy") }
+                </button>
             }
         </div>
     }

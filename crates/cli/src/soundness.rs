@@ -1,0 +1,85 @@
+//! Whether a story does what it says. A published picture of a step that failed would mislead.
+
+use anyhow::Result;
+use scenario::story::{Look, Subject};
+use scenario::{Outcome, Run, Scenario};
+use sim::{Cluster, Release};
+
+use crate::run::failed_lines;
+use crate::terminal;
+use crate::transcript::{Exchange, Transcript};
+
+/// Plays the story in each of its releases, and prints its flaws. Returns whether it has none.
+pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
+    let mut all: Vec<Vec<String>> = Vec::new();
+    for release in scenario.releases {
+        all.push(flaws(scenario, release)?);
+    }
+    // A flaw of all releases is printed once.
+    for (at, (release, flaws)) in scenario.releases.into_iter().zip(&all).enumerate() {
+        for flaw in flaws {
+            if !all.iter().all(|others| others.contains(flaw)) {
+                terminal::print_error(&format!("{flaw} (in {release})"));
+            } else if at == 0 {
+                terminal::print_error(flaw);
+            }
+        }
+    }
+    let is_sound = all.iter().all(Vec::is_empty);
+    if !is_sound {
+        terminal::print_note(
+            "Nothing was written. `regionscope run` shows each answer, and `check refused` after a \
+             command says that its refusal is part of the story",
+        );
+    }
+    Ok(is_sound)
+}
+
+fn flaws(scenario: &Scenario, release: Release) -> Result<Vec<String>> {
+    let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
+    let transcript = Transcript::of(&mut run);
+    let mut flaws = Vec::new();
+    while let Some(step) = run.start_next_step() {
+        run.finish_script();
+        let is_refused = |exchange: &Exchange| {
+            let issued = run.issued().iter().rfind(|it| it.origin == exchange.origin);
+            issued.is_some_and(|it| !matches!(it.outcomes[0], Some(Outcome::NotReached(_))))
+        };
+        // A wait that ends in vain is how a story shows that something never happens.
+        for exchange in transcript.take() {
+            flaws.extend(failed_lines(std::slice::from_ref(&exchange), is_refused(&exchange)));
+        }
+        let looks = scenario.steps[step].looks.iter();
+        for look in looks.filter(|look| look.release.is_none_or(|own| own == release)) {
+            let missing = missing(look, &run.worlds()[0].cluster).into_iter();
+            flaws.extend(missing.map(|what| format!("line {}: look: {what}", look.line)));
+        }
+    }
+    if let Some((expected, met)) = run.expectation(0) {
+        let unmet = expected.checks.iter().zip(met).filter(|(_, is_met)| !is_met);
+        flaws.extend(unmet.map(|(check, _)| format!("line {}: expected {check}", check.number)));
+    }
+    Ok(flaws)
+}
+
+/// What a `look` names that the cluster does not have, and never had.
+fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
+    let mut missing = Vec::new();
+    for store in look.stores.iter().filter(|store| cluster.store(**store).is_none()) {
+        let known = Vec::from_iter(cluster.stores().map(|store| store.id().to_string()));
+        missing.push(format!("there is no store {store}, only {}", known.join(", ")));
+    }
+    if let Subject::Tables(names) = &look.subject {
+        let was_there = |name: &str| cluster.setup().tables.iter().any(|it| it.name == name);
+        for name in names.iter().filter(|it| cluster.tidb().table(it).is_none() && !was_there(it)) {
+            missing.push(format!("there is no table {name}"));
+        }
+    }
+    if let Some(id) = look.open {
+        let was_there = cluster.setup().regions.iter().any(|it| it.region.id == id);
+        if !was_there && cluster.newest_region(id).is_none() && cluster.pd().region(id).is_none() {
+            missing.push(format!("there is no Region {id}"));
+        }
+    }
+    missing
+}
