@@ -64,13 +64,17 @@ impl Source {
 
     /// The same in one world: of this release, or else of the first one that it has.
     pub(crate) fn load_in(&self, release: Option<Release>) -> Result<Saved> {
-        let mut saved = self.load()?;
-        keep_clusters(&mut saved.record, 1);
-        if let Some(release) = release {
-            saved.record.worlds = vec![world(release)];
-        }
-        Ok(saved)
+        Ok(only_in(self.load()?, release))
     }
+}
+
+/// A run in one cluster: of this release, or else of the first one that it has.
+pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
+    keep_clusters(&mut saved.record, 1);
+    if let Some(release) = release {
+        saved.record.worlds = vec![world(release)];
+    }
+    saved
 }
 
 /// Drops all but the first `count` clusters of a run, with the inputs that were only for them.

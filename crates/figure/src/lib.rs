@@ -10,6 +10,7 @@ pub mod header;
 pub mod moment;
 mod render;
 pub mod screen;
+pub mod slides;
 pub mod staging;
 pub mod story;
 pub mod terms;

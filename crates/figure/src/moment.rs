@@ -80,5 +80,5 @@ pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
 /// A moment as an SVG file.
 pub fn svg_file(moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(Format::Wide.size(), lang);
-    drawing::svg_file(moment.title.get(lang), &moment.sentence(lang).replace('`', ""), &drawing)
+    drawing::svg_file(moment.title.get(lang), &moment.sentence(lang), &drawing)
 }

@@ -31,9 +31,6 @@ const NPM: [Need; 1] = [Need { programs: &["npm"], package: "npm" }];
 /// What makes the documentation with Hugo; its package on npm only downloads it from elsewhere.
 const HUGO: [Need; 1] = [Need { programs: &["hugo"], package: "hugo" }];
 
-/// The encoder of the README's animation.
-const FFMPEG: [Need; 1] = [Need { programs: &["ffmpeg"], package: "ffmpeg" }];
-
 /// What Firefox's tests need beside geckodriver, which is on crates.io.
 const FIREFOX: [Need; 1] = [Need { programs: &["firefox-esr", "firefox"], package: "firefox-esr" }];
 
@@ -74,11 +71,6 @@ pub(crate) fn npm(workspace: &Workspace) -> Result<()> {
 /// Sees to Hugo.
 pub(crate) fn hugo(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &HUGO)
-}
-
-/// Finds or installs ffmpeg.
-pub(crate) fn ffmpeg(workspace: &Workspace) -> Result<()> {
-    find_or_install(workspace, &FFMPEG)
 }
 
 /// Where Chromium is.

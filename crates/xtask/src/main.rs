@@ -64,7 +64,7 @@ cargo xtask build [--address https://HOST/PATH/]
 cargo xtask dist                 pack the program with the site inside into target/archives/
 cargo xtask try-install          install the last commit both ways, and play an incident with each
 cargo xtask screenshots          take pictures of the page in every size, theme and language
-cargo xtask animation            record the README's animation of the playground
+cargo xtask animation            render the README's animation of the tour
 cargo xtask lighthouse           print how Lighthouse judges the page
 cargo xtask embed                put figures into sites of mdBook, Hugo and Docusaurus, and try them
 cargo xtask bench                print the budgets beside what is measured

@@ -90,7 +90,7 @@ pub(super) fn save_blob(name: &str, blob: &Blob) {
 }
 
 /// How many pixels of the file there are to one of the picture, along an edge.
-const PNG_SCALE: f64 = 2.0;
+const PNG_SCALE: f64 = 1.5;
 
 /// Draws a picture of lines and has the browser save its pixels.
 pub(crate) fn save_png(name: &str, svg: &str) {

@@ -69,7 +69,7 @@ pub(crate) enum AddressMsg {
 pub(crate) enum Export {
     /// The picture as a vector image.
     Svg,
-    /// The same in pixels.
+    /// The scene on the screen with its words, as a slide.
     Png,
     /// A sequence for documents.
     Mermaid,
@@ -271,7 +271,9 @@ impl Model {
         let (kind, text) = match what {
             Export::Svg => ("image/svg+xml", drawing::export(view, &title, lang)),
             Export::Png => {
-                return Effect::SavePng { name, svg: drawing::export(view, &title, lang) };
+                let scene = self.still_drawing(drawing::SLIDE_SCENE);
+                let svg = drawing::slide_file(&self.guide.headline, &self.guide.sentence, &scene);
+                return Effect::SavePng { name, svg };
             }
             Export::Mermaid => {
                 let from = Millis(last_drawn(events).unwrap_or(to).0.saturating_sub(STRETCH_MS));

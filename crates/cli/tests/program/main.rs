@@ -7,6 +7,7 @@ mod ctrl_c;
 mod diagnose;
 mod diagnose_flags;
 mod failed_output;
+mod images;
 mod jq_limits;
 mod save;
 mod scenarios;

@@ -1,0 +1,119 @@
+//! Slides as pixels, with the fonts of this machine.
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
+
+use anyhow::{Context, Result, ensure};
+use figure::drawing::SLIDE;
+use resvg::tiny_skia::{Pixmap, Transform};
+use resvg::usvg::fontdb::Database;
+use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, FontdbResolver};
+use view::Lang;
+
+/// The text in each picture by which RegionScope knows it for its own.
+pub(super) const MARK: &str = "Made by RegionScope";
+
+/// Families about as wide as the layout assumes, the best first.
+const LATIN: [&str; 6] =
+    ["Noto Sans", "Segoe UI", "Helvetica Neue", "Arial", "Liberation Sans", "Roboto"];
+
+/// Families that have Simplified Chinese, and Latin letters too.
+const CHINESE: [&str; 5] =
+    ["Noto Sans CJK SC", "Noto Sans SC", "PingFang SC", "Microsoft YaHei", "WenQuanYi Micro Hei"];
+
+const INSTALL: &str = "Install one, such as the Debian package fonts-noto-cjk";
+
+/// Draws slides.
+pub(super) struct Painter {
+    fonts: FontdbResolver,
+    family: String,
+    /// The characters that no font has.
+    missing: Mutex<BTreeSet<char>>,
+}
+
+impl Painter {
+    /// Chooses a font for a language.
+    pub(super) fn new(lang: Lang) -> Result<Painter> {
+        let mut fonts = Database::new();
+        fonts.load_system_fonts();
+        Painter::with(fonts, lang)
+    }
+
+    fn with(fonts: Database, lang: Lang) -> Result<Painter> {
+        let families = fonts.faces().flat_map(|face| &face.families);
+        let installed = BTreeSet::from_iter(families.map(|(name, _)| name.as_str()));
+        let wanted = match lang {
+            Lang::En => [&LATIN[..], &CHINESE, &["DejaVu Sans"]].concat(),
+            Lang::Zh => [&CHINESE[..], &LATIN, &["DejaVu Sans"]].concat(),
+        };
+        let family = wanted.into_iter().find(|name| installed.contains(name));
+        let family = family.or(installed.first().copied()).map(str::to_owned);
+        let family = family.with_context(|| format!("no font was found. {INSTALL}"))?;
+        let fonts = Arc::new(fonts);
+        Ok(Painter { fonts: FontdbResolver::new(|| fonts), family, missing: Mutex::default() })
+    }
+
+    /// A slide in this width. Fails if it would have a box in place of a character.
+    pub(super) fn paint(&self, svg: &str, width: u32) -> Result<Pixmap> {
+        let style_sheet = Some(format!("text {{ font-family: '{}' }}", self.family));
+        let options = usvg::Options { style_sheet, ..usvg::Options::default() };
+        let resolvers = usvg::Resolvers { font: self, ..usvg::Resolvers::default() };
+        let tree = usvg::Tree::from_data(svg.as_bytes(), &options, &resolvers)?;
+        let missing = self.missing.lock().expect("nothing panics with the lock");
+        let missing = String::from_iter(missing.iter().take(10));
+        ensure!(missing.is_empty(), "no font of this machine has “{missing}”. {INSTALL}");
+
+        let mut pixels = Pixmap::new(width, width * SLIDE.1 / SLIDE.0).context("it has no area")?;
+        let scale = width as f32 / SLIDE.0 as f32;
+        resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixels.as_mut());
+        Ok(pixels)
+    }
+}
+
+impl FontResolver for Painter {
+    fn select_font(&self, font: &Font) -> Option<FontKey> {
+        self.fonts.select_font(font)
+    }
+
+    fn select_fallback(&self, c: char, font: &Font, used: &[FontKey]) -> Option<FontKey> {
+        let found = self.fonts.select_fallback(c, font, used);
+        if found.is_none() {
+            self.missing.lock().expect("nothing panics with the lock").insert(c);
+        }
+        found
+    }
+
+    fn load(&self, key: FontKey) -> Option<FontData> {
+        self.fonts.load(key)
+    }
+}
+
+/// The pixels as a PNG file. A slide is opaque, so they are the same with and without
+/// premultiplied alpha.
+pub(super) fn png(pixels: &Pixmap) -> Result<Vec<u8>> {
+    let mut file = Vec::new();
+    let mut encoder = png::Encoder::new(&mut file, pixels.width(), pixels.height());
+    encoder.set_color(png::ColorType::Rgba);
+    encoder.add_text_chunk("Software".to_owned(), MARK.to_owned())?;
+    let mut writer = encoder.write_header()?;
+    writer.write_image_data(pixels.data())?;
+    writer.finish()?;
+    Ok(file)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_font_or_character_is_an_error() {
+        let error = Painter::with(Database::new(), Lang::En).err().expect("there is no font");
+        assert!(error.to_string().starts_with("no font was found"), "{error}");
+
+        // Unicode will never assign this code point.
+        let svg = "<svg xmlns='http://www.w3.org/2000/svg'><text y='20'>a\u{fdd0}</text></svg>";
+        let painter = Painter::new(Lang::En).expect("the machine has a font");
+        let error = painter.paint(svg, 16).expect_err("no font has it");
+        assert!(error.to_string().contains("“\u{fdd0}”"), "{error}");
+    }
+}

@@ -1,0 +1,90 @@
+//! `regionscope render` makes slides and animations, and `run --strict` knows its releases.
+
+use std::fs;
+use std::io::Cursor;
+use std::path::Path;
+use std::process::{Command, Output};
+
+const STORY: &str = "scenario two
+releases 8.5.8
+store 1,2,3 tikv
+table pay.ledger
+
+step
+title en All is well
+look all on 1
+    wait 30s
+
+step
+title en A store stops
+title zh 一个 store 停止
+look all on 1
+    stop store 1
+    wait 1m
+";
+
+fn regionscope(folder: &Path, arguments: &str) -> Output {
+    let mut program = Command::new(env!("CARGO_BIN_EXE_regionscope"));
+    program.args(arguments.split(' ')).current_dir(folder).output().expect("the program starts")
+}
+
+fn folder_with(story: &str) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    fs::write(folder.path().join("two.scn"), story).expect("a file can be written");
+    folder
+}
+
+#[test]
+fn each_step_becomes_a_slide_with_its_title() {
+    let folder = folder_with(STORY);
+    let output = regionscope(folder.path(), "render two.scn --format png --lang zh --out slides");
+    assert_eq!(output.stdout, b"slides/two-1.png\nslides/two-2.png\n", "{output:?}");
+    let last = fs::read(folder.path().join("slides/two-2.png")).expect("it was written");
+    let mut reader = png::Decoder::new(Cursor::new(&last)).read_info().expect("it is a PNG");
+    assert_eq!(reader.info().size(), (1920, 1080));
+    let mut pixels = vec![0; 4 * 1920 * 1080];
+    reader.next_frame(&mut pixels).expect("it has its pixels");
+    let ink = pixels[..4 * 1920 * 120].iter().filter(|level| **level < 64).count();
+    assert!(ink > 3_000, "the title has {ink} dark values");
+
+    // Its own picture is replaced, and the file of somebody else is not.
+    let again = "render two.scn --format png --step 2 --lang zh --out";
+    assert!(regionscope(folder.path(), &format!("{again} slides/two-1.png")).status.success());
+    assert!(fs::read(folder.path().join("slides/two-1.png")).is_ok_and(|first| first == last));
+    assert_eq!(regionscope(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
+    let past = regionscope(folder.path(), "render two.scn --format png --step 3");
+    assert_eq!((past.status.code(), past.stdout.len()), (Some(64), 0));
+}
+
+#[test]
+fn an_animation_moves_between_the_steps_and_rests_on_each() {
+    let folder = folder_with(STORY);
+    let output = regionscope(folder.path(), "render two.scn --format gif");
+    let mut decoder = gif::Decoder::new(&output.stdout[..]).expect("it is a GIF");
+    assert_eq!((decoder.width(), decoder.height()), (960, 540));
+    let mut delays = Vec::new();
+    while let Some(frame) = decoder.read_next_frame().expect("it is whole") {
+        assert!(frame.buffer.iter().any(|place| Some(*place) != frame.transparent), "it is empty");
+        delays.push(frame.delay);
+    }
+    assert_eq!(delays, [183, 5, 5, 5, 5, 5, 5, 5, 5, 189]);
+
+    let broken = folder_with(&STORY.replace("stop store 1", "stop store 9"));
+    let output = regionscope(broken.path(), "render two.scn --format gif");
+    assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
+}
+
+#[test]
+fn a_strict_run_fails_in_a_release_that_is_not_known() {
+    let status = |story: &str, flags: &str| {
+        regionscope(folder_with(story).path(), &format!("run two.scn --until 2m {flags}"))
+            .status
+            .code()
+    };
+    assert_eq!(status(STORY, "--strict --tikv 8.5.3"), Some(0));
+    assert_eq!(status(STORY, "--strict --tikv 8.6.0"), Some(1));
+    assert_eq!(status(STORY, "--tikv 8.6.0"), Some(0));
+    let of_file = STORY.replace("8.5.8", "8.6.0");
+    assert_eq!(status(&of_file, "--strict"), Some(1));
+    assert_eq!(status(&of_file, "--strict --tikv 8.5.8"), Some(0));
+}
