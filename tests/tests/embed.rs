@@ -1,6 +1,6 @@
-//! Figures in documentation made with mdBook, Hugo and Docusaurus, under a strict Content Security
-//! Policy. `cargo xtask embed` makes the sites, and says by REGIONSCOPE_FIGURES where the figures
-//! are.
+//! Figures in documentation made with mdBook, Hugo, Docusaurus and MkDocs Material, under a strict
+//! Content Security Policy. `cargo xtask embed` makes the sites, and says by REGIONSCOPE_FIGURES
+//! where the figures are.
 
 use std::env;
 
@@ -13,11 +13,12 @@ struct Site {
     /// The page with the figures, or one that links to it: there a click loads no new document.
     page: &'static str,
     link: Option<&'static str>,
-    /// How the page's element `html` says that the theme is dark, if there is one.
+    /// The attribute by which the page's `html` or `body` says that the theme is dark, if there is one.
     dark: Option<(&'static str, &'static str)>,
 }
 
-const SITES: [Site; 3] = [
+const SITES: [Site; 4] = [
+    Site { page: "mkdocs/figure/", link: None, dark: Some(("data-md-color-scheme", "slate")) },
     Site { page: "mdbook/figure.html", link: None, dark: Some(("class", "navy js")) },
     Site { page: "hugo/figure/", link: None, dark: None },
     Site { page: "docusaurus/", link: Some("article p a"), dark: Some(("data-theme", "dark")) },
@@ -66,7 +67,8 @@ fn look(browser: &Browser, dark: Option<(&str, &str)>) -> Result<()> {
     go_on(browser, FIGURE)?;
     shows(browser, FIGURE, "en", "light", 8)?;
     if let Some((name, value)) = dark {
-        let darken = "document.documentElement.setAttribute(...arguments)";
+        let darken = "const { body, documentElement } = document;
+            (body.hasAttribute(arguments[0]) ? body : documentElement).setAttribute(...arguments)";
         browser.execute(darken, &[json!(name), json!(value)])?;
         shows(browser, FIGURE, "en", "dark", 8)?;
     }

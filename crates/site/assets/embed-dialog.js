@@ -62,7 +62,7 @@ const show = (dialog, { title, frame, link, picture, least = "420" }) => {
   const site = dialog.dataset.address ?? root;
   const [html, markdown] = dialog.getElementsByTagName("textarea");
   const height = dialog.querySelector("[value=narrow]:checked") ? "760" : least;
-  const attributes = { src: site + frame, title, width: "100%", height, loading: "lazy", allow: "fullscreen" };
+  const attributes = { src: site + frame, title, width: "100%", height, frameBorder: "0", loading: "lazy", allow: "fullscreen" };
   const element = Object.assign(document.createElement("iframe"), attributes);
   html.value = element.outerHTML;
   const label = title.replace(/[\\[\]<]/g, "\\$&");

@@ -9,13 +9,32 @@
   // A link within a sentence stays a link.
   const isLive = (link) =>
     link.origin === origin &&
-    link.pathname.endsWith("/live.html") &&
+    /\/live(\/[^/]+)?\.html$/.test(link.pathname) &&
     (link.querySelector("img") || link.closest("p")?.textContent.trim() === link.textContent.trim());
   // Tools name their dark themes as they like, but on each of them the letters are light.
   const theme = (frame) => {
     const [red, green, blue] = getComputedStyle(frame).color.match(/[\d.]+/g).map(Number);
     return 1.5 < red + green + blue ? "dark" : "light";
   };
+  // The first opaque colour behind a frame.
+  const background = (frame) => {
+    for (let around = frame.parentElement; around; around = around.parentElement) {
+      const colour = getComputedStyle(around).backgroundColor;
+      if (!/^rgba|\//.test(colour)) return colour;
+    }
+    return undefined;
+  };
+  const dress = (frame) => frame.contentWindow?.postMessage({ theme: theme(frame), background: background(frame) }, "*");
+  const adopt = (frame) => {
+    frames.push(frame);
+    frame.addEventListener("load", () => dress(frame));
+  };
+  addEventListener("message", ({ data, source }) => {
+    const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source && one.src.startsWith(origin));
+    if (!frame) return;
+    if (data?.keystroke) frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
+    if (data?.isRunbook && !frame.height) frame.style.setProperty("height", frame.clientWidth < 640 ? "840px" : "500px", "important");
+  });
   const show = (shown) => {
     const link = shown.closest("a");
     const frame = document.createElement("iframe");
@@ -37,7 +56,7 @@
     address.searchParams.set("theme", theme(frame));
     if (release && address.pathname !== link.pathname) address.searchParams.set("release", release);
     frame.src = address;
-    frames.push(frame);
+    adopt(frame);
   };
   const seen = new IntersectionObserver((entries) => {
     for (const { isIntersecting, target } of entries) {
@@ -49,10 +68,17 @@
   // Some tools change pages without loading them, and all let readers change the theme.
   const update = () => {
     document.querySelectorAll('a[href*="incidents/"] > img').forEach((picture) => seen.observe(picture));
-    for (const link of document.querySelectorAll('a[href*="live.html"]')) {
+    for (const link of document.querySelectorAll('a[href*="live.html"], a[href*="live/"]')) {
       if (isLive(link)) seen.observe(link.querySelector("img") ?? link);
     }
-    for (const frame of frames) frame.contentWindow?.postMessage({ theme: theme(frame) }, "*");
+    // A frame that the author wrote follows the page too, unless its address names a theme.
+    for (const frame of document.querySelectorAll("iframe[src]")) {
+      const isOurs = frame.src.startsWith(origin) && /\/(embed\/|live[./])/.test(frame.src);
+      if (!isOurs || frame.src.includes("theme=") || frames.includes(frame)) continue;
+      frame.style.color = "color-mix(in srgb, currentcolor, currentcolor)";
+      adopt(frame);
+    }
+    frames.forEach(dress);
   };
   const begin = () => {
     const changes = new MutationObserver(update);

@@ -207,7 +207,9 @@ const begin = () => {
         return;
       }
       const by = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[event.key];
-      if (by) {
+      // At its ends, a story in a frame leaves the key to the page around it.
+      const hasMore = by < 0 ? first < at || story.matches(".ended") : at < steps.length || (causes && !story.matches(".ended"));
+      if (by && (hasMore || onStage || parent === window)) {
         event.preventDefault();
         move(by);
       }

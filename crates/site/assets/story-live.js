@@ -165,8 +165,9 @@ addEventListener("DOMContentLoaded", () => {
   }, true);
   addEventListener("message", ({ data, source }) => {
     if (!frame || typeof data !== "string" || source !== frame.contentWindow) {
-      if (data?.theme) tell({ theme: data.theme });
+      if (data?.theme) tell({ theme: data.theme, background: data.background });
     } else if (data === "loaded") {
+      tell({ background: document.documentElement.style.getPropertyValue("--paper") });
       align();
     } else if (data === "ready") {
       isReady = true;

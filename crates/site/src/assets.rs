@@ -30,6 +30,7 @@ const OWN: &[(&str, &str)] = &[
     ("figure.css", FIGURE_CSS),
     ("figure.js", FIGURE_JS),
     ("forward.js", include_str!("../assets/forward.js")),
+    ("framed.js", include_str!("../assets/framed.js")),
     ("lesson-file.js", include_str!("../assets/lesson-file.js")),
     (
         "live-page.css",

@@ -115,6 +115,7 @@ impl LivePage<'_> {
                 if mode == Mode::Embed {
                     <meta name="robots" content="noindex" />
                 }
+                <script src={place.asset("framed.js")}></script>
                 <script src={place.asset("poster.js")}
                     data-story={story.map(str::to_owned)}></script>
             </>

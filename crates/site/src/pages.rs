@@ -302,6 +302,7 @@ fn page(
                     <link rel="stylesheet" href={place.asset("plan.css")} />
                 }
                 if is_embedded {
+                    <script src={place.asset("framed.js")}></script>
                     <meta name="robots" content="noindex" />
                 }
                 if name == FRONT {

@@ -53,6 +53,9 @@ const GECKODRIVER: &str = "0.37.1";
 /// The version of the npm package `axe-core`.
 const AXE: &str = "4.14.1";
 
+/// The version of reveal.js.
+const REVEAL: &str = "5.2.1";
+
 /// Sees to Chromium and chromedriver.
 pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &CHROMIUM)?;
@@ -100,6 +103,12 @@ pub(crate) fn webkit(workspace: &Workspace) -> Result<PathBuf> {
 pub(crate) fn axe(workspace: &Workspace) -> Result<PathBuf> {
     npm(workspace)?;
     Ok(npm::package(workspace, "axe-core", AXE)?.join("axe.min.js"))
+}
+
+/// The folder with the scripts and styles of reveal.js, for the tests of a deck.
+pub(crate) fn reveal(workspace: &Workspace) -> Result<PathBuf> {
+    npm(workspace)?;
+    Ok(npm::package(workspace, "reveal.js", REVEAL)?.join("dist"))
 }
 
 /// Returns if all that is needed is there, or apt-get has just brought it. Otherwise errors and

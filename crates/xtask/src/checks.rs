@@ -229,6 +229,6 @@ fn visit(
         on_display.envs(tests.get_envs().filter_map(|(name, value)| Some((name, value?))));
         tests = on_display;
     }
-    tests.env("REGIONSCOPE_BROWSER", browser);
+    tests.env("REGIONSCOPE_BROWSER", browser).env("REVEAL", browsers::reveal(workspace)?);
     workspace::run(tests.envs(tools.iter().map(|(name, path)| (name, path))))
 }

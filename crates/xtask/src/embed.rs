@@ -1,5 +1,6 @@
 //! `cargo xtask embed`: whether figures work in documentation. It makes a small site each with
-//! mdBook, Hugo and Docusaurus from the sources in `tests/embedding`, and looks at it in Chromium.
+//! mdBook, Hugo, Docusaurus and MkDocs Material from the sources in `tests/embedding`, and looks at
+//! it in Chromium. Then it tries a deck of reveal.js.
 
 use std::{
     fs,
@@ -18,13 +19,20 @@ use crate::{
 /// The version of mdBook, which is on crates.io. Docusaurus has its own in its `package.json`.
 const MDBOOK: &str = "0.5.2";
 
+/// The theme from PyPI, which brings MkDocs along.
+const MATERIAL: &str = "mkdocs-material==9.6.14";
+
 /// What the sources call the address of the figures.
 const ADDRESS: &str = "https://HOST/";
 
-/// The page that all three tools make, and where each of them wants its pages.
+/// The page that all tools make, and where each of them wants its pages.
 const PAGE: &str = "figure.md";
-const TOOLS: [(&str, &str, Tool); 3] =
-    [("mdbook", "src", mdbook), ("hugo", "content", hugo), ("docusaurus", "docs", docusaurus)];
+const TOOLS: [(&str, &str, Tool); 4] = [
+    ("mdbook", "src", mdbook),
+    ("hugo", "content", hugo),
+    ("docusaurus", "docs", docusaurus),
+    ("mkdocs", "docs", mkdocs),
+];
 
 /// Makes a site from the sources in one folder, in another.
 type Tool = fn(&Workspace, &Path, &Path) -> Result<()>;
@@ -49,7 +57,8 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
         response.with("Content-Security-Policy", &policy)
     })?;
     let mut tests = checks::browser_test(workspace, "embed", &host.url());
-    workspace::run(tests.env("REGIONSCOPE_FIGURES", address))
+    workspace::run(tests.env("REGIONSCOPE_FIGURES", address))?;
+    checks::run(workspace, &["browser", "--", "deck::"])
 }
 
 /// What a strict host allows: its own files, and the figures from where they are.
@@ -103,4 +112,12 @@ fn docusaurus(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> 
     let mut docusaurus = workspace.command("node");
     docusaurus.current_dir(sources).arg(program).args(["build", "--out-dir"]).arg(site);
     workspace::run(&mut docusaurus)
+}
+
+fn mkdocs(workspace: &Workspace, sources: &Path, site: &Path) -> Result<()> {
+    let python = sources.join("python");
+    workspace::run(workspace.command("python3").args(["-m", "venv"]).arg(&python))?;
+    workspace::run(workspace.command(python.join("bin/pip")).args(["install", "-q", MATERIAL]))?;
+    let mut mkdocs = workspace.command(python.join("bin/mkdocs"));
+    workspace::run(mkdocs.current_dir(sources).args(["build", "--quiet", "--site-dir"]).arg(site))
 }

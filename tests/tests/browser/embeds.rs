@@ -7,7 +7,7 @@ use tests::page::{ENTER, elapsed, wait_for_text};
 use tests::{browser::Browser, engine::Engine, site::Site};
 
 /// A store's switch in the running app.
-fn switch(store: u32, is_on: bool) -> String {
+pub(crate) fn switch(store: u32, is_on: bool) -> String {
     format!("[data-testid=live] [data-target='switch:{store}'][aria-checked={is_on}]")
 }
 
@@ -20,7 +20,7 @@ fn click_on_poster(browser: &Browser, store: u32) -> Result<()> {
     browser.find(&format!("[data-size={size}] [data-target='switch:{store}']"))?.click()
 }
 
-fn wait_ms(browser: &Browser, ms: u32) -> Result<()> {
+pub(crate) fn wait_ms(browser: &Browser, ms: u32) -> Result<()> {
     let wait = "return new Promise(done => setTimeout(done, arguments[0]))";
     browser.execute(wait, &[json!(ms)]).map(drop)
 }

@@ -7,6 +7,7 @@ mod alone;
 mod compat;
 mod controls;
 mod course;
+mod deck;
 mod determinism;
 mod embeds;
 mod exercise;

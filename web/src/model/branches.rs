@@ -245,11 +245,17 @@ impl Model {
         matches!(self.notice, Some(Notice::Removed(_))) || self.has_actions()
     }
 
+    /// How many of these inputs the author of an embed has given.
+    fn set_up_inputs(&self, inputs: &[Input]) -> usize {
+        let given = self.share.set_up.iter().flat_map(|saved| &saved.record.inputs);
+        given.zip(inputs).take_while(|(given, input)| given.action == input.action).count()
+    }
+
     fn has_actions(&self) -> bool {
         self.last_action(&self.runs.shown.record().inputs).is_some()
     }
 
-    /// The first input of the last action. The playground's warm-up is not an action, and nor are
+    /// The first input of the last action. A warm-up or an embed's set-up is no action, nor are
     /// the steps of a lesson, or commands that were refused: to undo those would change nothing.
     fn last_action(&self, inputs: &[Input]) -> Option<usize> {
         let scenario = self.run().scenario();
@@ -259,7 +265,7 @@ impl Model {
         };
         let first = match self.is_in_course() {
             true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
-            false => usize::from(scenario.warm_up().is_some()),
+            false => usize::from(scenario.warm_up().is_some()).max(self.set_up_inputs(inputs)),
         };
         let carried_out = carried_out(self.run(), inputs);
         let mut end = inputs.len();

@@ -16,7 +16,7 @@ use view::words::narration::Names;
 use super::clock::Playing;
 use super::runs::RunKind;
 use super::session::OnReady;
-use super::{BranchMsg, Effect, Model, Notice, Session, Update, journal};
+use super::{BranchMsg, Effect, Mode, Model, Notice, Session, Update, journal};
 
 /// The playback speed of a cure that is opened from an address: 4 times real time.
 const WATCHED: usize = 3;
@@ -123,6 +123,8 @@ pub(crate) struct Share {
     pub(crate) is_open: bool,
     /// The address of the page without its query and fragment.
     pub(crate) page: String,
+    /// The run that an embed was opened with. Its reader can neither undo nor lose it.
+    pub(super) set_up: Option<Saved>,
     /// The link as it was when the dialog was opened.
     pub(crate) link: String,
     /// Why the run has no link.
@@ -367,6 +369,12 @@ impl Model {
         update
     }
 
+    /// Begins an embed again where its author has left it. `None` for other pages.
+    pub(super) fn reopen_set_up(&mut self) -> Option<Update> {
+        let saved = self.share.set_up.clone().filter(|saved| !saved.record.inputs.is_empty())?;
+        Some(self.open_saved(saved.into(), RunKind::Viewed))
+    }
+
     /// Replays a run that was opened, then shows the moment that was looked at.
     fn open_saved(
         &mut self,
@@ -374,6 +382,9 @@ impl Model {
         kind: RunKind,
     ) -> Update {
         self.share.notice = None;
+        if self.mode == Mode::Embed {
+            self.share.set_up = Some(saved.clone());
+        }
         let scenario = self.runs.shared(Rc::new(saved.scenario));
         let on_ready = OnReady { inputs: Vec::new(), look_at: saved.looked_at };
         let mut session = Session::open(scenario, saved.record, on_ready);

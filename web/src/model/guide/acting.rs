@@ -120,7 +120,7 @@ impl Model {
         }
         let update = match self.guide.bar.suggestion.clone() {
             Some(Suggestion::Do(it)) => return self.run_requests(it.requests, it.only, place),
-            Some(Suggestion::StartOver) => self.restart(),
+            Some(Suggestion::StartOver) => self.reopen_set_up().unwrap_or_else(|| self.restart()),
             Some(Suggestion::Watch) => Update::redraw(),
             None => return Update::nothing(),
         };

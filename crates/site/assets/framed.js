@@ -1,0 +1,100 @@
+// What a story or a live cluster does for the page around its frame: it passes on the keys that it
+// does not use, takes that page's background, and follows a deck of reveal.js from slide to slide.
+"use strict";
+(() => {
+  const root = document.documentElement;
+  if (parent === window) return;
+  /** The keys of a presentation remote, and of a speaker who steps through slides. */
+  const SPEAKERS_KEYS = ["PageUp", "PageDown", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", " ", "Escape", "b", ".", "F5"];
+  /** For so long after a slide begins, reveal.js takes the focus away from its frames. */
+  const GUARDED_MS = 1_500;
+  /** The frame that lies over a story's scene. Its parent is the story, of the same origin. */
+  const isStage = window.name === "stage";
+  const isStory = root.dataset.mode === undefined;
+
+  /** Whether Tab has led to the focus. After a click, nobody expects keys to work the controls. */
+  let isByKeyboard = false;
+  let slideBegan = -Infinity;
+
+  const isInDeck = () => {
+    try {
+      return "deck" in (isStage ? parent.document.documentElement : root).dataset;
+    } catch {
+      // Each local file is an origin of its own.
+      return false;
+    }
+  };
+
+  /** @param {KeyboardEvent} event */
+  const pass = ({ key, code, keyCode, shiftKey }) => {
+    const keystroke = { key, code, keyCode, shiftKey, bubbles: true };
+    if (isInDeck()) {
+      // The deck may unload this frame, and would then get no more keys.
+      slideBegan = -Infinity;
+      parent.focus();
+      parent.postMessage(JSON.stringify({ method: "triggerKey", args: [keyCode] }), "*");
+    } else if (frameElement) {
+      frameElement.dispatchEvent(new KeyboardEvent("keydown", keystroke));
+    } else {
+      parent.postMessage({ keystroke }, "*");
+    }
+  };
+
+  /** @param {KeyboardEvent} event */
+  const onKey = (event) => {
+    const { key, target } = event;
+    const isTyped = target instanceof Element && target.closest("input, select, textarea");
+    const hasOverlay = document.querySelector("dialog[open], .menu-box, .doors details[open], .say + .card, :popover-open");
+    const isModified = event.ctrlKey || event.metaKey || event.altKey;
+    if (isTyped || hasOverlay || isModified || document.fullscreenElement || ["Tab", "Shift", "Enter"].includes(key)) return;
+    const isSpeakers = isInDeck() && !isByKeyboard && SPEAKERS_KEYS.includes(key);
+    const take = () => {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    };
+
+    if (isStage) {
+      if (!isSpeakers) return;
+      take();
+      parent.postMessage("back", "*");
+    } else if (isStory && isSpeakers && key === " ") {
+      take();
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", keyCode: 34, bubbles: true, cancelable: true }));
+    } else if (!isStory && (isSpeakers || key.startsWith("Page"))) {
+      // Outside a deck, the browser scrolls the page around the frame.
+      if (isInDeck()) event.preventDefault();
+      event.stopImmediatePropagation();
+      pass(event);
+    } else if (key !== " " || target === document.body) {
+      // The page's own listeners come later.
+      setTimeout(() => event.defaultPrevented || pass(event));
+    }
+  };
+  addEventListener("keydown", onKey, true);
+  addEventListener("keyup", ({ key }) => (isByKeyboard ||= key === "Tab"), true);
+  addEventListener("pointerdown", () => (isByKeyboard = false), true);
+
+  // A story takes the remote's keys while its slide is shown.
+  addEventListener("blur", () => {
+    if (performance.now() - slideBegan < GUARDED_MS) setTimeout(() => window.focus());
+  });
+  addEventListener("message", ({ data, source }) => {
+    if (source !== parent) return;
+    if (data === "slide:start") {
+      root.dataset.deck = "";
+      if (!isStory) return;
+      slideBegan = performance.now();
+      window.focus();
+    } else if (data === "slide:stop") {
+      slideBegan = -Infinity;
+      if (document.hasFocus()) parent.focus();
+    } else if (typeof data?.background === "string" && CSS.supports("color", data.background)) {
+      root.style.setProperty("--paper", data.background);
+    }
+  });
+
+  // A runbook needs room for its commands.
+  addEventListener("load", () => {
+    if (document.querySelector(".runbook")) parent.postMessage({ isRunbook: true }, "*");
+  });
+})();

@@ -1,0 +1,135 @@
+//! Embeds in a deck of reveal.js and in a dark page, both of another origin.
+
+use std::path::PathBuf;
+use std::{env, fs};
+
+use anyhow::{Context, Result, ensure};
+use figure::Story;
+use scenario::Scenario;
+use serde_json::json;
+use site::{Bundle, Files};
+use tests::browser::Browser;
+use tests::keys::PAGE_DOWN;
+use tests::{project, site::Site};
+
+use crate::embeds::{switch, wait_ms};
+
+const UNDO: &str = "[data-testid=undo]:enabled";
+
+const OURS: &str = "scenario ours
+title en Our cluster
+releases 8.5.8
+store 1,2,3 tikv
+table pay.ledger
+
+step
+    load all 1/s
+    wait 10s
+
+step
+title en Look at the stores
+look all on 1
+    pd-ctl store
+    tiup cluster display prod
+";
+
+/// Publishes the figure of [`OURS`], and opens a page of another origin in which `HOST/` stands
+/// for its address.
+fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
+    let (figures, host) = (Site::start()?, Site::start()?);
+    let bundle = Bundle::of_site(&project::root().join("dist"))?;
+    figures.publish(site::build_figure(&bundle, Story::tell(&Scenario::parse("ours", OURS)?))?);
+    let page = page.replace("HOST/", &figures.address());
+    files.insert("index.html".to_owned(), format!("<!doctype html>{page}").into());
+    host.publish(files);
+    browser.go(&host.address())?;
+    Ok([figures, host])
+}
+
+#[test]
+fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
+    let browser = Browser::blank("deck")?;
+    let reveal = PathBuf::from(env::var_os("REVEAL").context("run `cargo xtask test browser`")?);
+    let mut files = Files::from([("deck.js".to_owned(), "Reveal.initialize()".into())]);
+    for name in ["reveal.js", "reveal.css"] {
+        files.insert(name.to_owned(), fs::read(reveal.join(name))?);
+    }
+    let deck = "<link rel=stylesheet href=reveal.css><div class=reveal><div class=slides>
+        <section>Title</section>
+        <section><iframe id=story data-src=HOST/embed/ours.html width=900 height=600></iframe></section>
+        <section><iframe id=live data-src=HOST/live/ours.html width=900 height=600></iframe></section>
+        <section>Thanks</section><section>Questions</section>
+        </div></div><script src=reveal.js></script><script src=deck.js></script>";
+    let _sites = visit(&browser, deck, files)?;
+    let is_on_slide = |slide: u32| {
+        browser.wait_until(format!("slide {slide}"), || {
+            let script = "return Reveal.isReady() && Reveal.getIndices().h";
+            Ok(browser.execute(script, &[])? == json!(slide))
+        })
+    };
+    let has_focus = |id: &str| {
+        browser.wait_until(format!("the focus in {id:?}"), || {
+            Ok(browser.execute("return document.activeElement.id", &[])? == json!(id))
+        })
+    };
+    is_on_slide(0)?;
+    browser.press(PAGE_DOWN)?;
+    is_on_slide(1)?;
+
+    // Nobody has touched the story. reveal.js disputes its focus for the first second.
+    has_focus("story")?;
+    wait_ms(&browser, 1_600)?;
+    browser.press(PAGE_DOWN)?;
+    browser.within("#story", || browser.find(".now #step-2").map(drop))?;
+    is_on_slide(1)?;
+    browser.press(PAGE_DOWN)?;
+    is_on_slide(2)?;
+
+    // After a click on a switch, the arrow and the space bar still belong to the deck.
+    browser.within("#live", || {
+        browser.execute("document.querySelector('.poster-start').click()", &[])?;
+        browser.find(&switch(1, true))?;
+        ensure!(browser.count(UNDO)? == 0, "the author's set-up can be undone");
+        browser.execute("document.querySelector(arguments[0]).focus()", &[json!(switch(2, true))])
+    })?;
+    has_focus("live")?;
+    browser.press('b')?;
+    browser.find(".reveal.paused")?;
+    browser.press('b')?;
+    browser.within("#live", || {
+        browser.execute("document.querySelector(arguments[0]).focus()", &[json!(switch(2, true))])
+    })?;
+    browser.press(' ')?;
+    is_on_slide(3)?;
+    browser.press(PAGE_DOWN)?;
+    is_on_slide(4)
+}
+
+#[test]
+fn a_frame_takes_the_theme_and_background_of_its_page_and_passes_keys_on() -> Result<()> {
+    let browser = Browser::blank("dark-page")?;
+    let style = "body { background: rgb(30, 33, 41); color: #eee }";
+    let listener = "addEventListener('keydown', ({ key }) => (document.title = key))";
+    let files = [("page.css", style), ("page.js", listener)];
+    let files = Files::from(files.map(|(name, text)| (name.to_owned(), text.into())));
+    let page = "<link rel=stylesheet href=page.css><script src=page.js></script>
+        <script src=HOST/embed.js defer></script>
+        <iframe src=HOST/embed/ours.html?step=2 width=700 height=500></iframe>";
+    let _sites = visit(&browser, page, files)?;
+    browser.within("iframe", || {
+        let look = "return [document.documentElement.dataset.theme,
+            getComputedStyle(document.body).getPropertyValue('--paper')]";
+        browser.wait_until("the page's look", || {
+            Ok(browser.execute(look, &[])? == json!(["dark", "rgb(30, 33, 41)"]))
+        })?;
+        let commands = browser.find(".now .commands pre")?.text()?;
+        ensure!(commands.ends_with("\ntiup cluster display prod"), "{commands}");
+        let over = "return document.documentElement.scrollHeight - innerHeight";
+        ensure!(browser.execute(over, &[])? == json!(0), "the runbook scrolls in its frame");
+        let copy = browser.find(".now .commands button")?;
+        copy.click()?;
+        ensure!(copy.text()? == "Copied", "{}", copy.text()?);
+        browser.press('s')
+    })?;
+    browser.wait_until("the key in the page", || Ok(browser.title()? == "s"))
+}
