@@ -237,6 +237,8 @@ fn as_text(plan: &Plan) -> String {
     let scenario = Scenario {
         variant: 0,
         minutes: None,
+        cluster_name: None,
+        unknown_releases: Vec::new(),
         input: Default::default(),
         id: "drawn".to_owned(),
         title: both("Drawn"),
