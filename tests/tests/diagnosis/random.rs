@@ -46,6 +46,14 @@ fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
     assert!(seeds < 200 || score.percent(busy::HEALTHY) >= 99, "{score}");
 }
 
+/// Rare cases: the only Region with a majority on Up stores has not reported to a new leader.
+#[test]
+fn one_late_region_does_not_show_that_stores_are_dead() {
+    let mut score = Score::default();
+    [445, 960, 2388, 4100, 8330, 9979].into_iter().for_each(|seed| busy::examine(seed, &mut score));
+    assert!(score.violations.is_empty() && !score.rates.is_empty(), "{score}");
+}
+
 fn setting(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
 }

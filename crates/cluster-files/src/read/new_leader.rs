@@ -70,7 +70,7 @@ pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Optio
     // If the others have reported and these Regions never did, the leader has had time to hear
     // their stores. A member that leads again still has the old sizes, and proves nothing.
     let is_settled = !is_new
-        && !able.is_empty()
+        && 2 * late.len() < able.len()
         && !unable.is_empty()
         && unable.iter().all(|region| snapshot.unreported.contains(&region.id));
     let latest = snapshot.stores.values().filter_map(|store| store.last_heartbeat).max();
