@@ -164,6 +164,9 @@ fn main() -> ExitCode {
 
 impl What {
     fn perform(&self) -> Result<Ending> {
+        if !matches!(self, What::Console(_)) {
+            output::finish_writes_on_ctrl_c()?;
+        }
         match self {
             What::Serve(options) => serve::serve(options),
             What::Site(options) => site::site(options),

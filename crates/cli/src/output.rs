@@ -4,9 +4,41 @@
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock};
 
 use anyhow::{Context, Result, ensure};
+use signal_hook::consts::SIGINT;
+use signal_hook::flag;
+use signal_hook::low_level::emulate_default_handler;
 use tempfile::NamedTempFile;
+
+/// Whether no temporary file exists.
+static IS_IDLE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool::new(true)));
+
+/// Whether Ctrl-C was pressed while one did.
+static IS_INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
+
+/// From now on, Ctrl-C during a write ends the program only after that file, so that no temporary
+/// file stays behind. The console has its own use for Ctrl-C, and does not call this.
+pub(crate) fn finish_writes_on_ctrl_c() -> io::Result<()> {
+    flag::register_conditional_default(SIGINT, Arc::clone(&IS_IDLE))?;
+    flag::register(SIGINT, Arc::clone(&IS_INTERRUPTED)).map(drop)
+}
+
+/// Makes a temporary file beside `path`, for `keep` to fill and rename.
+fn through_temporary(
+    path: &Path,
+    keep: impl FnOnce(NamedTempFile) -> io::Result<()>,
+) -> io::Result<()> {
+    IS_IDLE.store(false, Ordering::SeqCst);
+    let written = temporary_beside(path).and_then(keep);
+    IS_IDLE.store(true, Ordering::SeqCst);
+    if IS_INTERRUPTED.load(Ordering::SeqCst) {
+        emulate_default_handler(SIGINT)?;
+    }
+    written
+}
 
 /// Writes a new file, and refuses a name that is taken.
 pub(crate) fn create(
@@ -14,7 +46,7 @@ pub(crate) fn create(
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
 ) -> Result<()> {
     ensure_absent(path)?;
-    let written = temporary_beside(path).and_then(|file| {
+    let written = through_temporary(path, |file| {
         fill(&file, write)?;
         // Another program may have taken the name in the meantime.
         file.persist_noclobber(path)?;
@@ -38,11 +70,12 @@ pub(crate) fn replace(
         }
         drop(opened);
         let target = fs::canonicalize(path)?;
-        let file = temporary_beside(&target)?;
-        file.as_file().set_permissions(existing.permissions())?;
-        fill(&file, write)?;
-        file.persist(target)?;
-        Ok(())
+        through_temporary(&target, |file| {
+            file.as_file().set_permissions(existing.permissions())?;
+            fill(&file, write)?;
+            file.persist(&target)?;
+            Ok(())
+        })
     });
     written.with_context(|| format!("cannot write {}", path.display()))
 }
