@@ -6,6 +6,8 @@ use std::collections::VecDeque;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, Write};
 use std::path::{Path, PathBuf};
+use std::thread;
+use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
@@ -191,7 +193,21 @@ struct Page {
 #[derive(Deserialize)]
 struct Region {
     #[serde(default)]
+    start_key: String,
+    #[serde(default)]
     end_key: String,
+}
+
+/// After a split, PD lacks the new Region until that has a leader. That takes a heartbeat of Raft.
+const SPLIT_PAUSE: Duration = Duration::from_secs(3);
+
+/// So many pages with a gap are asked for again. More gaps have another cause, which stays.
+const MOST_REPEATS: usize = 3;
+
+/// Whether keys from `from` on are left out before or between these Regions.
+fn has_gap(from: &str, regions: &[Region]) -> bool {
+    regions.first().is_some_and(|first| first.start_key.as_str() > from)
+        || regions.windows(2).any(|pair| pair[0].end_key < pair[1].start_key)
 }
 
 /// Saves one page a line. Returns how many Regions there are, and whether they reach the last key.
@@ -200,13 +216,18 @@ fn save_regions(
     file: &mut File,
     cannot_write: impl Fn() -> String,
 ) -> Result<(usize, bool)> {
-    let (mut count, mut key) = (0, String::new());
+    let (mut count, mut key, mut repeated) = (0, String::new(), Vec::new());
     loop {
         let path = format!("{}{}", REGIONS.1, percent_encoded(&key));
         let answer = pd.get(&path, Patience::LONG)?.map_err(anyhow::Error::msg)?;
         let page: Page = serde_json::from_slice(&answer).context("PD's Regions are no JSON")?;
-        file.write_all(&[answer.trim_ascii(), b"\n"].concat()).with_context(&cannot_write)?;
         let regions = page.regions.unwrap_or_default();
+        if has_gap(&key, &regions) && repeated.len() < MOST_REPEATS && !repeated.contains(&key) {
+            repeated.push(key.clone());
+            thread::sleep(SPLIT_PAUSE);
+            continue;
+        }
+        file.write_all(&[answer.trim_ascii(), b"\n"].concat()).with_context(&cannot_write)?;
         count += regions.len();
         match regions.last() {
             Some(last) if !last.end_key.is_empty() => {

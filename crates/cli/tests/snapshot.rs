@@ -99,6 +99,14 @@ fn a_rate_limit_and_a_cut_answer_are_asked_again_and_plan_takes_pd() {
 }
 
 #[test]
+fn a_page_with_the_gap_of_a_split_is_asked_for_again() {
+    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+    let output = regionscope(&["diagnose", "--pd", &format!("{address}/split"), "--json"]);
+    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    assert_eq!(report["read"]["regions"], 70);
+}
+
+#[test]
 fn a_diagnosis_only_reads_from_pd() {
     let (address, asked) = serve(recorded("store.json"), recorded("region.json"));
     let output = regionscope(&["diagnose", "--pd", &address, "--json"]);
@@ -312,10 +320,10 @@ fn answer_one(
     request: String,
     stores: &Value,
     regions: &[Value],
-    asked: &Asked,
+    all: &Asked,
 ) -> io::Result<()> {
     let path = request.split(' ').nth(1).unwrap_or_default().to_owned();
-    let mut asked = asked.lock().expect("no request has failed");
+    let mut asked = all.lock().expect("no request has failed");
     let is_first = !asked.contains(&request);
     asked.push(request);
     let (status, body) = match path.split_once('?').unwrap_or((&path, "")) {
@@ -333,6 +341,18 @@ fn answer_one(
             return write!(stream, "{moved}\r\n\r\n");
         }
         ("/pd/api/v1/stores", "state=0&state=1&state=2") => (200, stores.to_string()),
+        // As just after a split.
+        ("/split/pd/api/v1/regions/key", query) if is_first && query.ends_with("key=") => {
+            let mut page = page(regions, query);
+            page["regions"].as_array_mut().expect("it lists them").remove(5);
+            page["count"] = json!(19);
+            (200, page.to_string())
+        }
+        (path, query) if path.starts_with("/split/") => {
+            drop(asked);
+            let request = format!("GET {}?{query}", &path["/split".len()..]);
+            return answer_one(stream, request, stores, regions, all);
+        }
         ("/pd/api/v1/regions/key", query) => (200, page(regions, query).to_string()),
         ("/pd/api/v1/config/rules", _) => (412, "\"placement rules feature is disabled\"".into()),
         ("/pd/api/v1/admin/unsafe/remove-failed-stores/show", _) => (200, "[]".into()),

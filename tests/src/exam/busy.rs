@@ -1,6 +1,7 @@
 //! The diagnosis of clusters that are not settled: with routine work under way, with none, one or
 //! several faults, and sometimes just after a change of PD's leader.
 
+use cluster_files::Problem;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::findings::Finding;
 use scenario::Run;
@@ -12,7 +13,7 @@ use sim::raftstore::Store;
 use super::cases::Case;
 use super::{Score, codes, diagnose, truth};
 use crate::console::type_line;
-use crate::operator::cluster;
+use crate::operator::{self, cluster};
 
 /// The promise about clusters without a fault, whose PD has had its leader for over a minute.
 pub const HEALTHY: &str = "a healthy busy cluster is healthy";
@@ -39,7 +40,16 @@ pub fn examine(seed: u64, score: &mut Score) {
     moment
         .push(format!("wait {}ms", prng.between(100, if is_new_leader { 60_000 } else { 15_000 })));
     type_all(&mut run, &moment);
-    let (health, findings) = diagnose(&mut run);
+    let (mut health, mut findings) = diagnose(&mut run);
+    if faults.is_empty() && !is_new_leader {
+        score.count("it is healthy at the first request", health == Health::Healthy, String::new);
+        // `--pd` asks again if the list of Regions has the gap that a split leaves for a moment.
+        let problems = operator::read(&operator::files(&mut run)).problems;
+        if problems.iter().any(|problem| matches!(problem, Problem::Gaps { .. })) {
+            type_line(&mut run, "wait 3s");
+            (health, findings) = diagnose(&mut run);
+        }
+    }
     let script = [lines, moment].concat().join("; ");
     let name = || format!("{}; {script}: {health:?} {:?}", case.name, codes(&findings));
 
