@@ -13,7 +13,7 @@ struct Site {
     /// The page with the figures, or one that links to it: there a click loads no new document.
     page: &'static str,
     link: Option<&'static str>,
-    /// The attribute by which the page's `html` or `body` says that the theme is dark, if there is one.
+    /// The attribute by which the page's `html` or `body` selects its dark theme, if it has one.
     dark: Option<(&'static str, &'static str)>,
 }
 

@@ -2,19 +2,42 @@
 
 use anyhow::Result;
 use scenario::story::{Look, Subject};
-use scenario::{Outcome, Run, Scenario};
+use scenario::{Origin, Outcome, Run, Scenario};
 use sim::{Cluster, Release};
 
 use crate::run::failed_lines;
 use crate::terminal;
-use crate::transcript::{Exchange, Transcript};
+use crate::transcript::Transcript;
+
+/// What went wrong in one release.
+#[derive(Default)]
+struct Flaws {
+    /// A sentence for each, with its line.
+    all: Vec<String>,
+    /// Those that are refusals, by the place of the command.
+    refusals: Vec<(Origin, String)>,
+}
 
 /// Plays the story in each of its releases, and prints its flaws. Returns whether it has none.
 pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
-    let mut all: Vec<Vec<String>> = Vec::new();
+    let mut played = Vec::new();
     for release in scenario.releases {
-        all.push(flaws(scenario, release)?);
+        played.push(flaws(scenario, release)?);
     }
+
+    // Where the file expects two releases to end differently, a command that only one of them
+    // refuses is that difference.
+    let is_difference = |origin: &Origin| {
+        let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(other, _)| other == origin);
+        scenario.expectations.len() > 1 && !played.iter().all(refuses)
+    };
+    let mut all: Vec<Vec<String>> = Vec::new();
+    for Flaws { all: flaws, refusals } in &played {
+        let is_meant =
+            |flaw: &String| refusals.iter().any(|(at, it)| it == flaw && is_difference(at));
+        all.push(flaws.iter().filter(|flaw| !is_meant(flaw)).cloned().collect());
+    }
+
     // A flaw of all releases is printed once.
     for (at, (release, flaws)) in scenario.releases.into_iter().zip(&all).enumerate() {
         for flaw in flaws {
@@ -35,29 +58,36 @@ pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
     Ok(is_sound)
 }
 
-fn flaws(scenario: &Scenario, release: Release) -> Result<Vec<String>> {
+fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
     let transcript = Transcript::of(&mut run);
-    let mut flaws = Vec::new();
+    let mut flaws = Flaws::default();
     while let Some(step) = run.start_next_step() {
         run.finish_script();
-        let is_refused = |exchange: &Exchange| {
-            let issued = run.issued().iter().rfind(|it| it.origin == exchange.origin);
-            issued.is_some_and(|it| !matches!(it.outcomes[0], Some(Outcome::NotReached(_))))
-        };
-        // A wait that ends in vain is how a story shows that something never happens.
         for exchange in transcript.take() {
-            flaws.extend(failed_lines(std::slice::from_ref(&exchange), is_refused(&exchange)));
+            // A wait in vain, or a query that finds nothing, is how a story shows an absence.
+            let issued = run.issued().iter().rfind(|it| it.origin == exchange.origin);
+            let is_refused =
+                issued.is_some_and(|it| matches!(it.outcomes[0], Some(Outcome::Refused(_))));
+            let failed = failed_lines(std::slice::from_ref(&exchange), is_refused);
+            if is_refused && exchange.fails_unexpectedly() {
+                flaws.refusals.push((exchange.origin, failed[0].clone()));
+            }
+            flaws.all.extend(failed);
         }
         let looks = scenario.steps[step].looks.iter();
         for look in looks.filter(|look| look.release.is_none_or(|own| own == release)) {
             let missing = missing(look, &run.worlds()[0].cluster).into_iter();
-            flaws.extend(missing.map(|what| format!("line {}: look: {what}", look.line)));
+            flaws.all.extend(missing.map(|what| format!("line {}: look: {what}", look.line)));
         }
     }
+    if !scenario.expectations.is_empty() {
+        run.advance(scenario.end.max(run.now()));
+    }
     if let Some((expected, met)) = run.expectation(0) {
-        let unmet = expected.checks.iter().zip(met).filter(|(_, is_met)| !is_met);
-        flaws.extend(unmet.map(|(check, _)| format!("line {}: expected {check}", check.number)));
+        for (check, _) in expected.checks.iter().zip(met).filter(|(_, is_met)| !is_met) {
+            flaws.all.push(format!("line {}: expected {check}", check.number));
+        }
     }
     Ok(flaws)
 }
@@ -82,4 +112,17 @@ fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
         }
     }
     missing
+}
+
+#[cfg(test)]
+mod tests {
+    use scenario::library;
+
+    #[test]
+    fn the_stories_of_the_library_are_sound() {
+        for id in library::ids().chain(library::tour()) {
+            let scenario = library::load(id).expect("it is in the library");
+            assert!(super::check(&scenario).expect("it can be run"), "{id}");
+        }
+    }
 }

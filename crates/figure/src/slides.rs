@@ -6,7 +6,7 @@ use crate::Story;
 use crate::drawing::{Drawing, MOVEMENT_MS, SLIDE_SCENE, slide_file};
 use crate::story::Moment;
 
-/// The time between two frames of a movement, in milliseconds. GIF counts in hundredths of a second.
+/// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
 const FRAME_MS: u32 = 50;
 
 /// One picture of an animation.

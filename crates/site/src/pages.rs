@@ -77,8 +77,8 @@ pub fn live_page(scenario: &Scenario) -> String {
     format!("live/{}.html", scenario.id)
 }
 
-/// All files with a fixed address. An author's `own` scenario gets a live page, and its story is the
-/// front page.
+/// All files with a fixed address. An author's `own` scenario gets a live page, and its story is
+/// the front page.
 pub(crate) fn all(
     stories: &[Story],
     own: Option<&Scenario>,

@@ -138,6 +138,8 @@ fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
 /// Two packages are tested apart. The unit tests of `sim` run for seconds, but take over a minute
 /// to optimise. Among the others, Cargo would build xtask's large dependencies a second time.
 fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
+    // The tests of `render` need the font that comes with the browser.
+    browsers::chromium(workspace)?;
     let sim = "regionscope-sim";
     let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
     workspace::run(others.args(TESTED).arg("--").args(options.filters))?;

@@ -56,8 +56,10 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
     }
     let deck = "<link rel=stylesheet href=reveal.css><div class=reveal><div class=slides>
         <section>Title</section>
-        <section><iframe id=story data-src=HOST/embed/ours.html width=900 height=600></iframe></section>
-        <section><iframe id=live data-src=HOST/live/ours.html width=900 height=600></iframe></section>
+        <section><iframe id=story data-src=HOST/embed/ours.html width=900 height=600></iframe>
+        </section>
+        <section><iframe id=live data-src=HOST/live/ours.html width=900 height=600></iframe>
+        </section>
         <section>Thanks</section><section>Questions</section>
         </div></div><script src=reveal.js></script><script src=deck.js></script>";
     let _sites = visit(&browser, deck, files)?;

@@ -139,7 +139,9 @@ pub(super) fn commands(lines: &str, lang: Lang) -> Html {
     html! {
         <div class="commands">
             if !lines.is_empty() {
-                <pre tabindex="0" role="group" aria-label={lang.text("cure-commands")}>{ lines }</pre>
+                <pre tabindex="0" role="group" aria-label={lang.text("cure-commands")}>
+                    { lines }
+                </pre>
                 <button type="button" data-copied={lang.text("plan-page-copied")}
                     data-failed={lang.text("site-not-copied")}>
                     { lang.text("plan-page-copy") }
