@@ -42,7 +42,9 @@ pub fn examine(seed: u64, score: &mut Score) {
     type_all(&mut run, &moment);
     let (mut health, mut findings) = diagnose(&mut run);
     if faults.is_empty() && !is_new_leader {
-        score.count("it is healthy at the first request", health == Health::Healthy, String::new);
+        score.count("it is healthy at the first request", health == Health::Healthy, || {
+            case.name.clone()
+        });
         // `--pd` asks again if the list of Regions has the gap that a split leaves for a moment.
         let problems = operator::read(&operator::files(&mut run)).problems;
         if problems.iter().any(|problem| matches!(problem, Problem::Gaps { .. })) {

@@ -7,6 +7,9 @@ use tests::page::{elapsed, ensure_no_errors, open_story_end, scrub, state};
 
 /// The clusters as drawn. The order of attributes depends on what was drawn before.
 fn picture(browser: &Browser) -> Result<serde_json::Value> {
+    // Logs and messages appear once the moment has been replayed.
+    browser.find("[data-testid=scrubber][data-replaying=false]")?;
+    browser.settle()?;
     let script = "return [...document.querySelectorAll('svg.picture *')].map(element => [
         element.tagName,
         element.childElementCount || element.textContent,
