@@ -167,7 +167,7 @@ impl Poster {
             ),
             links: links(page),
             time: status(mode, place),
-            releases: scenario.releases.compared().into_iter().map(release).collect(),
+            releases: scenario.releases.into_iter().map(release).collect(),
             ..Screen::default()
         })
     }
