@@ -73,6 +73,56 @@
 //! with its causes. The same seed, setup, knobs and commands give the same run, bit by bit,
 //! natively and in wasm, as [`Cluster::fingerprint`] shows.
 //!
+//! Here one Region has a voter on each of three stores. It survives the loss of its leader, but not
+//! that of a second store:
+//!
+//! ```
+//! use sim::ids::MINUTE;
+//! use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
+//! use sim::setup::{RegionSetup, StoreSetup};
+//! use sim::store::{Engine, StoreMeta, StoreState};
+//! use sim::{Cluster, Command, PeerId, RegionId, Release, Setup, StoreId};
+//!
+//! let mut setup = Setup { max_replicas: 3, ..Setup::default() };
+//! let mut peers = Vec::new();
+//! for id in [1, 2, 3].map(StoreId) {
+//!     let address = StoreMeta::usual_address(id, Engine::TiKv);
+//!     let meta = StoreMeta { id, engine: Engine::TiKv, address, labels: Default::default() };
+//!     let state = StoreState::Up;
+//!     setup.stores.push(StoreSetup { meta, state, running: true, heartbeat_phase_ms: None });
+//!     peers.push(Peer { id: PeerId(10 + id.0), store: id, role: PeerRole::Voter });
+//! }
+//! let region = RegionId(10);
+//! let epoch = RegionEpoch { version: 1, conf_ver: 1 };
+//! setup.regions.push(RegionSetup {
+//!     // Empty keys stand for the whole key space.
+//!     region: Region { id: region, start: Key::default(), end: Key::default(), epoch, peers },
+//!     leader: Some(StoreId(1)),
+//!     missing: Default::default(),
+//!     tombstones: Default::default(),
+//!     ahead: Default::default(),
+//!     size_mib: 96,
+//! });
+//!
+//! let seed = 1;
+//! let mut cluster = Cluster::new(&setup, Release::V8_5_8.knobs(), seed).expect("a sound setup");
+//! cluster.advance(cluster.now().after(MINUTE));
+//! assert_eq!(cluster.leader_of(region).map(|peer| peer.store()), Some(StoreId(1)));
+//!
+//! // The other two voters are a majority, and elect one of them.
+//! cluster.apply(&Command::StopStores(vec![StoreId(1)])).expect("store 1 runs");
+//! cluster.advance(cluster.now().after(MINUTE));
+//! let leader = cluster.leader_of(region).expect("there was an election").store();
+//! assert_ne!(leader, StoreId(1));
+//!
+//! // The last voter cannot win an election alone.
+//! cluster.apply(&Command::StopStores(vec![leader])).expect("the leader's store runs");
+//! cluster.advance(cluster.now().after(MINUTE));
+//! assert!(cluster.leader_of(region).is_none());
+//! ```
+//!
+//! The crate `scenario` reads a [`Setup`] and its commands from a few lines of text.
+//!
 //! # Where things are
 //!
 //! The folders are layers: each imports only those before it, except that [`pd`] and `tikv` do not

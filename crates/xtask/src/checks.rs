@@ -135,15 +135,15 @@ fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
     workspace::run(clippy.args(["--examples", "--locked", "--", "-D", "warnings"]))
 }
 
-/// Two packages are tested apart. The unit tests of `sim` run for seconds, but take over a minute
-/// to optimise. Among the others, Cargo would build xtask's large dependencies a second time.
+/// Two packages are tested apart. The unit tests and the doctest of `sim` run for seconds, but take
+/// over a minute to optimise. Among the others, xtask's large dependencies would be built again.
 fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
     // The tests of `render` need the font that comes with the browser.
     browsers::chromium(workspace)?;
     let sim = "regionscope-sim";
     let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
     workspace::run(others.args(TESTED).arg("--").args(options.filters))?;
-    let mut quickly = workspace.cargo(&["test", "--package", sim, "--lib", "--locked", "--config"]);
+    let mut quickly = workspace.cargo(&["test", "--package", sim, "--locked", "--config"]);
     quickly.arg(format!("profile.dev.package.{sim}.opt-level=0"));
     workspace::run(quickly.arg("--").args(options.filters))?;
     workspace::run(&mut workspace.cargo(&["test", "--package", "xtask", "--locked"]))
