@@ -14,7 +14,18 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// The sources of the site, relative to the workspace's root.
-const SOURCES: [&str; 5] = ["Cargo.toml", "Cargo.lock", "crates", "public", "web"];
+const SOURCES: [&str; 10] = [
+    "Cargo.toml",
+    "Cargo.lock",
+    "crates",
+    "public",
+    "web",
+    "docs",
+    "README.md",
+    "FIDELITY.md",
+    "ARCHITECTURE.md",
+    "CONTRIBUTING.md",
+];
 
 /// Prefixes of the variables that describe the outer build and would mislead the inner one.
 const OUTER: [&str; 7] = [

@@ -34,6 +34,7 @@ fn site_and_figure_need_no_checkout() -> Result<()> {
     let empty = tempfile::tempdir()?;
     for (arguments, written) in [
         ("site --out www", "www/zh/incidents/pd-6107.html"),
+        ("site --out www", "www/zh/docs/diagnose.html"),
         ("figure 18440", "tikv-18440/lab/index.html"),
         ("figure 18440 --single-file", "tikv-18440.html"),
     ] {

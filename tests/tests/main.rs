@@ -23,6 +23,7 @@ mod knobs;
 mod library;
 mod limits;
 mod links;
+mod manual;
 mod manual_pictures;
 mod revisions;
 mod merges;

@@ -12,17 +12,14 @@ const SIZE: Size = Size { width: 840, height: 400, font: 14 };
 
 #[test]
 fn the_manual_shows_the_scenes_as_they_are_drawn() {
-    for (name, id, step) in [
-        ("cause", "tour-replica", 1),
-        ("contrast", "tour-replica", 3),
-        ("cluster", "tikv-18458", 1),
-        ("lookups", "tour-lookups", 1),
-    ] {
+    for (name, id, step) in site::manual::SCENES {
         let story = Story::tell(&library::load(id).expect("it is in the library"));
         let moment = &story.moments[step];
-        let (title, sentence) = (moment.title.get(Lang::En), moment.sentence(Lang::En));
-        let file = svg_file(title, &sentence, &moment.drawing(SIZE, Lang::En));
-        let path = project::root().join(format!("docs/pictures/{name}.svg"));
-        expect_test::expect_file![path].assert_eq(&file);
+        for (lang, folder) in [(Lang::En, "docs"), (Lang::Zh, "docs/zh")] {
+            let (title, sentence) = (moment.title.get(lang), moment.sentence(lang));
+            let file = svg_file(title, &sentence, &moment.drawing(SIZE, lang));
+            let path = project::root().join(format!("{folder}/pictures/{name}"));
+            expect_test::expect_file![path].assert_eq(&file);
+        }
     }
 }

@@ -11,7 +11,7 @@ use site::{Bundle, Files};
 use tests::project;
 
 /// `public/`, and placeholders for the compiled files: nothing here runs them.
-fn bundle() -> Bundle {
+pub(crate) fn bundle() -> Bundle {
     let mut bundle = Bundle::read(&project::root().join("public")).expect("it is in the project");
     let modules = ["regionscope", "planner", "jq"].into_iter();
     let names = modules.flat_map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
@@ -31,15 +31,18 @@ fn pages() -> Vec<(&'static str, &'static str)> {
         pages.map(|(path, page)| (&**path, str::from_utf8(page).expect("text"))).collect();
     assert_eq!(
         pages.len(),
-        22,
-        "the lab, 404, and per language: six pages, and two for each incident"
+        24,
+        "the lab, 404, and per language: seven pages, and two for each incident"
     );
     pages
 }
 
 fn links(page: &str) -> impl Iterator<Item = &str> {
-    let values = [" href=\"", " src=\""].into_iter().flat_map(|start| page.split(start).skip(1));
-    values.filter_map(|rest| rest.split('"').next()).filter(|link| !link.contains("://"))
+    // Between the tags, the manual has HTML as examples.
+    let tags = page.split('<').filter_map(|rest| rest.split('>').next());
+    let values = tags.flat_map(|tag| [" href=\"", " src=\""].map(|start| tag.split(start).nth(1)));
+    let links = values.flatten().filter_map(|rest| rest.split('"').next());
+    links.filter(|link| !link.contains("://") && !link.starts_with("data:"))
 }
 
 /// The path that a link on the page at `path` leads to.
@@ -69,7 +72,7 @@ fn text<'a>(site: &'a Files, path: &str) -> &'a str {
     str::from_utf8(&site[path]).expect("a page is text")
 }
 
-fn assert_links_lead_somewhere(site: &Files) {
+pub(crate) fn assert_links_lead_somewhere(site: &Files) {
     for path in site.keys().filter(|path| path.ends_with(".html")) {
         let page = text(site, path);
         for link in links(page) {

@@ -19,11 +19,13 @@ pub enum Section {
     Plan,
     /// The playground with its instruments open.
     Lab,
+    /// The documentation.
+    Manual,
 }
 
 impl Section {
-    const ALL: [Section; 5] =
-        [Self::Playground, Self::Course, Self::Incidents, Self::Plan, Self::Lab];
+    const ALL: [Section; 6] =
+        [Self::Playground, Self::Course, Self::Incidents, Self::Plan, Self::Lab, Self::Manual];
 
     /// Its address, relative to the site's root.
     pub fn path(self, lang: Lang) -> String {
@@ -32,6 +34,7 @@ impl Section {
             Self::Course => "course/index.html",
             Self::Incidents => "incidents/index.html",
             Self::Plan => "plan.html",
+            Self::Manual => "docs/index.html",
             Self::Lab => return format!("lab/?lang={}", &lang.tag()[..2]),
         };
         format!("{}{page}", folder(lang))
@@ -45,6 +48,7 @@ impl Section {
             Self::Incidents => "header-incidents",
             Self::Plan => "site-plan",
             Self::Lab => "header-lab",
+            Self::Manual => "header-manual",
         })
     }
 }

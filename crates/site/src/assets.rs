@@ -37,6 +37,8 @@ const OWN: &[(&str, &str)] = &[
         concat!(include_str!("../assets/poster.css"), include_str!("../assets/embed-dialog.css")),
     ),
     ("live-page.js", include_str!("../assets/live-page.js")),
+    ("manual.css", include_str!("../assets/manual.css")),
+    ("manual.js", include_str!("../assets/manual.js")),
     ("offline.js", include_str!("../assets/offline.js")),
     ("offline-button.js", include_str!("../assets/offline-button.js")),
     ("packed-picture.js", include_str!("../assets/packed-picture.js")),

@@ -8,7 +8,8 @@ use anyhow::{Context, Result};
 use crate::assets::LAB_PAGE;
 use crate::{Files, live_pages, manifest};
 
-/// The compiled files and those of `public/`, by their plain names. `cargo xtask` builds them.
+/// The compiled files, those of `public/` and the manual, by their plain names. `cargo xtask`
+/// builds them.
 #[derive(Clone, Debug)]
 pub struct Bundle(pub Files);
 

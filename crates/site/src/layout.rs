@@ -21,18 +21,28 @@ pub(crate) fn around(main: Html, name: &str, story: Option<&Story>, place: Place
             { header(Section::Incidents, name, place) }
             { main }
             <footer>
-                <button type="button" class="offline" hidden=true
-                    data-done={lang.text("site-is-offline")}
-                    data-working={lang.text("site-downloading")}
-                    data-failed={lang.text("site-offline-failed")} aria-live="polite">
-                    { lang.text("site-offline") }
-                </button>
-                <script type="module" src={place.asset("offline-button.js")}></script>
+                { offline_button(place) }
                 <p>{ lang.text("site-simulated") }</p>
                 if let Some((name, href)) = story.and_then(|story| issue(&story.id)) {
                     <p class="source">{ lang.text("site-source") }<a {href}>{ name }</a></p>
                 }
             </footer>
+        </>
+    }
+}
+
+/// The button that keeps the whole site. Its script also keeps the page that is being read.
+pub(crate) fn offline_button(place: Place<'_>) -> Html {
+    let lang = place.lang;
+    html! {
+        <>
+            <button type="button" class="offline" hidden=true
+                data-done={lang.text("site-is-offline")}
+                data-working={lang.text("site-downloading")}
+                data-failed={lang.text("site-offline-failed")} aria-live="polite">
+                { lang.text("site-offline") }
+            </button>
+            <script type="module" src={place.asset("offline-button.js")}></script>
         </>
     }
 }

@@ -10,6 +10,7 @@ mod incidents_page;
 mod layout;
 mod live_pages;
 mod manifest;
+pub mod manual;
 pub mod outline;
 mod pages;
 mod plan_page;
@@ -73,6 +74,7 @@ fn assemble(
     let mut files: Files = assets.files().collect();
     // The lab's finished page replaces its template.
     files.extend(pages::all(stories, own, &assets, address));
+    files.extend(manual::pages(bundle, &assets, address)?);
     manifest::add(&mut files, &assets);
     Ok(files)
 }

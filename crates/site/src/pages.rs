@@ -202,8 +202,11 @@ fn about(story: &Story, lang: Lang) -> [&str; 2] {
 fn add_map(files: &mut Files, stories: &[Story], address: &str) {
     let address = address.trim_end_matches('/');
     let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
-    let pages: Vec<String> =
-        ["", COURSE, INCIDENTS].map(String::from).into_iter().chain(pages).collect();
+    let pages: Vec<String> = ["", COURSE, INCIDENTS, crate::manual::INDEX]
+        .map(String::from)
+        .into_iter()
+        .chain(pages)
+        .collect();
     let urls = Lang::ALL.iter().flat_map(|lang| {
         pages
             .iter()
@@ -271,7 +274,7 @@ fn missing(stories: &[Story], assets: &Assets, address: Option<&str>) -> String 
 }
 
 /// A whole page around `body`, with its title and what it is about.
-fn page(
+pub(crate) fn page(
     place: Place<'_>,
     [title, about]: [&str; 2],
     name: &str,
@@ -300,6 +303,9 @@ fn page(
                 { alternates(name, place) }
                 if name == PLAN {
                     <link rel="stylesheet" href={place.asset("plan.css")} />
+                }
+                if name.starts_with(crate::manual::FOLDER) {
+                    <link rel="stylesheet" href={place.asset("manual.css")} />
                 }
                 if is_embedded {
                     <script src={place.asset("framed.js")}></script>

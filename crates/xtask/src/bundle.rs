@@ -1,5 +1,5 @@
-//! Builds the bundle: the wasm modules with their scripts, the lab's styles and `public/`, in one
-//! flat folder. The crate `site` makes the site of it, and the program carries it inside.
+//! Builds the bundle: the wasm modules with their scripts, the lab's styles, `public/` and the
+//! manual, in one flat folder. The crate `site` makes the site of it, and the program carries it.
 
 use std::{
     env, fs,
@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{
-    folder,
+    folder, manual,
     optimise::WasmOpt,
     workspace::{self, WASM, Workspace},
 };
@@ -40,6 +40,7 @@ pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Resu
     folder::remove(out)?;
     modules(workspace, profile, &MODULES, out)?;
     folder::copy(&workspace.root().join("public"), out)?;
+    manual::pack(workspace.root(), out)?;
     join_styles(workspace.root(), &out.join("style.css"))
 }
 

@@ -10,6 +10,8 @@ mod page;
 
 mod bundle;
 
+mod manual;
+
 mod folder;
 
 mod optimise;

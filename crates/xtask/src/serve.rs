@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fs, path::PathBuf, thread, time::Duration};
 use anyhow::Result;
 
 use crate::{
-    folder,
+    folder, manual,
     page::{self, Build},
     workspace::Workspace,
 };
@@ -17,7 +17,7 @@ pub(crate) const DEFAULT_PORT: u16 = 8080;
 const POLL: Duration = Duration::from_millis(500);
 
 /// What the page is made of, seen from the workspace's root.
-const SOURCES: [&str; 5] = ["Cargo.toml", "Cargo.lock", "crates", "web", "public"];
+const SOURCES: [&str; 6] = ["Cargo.toml", "Cargo.lock", "crates", "web", "public", "docs"];
 
 /// Builds and serves the page at `port` or one after it, until the program is ended.
 pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
@@ -43,7 +43,8 @@ pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
 
 /// The sources with what betrays that they have changed: when, in nanoseconds, and their length.
 fn snapshot(workspace: &Workspace) -> BTreeMap<PathBuf, (u128, u64)> {
-    let places = SOURCES.iter().map(|source| workspace.root().join(source));
+    let places =
+        SOURCES.iter().chain(&manual::TOP_PAGES).map(|source| workspace.root().join(source));
     let files = places.flat_map(|place| {
         // A file may vanish while one looks: then it is as if it had not been there.
         if place.is_dir() { folder::files(&place).unwrap_or_default() } else { vec![place] }

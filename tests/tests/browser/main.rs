@@ -16,6 +16,7 @@ mod failures;
 mod input;
 mod kept;
 mod layout;
+mod manual;
 mod menus;
 mod offline;
 mod opening;

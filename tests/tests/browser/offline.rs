@@ -193,6 +193,21 @@ fn tour_has_its_ending_without_a_network() -> Result<()> {
 }
 
 #[test]
+fn one_page_of_the_manual_keeps_the_others_of_its_language() -> Result<()> {
+    with_host("offline-manual", |browser, site, root| {
+        browser.go(&format!("{root}zh/docs/"))?;
+        for page in ["playground.html", "architecture.html"] {
+            wait_until_kept(browser, page, 1)?;
+        }
+        disconnect(browser, site)?;
+        browser.go(&format!("{root}zh/docs/playground.html"))?;
+        browser.find(".manual-figure > button")?;
+        browser.go(&format!("{root}zh/docs/architecture.html"))?;
+        wait_for_cards(browser, "article img")
+    })
+}
+
+#[test]
 fn planner_explains_a_failed_download_and_then_works_without_a_network() -> Result<()> {
     with_host("offline-plan", |browser, site, root| {
         for (part, failure) in [("plan-worker", Failure::Status(503)), ("planner_bg", Failure::Cut)]

@@ -1,0 +1,60 @@
+//! The manual at `docs/`, rendered from the repository's Markdown.
+//!
+//! The bundle carries the Markdown, so an edit to it compiles nothing, and a built site can hand it
+//! on. Every page is there in each language: one without a translation shows its original.
+
+mod contents;
+mod figures;
+mod headings;
+mod markdown;
+mod page;
+mod sources;
+
+use anyhow::Result;
+use figure::header::folder;
+use text::Lang;
+
+use crate::assets::Assets;
+use crate::pages::Place;
+use crate::{Bundle, Files};
+use figures::Figures;
+use sources::Sources;
+
+pub use figures::SCENES;
+pub use headings::{Heading, headings};
+pub use sources::{FILE, links, locate, translation};
+
+/// The folder of the manual's pages, within that of their language.
+pub(crate) const FOLDER: &str = "docs/";
+
+/// The manual's first page.
+pub(crate) const INDEX: &str = "docs/index.html";
+
+/// All pages of the manual, by their paths in the site.
+pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> Result<Files> {
+    let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| Place {
+        lang,
+        assets,
+        root,
+        address,
+        has_site: true,
+        is_embedded: false,
+    });
+    let mut files = Files::new();
+    let Some(sources) = Sources::of(bundle)? else {
+        for place in places {
+            files.insert(folder(place.lang).to_owned() + INDEX, page::absent(place).into());
+        }
+        return Ok(files);
+    };
+    let figures = Figures::simulate();
+    for place in places {
+        let contents = contents::groups(&sources, place.lang);
+        for original in sources.originals() {
+            let html = page::whole(original, &sources, &contents, &figures, place);
+            let name = folder(place.lang).to_owned() + &sources::page_name(original);
+            files.insert(name, html.into());
+        }
+    }
+    Ok(files)
+}

@@ -1,0 +1,46 @@
+//! The table of contents. It is read from the README, so that there is only one to maintain.
+
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
+use text::Lang;
+
+use super::headings::words_until;
+use super::sources::{README, Sources, locate, page_name, parse};
+
+/// The pages under one heading, such as "Guides".
+pub(super) struct Group {
+    pub(super) name: String,
+    pub(super) entries: Vec<Entry>,
+}
+
+/// A page in the table of contents.
+pub(super) struct Entry {
+    pub(super) title: String,
+    /// Its path in the folder of its language.
+    pub(super) name: String,
+}
+
+/// Each `###` heading of the README begins a group, and each link in a table below it is an entry.
+pub(super) fn groups(sources: &Sources, lang: Lang) -> Vec<Group> {
+    let (path, readme) = sources.in_language(README, lang);
+    let mut groups = Vec::new();
+    let mut is_in_table = false;
+    let mut events = parse(readme);
+    while let Some(event) = events.next() {
+        if let Event::Start(Tag::Heading { level: level @ HeadingLevel::H3, .. }) = event {
+            let name = words_until(TagEnd::Heading(level), &mut events);
+            groups.push(Group { name, entries: Vec::new() });
+        } else if let Event::Start(Tag::Table(_)) | Event::End(TagEnd::Table) = event {
+            is_in_table = !is_in_table;
+        } else if let Event::Start(Tag::Link { dest_url, .. }) = event
+            && is_in_table
+            && let Some(group) = groups.last_mut()
+            && let Some((target, _)) = locate(&path, &dest_url)
+            && let Some(original) = sources.original_of(&target)
+        {
+            let title = words_until(TagEnd::Link, &mut events);
+            group.entries.push(Entry { title, name: page_name(original) });
+        }
+    }
+    groups.retain(|group| !group.entries.is_empty());
+    groups
+}

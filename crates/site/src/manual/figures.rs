@@ -1,0 +1,73 @@
+//! The manual's pictures of a cluster, as figures that the reader can take over. Each is drawn into
+//! its page, so it follows the theme and the language, and needs no download.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use figure::Story;
+use figure::drawing::SceneView;
+use scenario::library;
+use view::picture::Size;
+use yew::{Html, html};
+
+use crate::pages::Place;
+
+/// The scenes in `docs/pictures`: the name of the file, a scenario of the library, and the index of
+/// its step.
+pub const SCENES: [(&str, &str, usize); 4] = [
+    ("cause.svg", "tour-replica", 1),
+    ("contrast.svg", "tour-replica", 3),
+    ("cluster.svg", "tikv-18458", 1),
+    ("lookups.svg", "tour-lookups", 1),
+];
+
+/// The README's animation is too large to keep offline. The tour's last step stands in for it.
+const ANIMATION: (&str, &str, usize) = ("playground.gif", "tour-replica", 3);
+
+/// The sizes of a scene in the manual's column and on a phone. `manual.css` shows one of them.
+const WIDE: Size = Size { width: 700, height: 380, font: 14 };
+const NARROW: Size = Size { width: 330, height: 500, font: 13 };
+
+/// The stories that the figures are taken from, by their IDs.
+pub(super) struct Figures(BTreeMap<&'static str, Story>);
+
+impl Figures {
+    pub(super) fn simulate() -> Figures {
+        let mut stories = BTreeMap::new();
+        for (_, id, _) in scenes() {
+            let tell = || Story::tell(&library::load(id).expect("it is in the library"));
+            stories.entry(id).or_insert_with(tell);
+        }
+        Figures(stories)
+    }
+
+    /// The figure that replaces the picture at `link`, if that is a scene.
+    pub(super) fn html(&self, link: &str, place: Place<'_>) -> Option<Html> {
+        let file = link.rsplit('/').next()?;
+        let (_, id, step) = scenes().find(|(name, ..)| *name == file)?;
+        let (story, lang) = (&self.0[id], place.lang);
+        let moment = &story.moments[step];
+        let scene = |size| {
+            html! { <SceneView drawing={Rc::new(moment.drawing(size, lang))} interactive=false /> }
+        };
+        Some(html! {
+            <figure class="manual-figure">
+                <figcaption>
+                    <b>{ moment.title.get(lang).replace('`', "") }</b>
+                    { moment.sentence(lang).replace('`', "") }
+                </figcaption>
+                <div class="manual-wide">{ scene(WIDE) }</div>
+                <div class="manual-narrow">{ scene(NARROW) }</div>
+                <a href={place.lab_at(&story.addresses[step])}
+                    data-title={lang.text("figure-live-cluster")}
+                    data-back={lang.text("manual-back-to-picture")}>
+                    { lang.text("figure-live") }
+                </a>
+            </figure>
+        })
+    }
+}
+
+fn scenes() -> impl Iterator<Item = (&'static str, &'static str, usize)> {
+    SCENES.into_iter().chain([ANIMATION])
+}

@@ -1,0 +1,108 @@
+//! Turns one Markdown file into HTML whose links and pictures work on the site.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use pulldown_cmark::{CowStr, Event, Tag, TagEnd};
+use text::Lang;
+use yew::{Html, html};
+
+use super::figures::Figures;
+use super::headings::words_until;
+use super::sources::{Sources, locate, page_name, parse, translation};
+use crate::pages::{Place, rendered};
+
+/// A Markdown file on its way into a page.
+pub(super) struct Article<'a> {
+    /// Its path in the repository.
+    pub(super) path: &'a str,
+    pub(super) text: &'a str,
+    /// The IDs of its headings.
+    pub(super) ids: &'a [String],
+    pub(super) sources: &'a Sources,
+    pub(super) figures: &'a Figures,
+    pub(super) place: Place<'a>,
+}
+
+impl<'a> Article<'a> {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "most Markdown needs no change")]
+    pub(super) fn html(&self) -> Html {
+        let mut ids = self.ids.iter();
+        let mut events = parse(self.text).peekable();
+        let mut out = Vec::new();
+        while let Some(mut event) = events.next() {
+            match &mut event {
+                Event::Start(Tag::Heading { id, .. }) => *id = ids.next().map(|it| (&**it).into()),
+                Event::Start(Tag::Paragraph) => {
+                    // HTML allows no figure within a paragraph.
+                    if let Some(Event::Start(Tag::Image { dest_url, .. })) = events.peek()
+                        && let Some(figure) = self.figures.html(dest_url, self.place)
+                    {
+                        out.push(Event::Html(rendered(figure).into()));
+                        words_until(TagEnd::Image, &mut events);
+                    }
+                }
+                Event::Start(Tag::Image { dest_url, .. }) => self.inline_picture(dest_url),
+                Event::Start(Tag::Link { dest_url, .. }) => {
+                    if let Some((target, anchor)) = locate(self.path, dest_url) {
+                        if let Some(address) = self.address(&target, anchor) {
+                            *dest_url = address.into();
+                        } else {
+                            let words = words_until(TagEnd::Link, &mut events);
+                            event = Event::Html(rendered(source_file(&words, &target)).into());
+                        }
+                    }
+                }
+                // The only HTML in the manual is comments, which are for its authors.
+                Event::Html(_) | Event::InlineHtml(_) => continue,
+                _ => {}
+            }
+            out.push(event);
+        }
+        let mut text = String::new();
+        pulldown_cmark::html::push_html(&mut text, out.into_iter());
+        Html::from_html_unchecked(accessible(&text).into())
+    }
+
+    /// The address on the site of a file of the repository, if it is a page of the manual.
+    fn address(&self, target: &str, anchor: &str) -> Option<String> {
+        let original = self.sources.original_of(target)?;
+        let lang = if target != original {
+            Lang::Zh
+        } else if translation(original) == self.path {
+            // A translation links to its own original only to offer the other language.
+            Lang::En
+        } else {
+            self.place.lang
+        };
+        let page = self.place.to(lang, &page_name(original));
+        Some(match self.sources.id_of(target, anchor) {
+            Some(id) => format!("{page}#{id}"),
+            None => page,
+        })
+    }
+
+    /// Puts an SVG picture into its address, so that a page that is kept offline has it.
+    fn inline_picture(&self, link: &mut CowStr<'a>) {
+        if let Some((path, _)) = locate(self.path, link)
+            && let Some(svg) = self.sources.get(&path)
+        {
+            *link = format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)).into();
+        }
+    }
+}
+
+/// The site has no source files and does not know the repository's address, so it names the path.
+fn source_file(words: &str, path: &str) -> Html {
+    if path.ends_with(words) {
+        return html! { <code>{ path }</code> };
+    }
+    html! { <>{ words }{ " " }<small class="manual-path">{ format!("({path})") }</small></> }
+}
+
+/// Lets the keyboard scroll wide tables and code, and keeps empty headings from screen readers.
+fn accessible(html: &str) -> String {
+    html.replace("<pre>", "<pre tabindex=\"0\">")
+        .replace("<table>", "<div class=\"manual-table\" tabindex=\"0\"><table>")
+        .replace("</table>", "</table></div>")
+        .replace("<th></th>", "<td></td>")
+}

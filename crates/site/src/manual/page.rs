@@ -1,0 +1,162 @@
+//! A page of the manual: the article, the table of contents, and the ways onward.
+
+use figure::header::Section;
+use pulldown_cmark::{Event, Tag, TagEnd};
+use text::Lang;
+use yew::{Html, html};
+
+use super::INDEX;
+use super::contents::{Entry, Group};
+use super::figures::Figures;
+use super::headings::{Heading, headings, words_until};
+use super::markdown::Article;
+use super::sources::{README, Sources, page_name, parse};
+use crate::layout;
+use crate::pages::{self, Place};
+
+/// The ID of the table of contents, which is a popover in a narrow window.
+const CONTENTS: &str = "manual-contents";
+
+/// The page of the English file `original`, in the language of `place`.
+pub(super) fn whole(
+    original: &str,
+    sources: &Sources,
+    groups: &[Group],
+    figures: &Figures,
+    place: Place<'_>,
+) -> String {
+    let (lang, name) = (place.lang, page_name(original));
+    let (path, text) = sources.in_language(original, lang);
+    let text_lang = if path == original { Lang::En } else { lang };
+    let (headings, ids) = (headings(text), sources.ids(original));
+    let article = Article { path: &path, text, ids: &ids, sources, figures, place };
+    // The article comes before the navigation, so that Tab reaches it first.
+    let main = html! {
+        <main class="manual">
+            <button type="button" popovertarget={CONTENTS}>{ lang.text("manual-contents") }</button>
+            <div class="manual-column">
+                if text_lang != lang {
+                    <p class="manual-notice">{ lang.text("manual-untranslated") }</p>
+                }
+                <article lang={text_lang.tag()}>{ article.html() }</article>
+                { neighbors(groups, &name, place) }
+            </div>
+            { contents(groups, &name, place) }
+            { outline(&headings, &ids, text_lang, lang) }
+        </main>
+    };
+    let title = match headings.first() {
+        Some(heading) if original != README => heading.text.as_str(),
+        Some(_) | None => Section::Manual.name(lang),
+    };
+    document(main, [title, &first_paragraph(text)], &name, place)
+}
+
+/// The first page of a site whose bundle has no manual. The header links to it all the same.
+pub(super) fn absent(place: Place<'_>) -> String {
+    let about = [Section::Manual.name(place.lang), place.lang.text("manual-absent")];
+    let main = html! {
+        <main class="manual">
+            <article class="manual-column"><h1>{ about[0] }</h1><p>{ about[1] }</p></article>
+        </main>
+    };
+    document(main, about, INDEX, place)
+}
+
+fn document(main: Html, about: [&str; 2], name: &str, place: Place<'_>) -> String {
+    let body = html! {
+        <>
+            { layout::header(Section::Manual, name, place) }
+            { main }
+            <footer>{ layout::offline_button(place) }</footer>
+            <script type="module" src={place.asset("manual.js")}></script>
+        </>
+    };
+    pages::page(place, about, name, None, body)
+}
+
+fn contents(groups: &[Group], current: &str, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let link = |name: &str, title: &str| {
+        let is_current = (name == current).then_some("page");
+        html! { <a href={place.to(lang, name)} aria-current={is_current}>{ title }</a> }
+    };
+    let group = |group: &Group| {
+        html! {
+            <>
+                <h2>{ &group.name }</h2>
+                <ul>
+                    { for group.entries.iter().map(|entry| html! {
+                        <li>{ link(&entry.name, &entry.title) }</li>
+                    }) }
+                </ul>
+            </>
+        }
+    };
+    html! {
+        <nav id={CONTENTS} popover="auto" aria-label={lang.text("manual-contents")}>
+            { link(INDEX, lang.text("manual-overview")) }
+            { for groups.iter().map(group) }
+        </nav>
+    }
+}
+
+/// The sections of the page.
+fn outline(headings: &[Heading], ids: &[String], text_lang: Lang, lang: Lang) -> Html {
+    let sections = headings.iter().zip(ids).filter(|(heading, _)| [2, 3].contains(&heading.level));
+    let item = |(heading, id): (&Heading, &String)| {
+        html! {
+            <li data-level={heading.level.to_string()}>
+                <a href={format!("#{id}")}>{ &heading.text }</a>
+            </li>
+        }
+    };
+    let items: Vec<Html> = sections.map(item).collect();
+    html! {
+        if !items.is_empty() {
+            <nav class="manual-outline" aria-label={lang.text("manual-outline")}>
+                <h2>{ lang.text("manual-outline") }</h2>
+                <ul lang={text_lang.tag()}>{ for items }</ul>
+            </nav>
+        }
+    }
+}
+
+/// The links to the pages before and after the current one.
+fn neighbors(groups: &[Group], current: &str, place: Place<'_>) -> Html {
+    let lang = place.lang;
+    let first = Entry { title: lang.text("manual-overview").to_owned(), name: INDEX.to_owned() };
+    let mut entries = vec![&first];
+    entries.extend(groups.iter().flat_map(|group| &group.entries));
+    let Some(at) = entries.iter().position(|entry| entry.name == current) else {
+        return Html::default();
+    };
+    let link = |entry: &Entry, rel: &'static str, label: &'static str| {
+        html! {
+            <a href={place.to(lang, &entry.name)} {rel}><small>{ label }</small>{ &entry.title }</a>
+        }
+    };
+    html! {
+        <div class="manual-neighbors">
+            if at > 0 {
+                { link(entries[at - 1], "prev", lang.text("manual-previous")) }
+            }
+            if let Some(next) = entries.get(at + 1) {
+                { link(next, "next", lang.text("manual-next")) }
+            }
+        </div>
+    }
+}
+
+/// What search engines show of a page: its first paragraph that begins with words or code.
+fn first_paragraph(markdown: &str) -> String {
+    let mut events = parse(markdown).peekable();
+    while let Some(event) = events.next() {
+        if event == Event::Start(Tag::Paragraph)
+            && matches!(events.peek(), Some(Event::Text(_) | Event::Code(_)))
+        {
+            return words_until(TagEnd::Paragraph, &mut events);
+        }
+    }
+    String::new()
+}

@@ -1,0 +1,122 @@
+//! The manual's files by their paths in the repository, and the page that each becomes.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Result, ensure};
+use pulldown_cmark::{Event, Options, Parser, Tag};
+use text::Lang;
+
+use super::{FOLDER, INDEX, headings};
+use crate::Bundle;
+
+/// The file of the bundle that holds the manual: a JSON object of texts by their paths.
+pub const FILE: &str = "manual.json";
+
+/// The source of the manual's first page, and of its table of contents.
+pub(super) const README: &str = "README.md";
+
+const TRANSLATIONS: &str = "docs/zh/";
+
+/// The Markdown files and their SVG pictures.
+pub(super) struct Sources(BTreeMap<String, String>);
+
+impl Sources {
+    /// Reads them from a bundle. One that was recovered from the site of version 0.1.0 has none.
+    pub(super) fn of(bundle: &Bundle) -> Result<Option<Sources>> {
+        let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
+        let sources = Sources(serde_json::from_slice(json)?);
+        ensure!(sources.get(README).is_some(), "{FILE} has no {README}");
+        Ok(Some(sources))
+    }
+
+    pub(super) fn get(&self, path: &str) -> Option<&str> {
+        self.0.get(path).map(String::as_str)
+    }
+
+    /// The paths of the English pages.
+    pub(super) fn originals(&self) -> impl Iterator<Item = &str> {
+        let paths = self.0.keys().map(String::as_str);
+        paths.filter(|path| path.ends_with(".md") && !path.starts_with(TRANSLATIONS))
+    }
+
+    /// The English page that `path` is or translates. Other files have none.
+    pub(super) fn original_of(&self, path: &str) -> Option<&str> {
+        self.originals().find(|original| *original == path || translation(original) == path)
+    }
+
+    /// The path and the text that a reader of `lang` gets for an English page.
+    pub(super) fn in_language(&self, original: &str, lang: Lang) -> (String, &str) {
+        if lang == Lang::Zh
+            && let Some(text) = self.get(&translation(original))
+        {
+            return (translation(original), text);
+        }
+        (original.to_owned(), &self.0[original])
+    }
+
+    /// The IDs that the headings of a page have on the site. A translation takes those of its
+    /// original, so that a link to a section works in both languages.
+    pub(super) fn ids(&self, original: &str) -> Vec<String> {
+        headings(&self.0[original]).into_iter().map(|heading| heading.anchor).collect()
+    }
+
+    /// The ID on the site of the heading that has `anchor` in the Markdown at `path`.
+    pub(super) fn id_of(&self, path: &str, anchor: &str) -> Option<String> {
+        let at = headings(self.get(path)?).iter().position(|heading| heading.anchor == anchor)?;
+        self.ids(self.original_of(path)?).into_iter().nth(at)
+    }
+}
+
+/// The path of the Chinese translation of an English page.
+pub fn translation(original: &str) -> String {
+    format!("{TRANSLATIONS}{}", original.trim_start_matches("docs/"))
+}
+
+/// The path of an English page on the site. All pages lie in one folder.
+pub(super) fn page_name(original: &str) -> String {
+    if original == README {
+        return INDEX.to_owned();
+    }
+    let stem = original.trim_start_matches("docs/").trim_end_matches(".md");
+    format!("{FOLDER}{}.html", stem.replace('/', "-").to_lowercase())
+}
+
+/// Parses Markdown with GitHub's tables.
+pub(super) fn parse(text: &str) -> Parser<'_> {
+    Parser::new_ext(text, Options::ENABLE_TABLES)
+}
+
+/// The targets of all links and pictures in a Markdown text, as they are written.
+pub fn links(text: &str) -> Vec<String> {
+    let mut links = Vec::new();
+    for event in parse(text) {
+        if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = event {
+            links.push(dest_url.into_string());
+        }
+    }
+    links
+}
+
+/// The path in the repository and the anchor that a link in the file at `from` leads to. A link to
+/// the web has none.
+pub fn locate<'a>(from: &str, link: &'a str) -> Option<(String, &'a str)> {
+    if link.contains(':') {
+        return None;
+    }
+    let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+    if file.is_empty() {
+        return Some((from.to_owned(), anchor));
+    }
+    let mut parts: Vec<&str> = from.split('/').collect();
+    parts.pop();
+    for part in file.split('/') {
+        match part {
+            "" | "." => {}
+            ".." if parts.last().is_some_and(|last| *last != "..") => {
+                parts.truncate(parts.len() - 1)
+            }
+            _ => parts.push(part),
+        }
+    }
+    Some((parts.join("/"), anchor))
+}
