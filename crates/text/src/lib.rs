@@ -17,10 +17,13 @@
 //! }
 //! ```
 
+mod encoding;
 mod pattern;
 
 use std::fmt::Display;
 use std::sync::OnceLock;
+
+pub use encoding::Encoding;
 
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

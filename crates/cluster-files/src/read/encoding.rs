@@ -2,7 +2,8 @@
 
 use std::io::{self, Read};
 
-use encoding_rs::{Decoder, Encoding, GB18030, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{Decoder, GB18030, UTF_8, UTF_16BE, UTF_16LE};
+use text::Encoding;
 
 /// How many bytes are decoded at a time, and examined to tell GBK from UTF-8.
 const CHUNK: u64 = 1 << 16;
@@ -14,41 +15,22 @@ const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
 
 /// Decodes a whole text in UTF-8, UTF-16 or GBK. `None` if it is valid in none of them.
 pub fn decode(bytes: &[u8]) -> Option<String> {
-    let encoding = utf16(bytes).unwrap_or_else(|| utf8_or_gbk(bytes));
-    let (text, has_errors) = encoding.decode_with_bom_removal(bytes);
+    let (text, has_errors) = tables(Encoding::of(bytes)).decode_with_bom_removal(bytes);
     (!has_errors).then(|| text.into_owned())
 }
 
-/// UTF-16, by its byte order mark or by the zero in every other byte of ASCII characters.
-pub(super) fn utf16(head: &[u8]) -> Option<&'static Encoding> {
-    match head {
-        [0xFF, 0xFE, 0, 0, ..] => None,
-        [0xFF, 0xFE, ..] | [1..0x80, 0, 1..0x80, 0, ..] => Some(UTF_16LE),
-        [0xFE, 0xFF, ..] | [0, 1..0x80, 0, 1..0x80, ..] => Some(UTF_16BE),
-        _ => None,
+/// Looking an encoding up by its label would put the tables of all others into the planner.
+fn tables(encoding: Encoding) -> &'static encoding_rs::Encoding {
+    match encoding {
+        Encoding::Utf8 => UTF_8,
+        Encoding::Utf16Le => UTF_16LE,
+        Encoding::Utf16Be => UTF_16BE,
+        Encoding::Gb18030 => GB18030,
     }
 }
 
-/// Damaged UTF-8 and Latin-1 are often valid GBK by accident, so validity alone does not decide.
-fn utf8_or_gbk(bytes: &[u8]) -> &'static Encoding {
-    if str::from_utf8(bytes).err().is_none_or(|error| error.error_len().is_none()) {
-        return UTF_8;
-    }
-    let (mut wide, mut errors) = (0, 0);
-    for chunk in bytes.utf8_chunks() {
-        wide += chunk.valid().chars().filter(|c| 2 < c.len_utf8()).count();
-        errors += usize::from(!chunk.invalid().is_empty());
-    }
-    // Both bytes of the common Chinese characters are above 0xA0.
-    let (mut common, mut rare, mut rest) = (0, 0, bytes.iter());
-    while let Some(lead) = rest.find(|byte| !byte.is_ascii()) {
-        match (lead, rest.next()) {
-            (0xA1.., Some(0xA1..)) => common += 1,
-            (_, Some(_)) => rare += 1,
-            (_, None) => {}
-        }
-    }
-    if wide < errors && rare < common { GB18030 } else { UTF_8 }
+fn decoder(encoding: Encoding) -> Decoder {
+    tables(encoding).new_decoder_with_bom_removal()
 }
 
 /// An input as UTF-8 with plain spaces. It passes through untouched for as long as it is ASCII.
@@ -64,7 +46,7 @@ pub(super) struct Decoded<'a> {
 impl Decoded<'_> {
     /// `head` is the beginning of `input`.
     pub(super) fn new<'a>(head: &[u8], input: &'a mut dyn Read) -> Decoded<'a> {
-        let decoder = utf16(head).map(Encoding::new_decoder_with_bom_removal);
+        let decoder = Encoding::utf16(head).map(decoder);
         // The line feed may be just beyond the head.
         let has_bare_returns =
             head[..head.len().saturating_sub(3)].contains(&b'\r') && !head.contains(&b'\n');
@@ -74,8 +56,7 @@ impl Decoded<'_> {
     /// Decodes these bytes and the next chunk.
     fn fill(&mut self, mut bytes: Vec<u8>) -> io::Result<()> {
         self.has_ended = self.input.take(CHUNK).read_to_end(&mut bytes)? < CHUNK as usize;
-        let decoder =
-            self.decoder.get_or_insert_with(|| utf8_or_gbk(&bytes).new_decoder_with_bom_removal());
+        let decoder = self.decoder.get_or_insert_with(|| decoder(Encoding::utf8_or_gbk(&bytes)));
         let room = decoder.max_utf8_buffer_length(bytes.len()).expect("a chunk is small");
         let mut text = String::with_capacity(room);
         let _ = decoder.decode_to_string(&bytes, &mut text, self.has_ended);

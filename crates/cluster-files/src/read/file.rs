@@ -6,7 +6,7 @@ use std::io::{self, Read};
 use sim::RegionId;
 use sim::placement::Rule;
 
-use super::encoding::{self, Decoded};
+use super::encoding::Decoded;
 use super::json::{self, Tape};
 use super::line::{self, Kind, Line};
 use super::log::Log;
@@ -84,7 +84,7 @@ pub(super) fn read(
     };
     let mut text = Decoded::new(head, input);
     let mut source = Source::new(&mut text);
-    match line::no_text(head).filter(|_| encoding::utf16(head).is_none()) {
+    match line::no_text(head).filter(|_| text::Encoding::utf16(head).is_none()) {
         Some(kind) => file.note_other(kind),
         None => file.lines(&mut source),
     }
