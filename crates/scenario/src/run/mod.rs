@@ -25,7 +25,7 @@ use commands::{ConditionStatus, status};
 use commands::{Problem, Request, Wait};
 pub use commands::{holds, measured};
 use judge::Watch;
-pub use judge::{Attempt, Foul, Harm};
+pub use judge::{Attempt, Foul, Harm, Settling};
 pub use limit::RunLimit;
 use record::{Input, Record, RunInput};
 
@@ -55,6 +55,8 @@ pub struct Run {
     /// The moment that the worlds are on their way to, once some of what is due has happened.
     under_way: Option<Millis>,
     observer: Option<Observer>,
+    /// See [`Run::work`].
+    work: u64,
 }
 
 /// Is shown each request as soon as it is done, with the worlds as they are at that moment: what a
@@ -216,6 +218,7 @@ impl Run {
             comparisons,
             under_way: None,
             observer: None,
+            work: 0,
         };
         run.watch_if_begun();
         Ok(run)
@@ -240,12 +243,21 @@ impl Run {
     /// # Panics
     /// If the scenario's cluster cannot be built. That of a parsed scenario can.
     pub fn at_task(scenario: Scenario) -> Run {
+        let mut run = Run::towards_task(scenario);
+        run.finish_script();
+        run
+    }
+
+    /// The run of [`Run::at_task`] before any time has passed. It is there once it is idle.
+    ///
+    /// # Panics
+    /// As [`Run::at_task`].
+    pub fn towards_task(scenario: Scenario) -> Run {
         let release = scenario.releases[0];
         let mut run = Run::of_releases(scenario, &[release], None).expect("the reader checked it");
         while run.next_step().is_some_and(|step| step < run.scenario.exercise_step()) {
             run.start_next_step();
         }
-        run.finish_script();
         run
     }
 
@@ -318,6 +330,12 @@ impl Run {
     /// The moment all worlds are at.
     pub fn now(&self) -> Millis {
         self.record.until
+    }
+
+    /// The moments and the events of the queue that [`Run::advance`] and [`Run::advance_script`]
+    /// have gone through. It measures their cost alike on every machine.
+    pub fn work(&self) -> u64 {
+        self.work
     }
 
     /// The seed.
@@ -584,6 +602,7 @@ impl Run {
             for world in &mut self.worlds {
                 world.cluster.dispatch_due(moment, &mut left);
             }
+            self.work += 1 + (usize::MAX - left) as u64;
             self.record.until = moment;
         }
         self.finish_moment(self.now());

@@ -136,20 +136,8 @@ impl Run {
     /// Lets the commands of an attempt take effect: time passes until the exercise is solved or
     /// lost, or until PD and TiUP have had nothing to do for a while.
     pub fn settle_attempt(&mut self, world: usize) {
-        let hold_ms = self.scenario.exercise.as_ref().map_or(0, Exercise::hold_ms);
-        let end = self.now().after(TIME_TO_SETTLE).after(hold_ms);
-        let mut worked_at = self.now();
-        while self.can_go_towards(end.min(worked_at.after(TIME_TO_BEGIN))) {
-            let Some(attempt) = self.attempt(world) else { return };
-            let is_untried = attempt.commands == 0 && !attempt.is_met() && self.is_idle();
-            if is_untried || attempt.is_solved() || attempt.is_lost() {
-                return;
-            }
-            if attempt.is_met() || is_at_work(&self.worlds[world].cluster) || !self.is_idle() {
-                worked_at = self.now();
-            }
-            self.advance(self.now().after(5 * SECOND));
-        }
+        let mut settling = Settling::begin(self, world);
+        while settling.step(self) {}
     }
 
     /// The choices of a step's prediction that are right in the first world at this moment.
@@ -203,6 +191,41 @@ impl Run {
         let has_paused = story.iter().any(|(_, at)| Millis::ZERO < *at);
         let is_in_order = story.is_sorted_by(|(a, _), (b, _)| a < b);
         (!is_in_order || was_met && has_paused).then_some(Foul::OtherSteps)
+    }
+}
+
+/// [`Run::settle_attempt`] in steps, for a caller that must not block.
+#[derive(Clone, Copy, Debug)]
+pub struct Settling {
+    world: usize,
+    end: Millis,
+    /// When the goals last held, or the cluster or the script last had something to do.
+    worked_at: Millis,
+}
+
+impl Settling {
+    /// Begins at the run's present moment.
+    pub fn begin(run: &Run, world: usize) -> Settling {
+        let hold_ms = run.scenario.exercise.as_ref().map_or(0, Exercise::hold_ms);
+        let end = run.now().after(TIME_TO_SETTLE).after(hold_ms);
+        Settling { world, end, worked_at: run.now() }
+    }
+
+    /// Lets five seconds pass. Returns `false` instead once the attempt has settled.
+    pub fn step(&mut self, run: &mut Run) -> bool {
+        if !run.can_go_towards(self.end.min(self.worked_at.after(TIME_TO_BEGIN))) {
+            return false;
+        }
+        let Some(attempt) = run.attempt(self.world) else { return false };
+        let is_untried = attempt.commands == 0 && !attempt.is_met() && run.is_idle();
+        if is_untried || attempt.is_solved() || attempt.is_lost() {
+            return false;
+        }
+        if attempt.is_met() || is_at_work(&run.worlds[self.world].cluster) || !run.is_idle() {
+            self.worked_at = run.now();
+        }
+        run.advance(run.now().after(5 * SECOND));
+        true
     }
 }
 
