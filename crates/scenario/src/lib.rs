@@ -35,7 +35,7 @@ pub mod variant {
 }
 pub use file::{Check, FileError, Line, MAX_FILE_BYTES, Releases, Scenario, Step, Text};
 pub use file::{Claim, FIRST_ELECTIONS, LineCheck};
-pub use link::{HandIn, file_in_link, learner_name, link_of_file};
+pub use link::{HandIn, course_in_link, file_in_link, learner_name, link_of_course, link_of_file};
 pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,

@@ -6,6 +6,7 @@ link-not-a-link = The link does not start with a version mark, such as #v2.
 link-too-long = The link is too long: the limit is { $characters } characters, and { $mib } MiB when unpacked. Ask for the run as a file
 link-too-large-to-share = This run is too large for a link: the limit is { $characters } characters, and { $mib } MiB when unpacked. Save it as a file instead
 link-newer = The link has version { $version } and requires a newer RegionScope. Reload the page
+link-course = This link holds a course, not a run. Open it on the course page
 link-damaged = The link is incomplete or has been changed. Copy the whole link again
 query-twice = The parameter { $name } occurs twice
 query-no-incident = The parameter incident is missing. Available: { $incidents }

@@ -6,6 +6,7 @@ link-not-a-link = 链接开头没有 #v2. 这样的版本标记
 link-too-long = 链接过长：最多 { $characters } 个字符，解压后最多 { $mib } MiB。请改用文件
 link-too-large-to-share = 本次运行过大，无法生成链接：链接最多 { $characters } 个字符，解压后最多 { $mib } MiB。请保存为文件
 link-newer = 链接的版本为 { $version }，需要更新的 RegionScope，请刷新页面
+link-course = 此链接包含的是一套课程，不是运行记录。请在课程页面中打开
 link-damaged = 链接不完整或已被修改，请重新复制整个链接
 query-twice = 参数 { $name } 出现了两次
 query-no-incident = 缺少参数 incident。可用：{ $incidents }

@@ -15,6 +15,8 @@ pub enum LinkError {
     NotALink,
     /// It is of a version that this edition does not know.
     Newer(u64),
+    /// It holds a course, where a run is wanted.
+    Course,
     /// It is longer than a link may be, or its text is.
     TooLong,
     /// The run does not fit into a link that could be opened.
@@ -32,6 +34,7 @@ impl LinkError {
         Text::of(|lang| match self {
             Self::NotALink => lang.text("link-not-a-link").to_owned(),
             Self::Newer(version) => text!(lang, "link-newer", version),
+            Self::Course => lang.text("link-course").to_owned(),
             Self::TooLong => text!(lang, "link-too-long", characters, mib),
             Self::TooLargeToShare => text!(lang, "link-too-large-to-share", characters, mib),
             Self::Damaged => lang.text("link-damaged").to_owned(),

@@ -3,7 +3,7 @@
 //! A link is `#v2.` and a text, compressed by zlib and written as base64url. The text is the run
 //! file, which names a library scenario by ID and revision, and then the outcome. It is read as
 //! strictly as a file: the first error is reported, and nothing is opened. Links of every earlier
-//! version open too: see `docs/compatibility.md`.
+//! version open too: see `docs/compatibility.md`. A `#v3.` link holds the file of a course instead.
 
 mod address;
 mod error;
@@ -29,8 +29,10 @@ pub use hand_in::{HandIn, learner_name};
 pub use outcome::RecordedOutcome;
 pub use query::QueryError;
 
-/// The version of the links that are written.
+/// The version of the links to runs that are written.
 const VERSION: u64 = 2;
+/// The version of the links to courses. The next format of either kind is 4.
+const COURSE_VERSION: u64 = 3;
 /// The longest link that is read, in characters: browsers take more, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The longest text that a link may hold, in bytes. Some kilobytes could stand for gigabytes.
@@ -176,19 +178,39 @@ pub fn file_in_link(link: &str) -> Result<String, LinkError> {
     decode(link)
 }
 
-fn encode(text: &str) -> String {
-    let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
-    format!("v{VERSION}.{}", URL_SAFE_NO_PAD.encode(packed))
+/// The link that holds the file of a course; `None` if that is too large.
+pub fn link_of_course(text: &str) -> Option<String> {
+    let link = pack(COURSE_VERSION, text);
+    (link.len() <= MAX_LINK_CHARS && text.len() <= MAX_LINK_TEXT_BYTES).then_some(link)
 }
 
-/// The text in a link.
+/// The file in the link of a course, or why it is not whole. `None` for any other text.
+pub fn course_in_link(link: &str) -> Option<Result<String, LinkError>> {
+    let (version, code) = address::link(link)?;
+    (version == COURSE_VERSION).then(|| unpack(version, &code))
+}
+
+fn encode(text: &str) -> String {
+    pack(VERSION, text)
+}
+
+fn pack(version: u64, text: &str) -> String {
+    let packed = compress_to_vec_zlib(text.as_bytes(), LEVEL);
+    format!("v{version}.{}", URL_SAFE_NO_PAD.encode(packed))
+}
+
+/// The text in the link of a run.
 fn decode(link: &str) -> Result<String, LinkError> {
     let (version, code) = address::link(link).ok_or(LinkError::NotALink)?;
     match version {
-        0 => return Err(LinkError::NotALink),
-        1..=VERSION => {}
-        _ => return Err(LinkError::Newer(version)),
+        0 => Err(LinkError::NotALink),
+        1..=VERSION => unpack(version, &code),
+        COURSE_VERSION => Err(LinkError::Course),
+        _ => Err(LinkError::Newer(version)),
     }
+}
+
+fn unpack(version: u64, code: &str) -> Result<String, LinkError> {
     if MAX_LINK_CHARS < "v2.".len() + code.len() {
         return Err(LinkError::TooLong);
     }

@@ -87,7 +87,8 @@ fn damaged_links_are_refused() {
         let changed = format!("{}{other}{}", &link[..at], &link[at + 1..]);
         assert_eq!(Saved::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
     }
-    assert_eq!(Saved::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Newer(3)));
+    assert_eq!(Saved::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
+    assert_eq!(Saved::from_link(&link.replacen("v2", "v4", 1)), Err(LinkError::Newer(4)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(Saved::from_link(other), Err(LinkError::NotALink), "{other}");
     }
