@@ -6,7 +6,7 @@ use std::fs;
 
 use anyhow::{Context, Result};
 use course::Lesson;
-use course::class::{Assessment, Submission, Table, split};
+use course::class::{Assessment, Lessons, Submission, Table, split};
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
@@ -371,7 +371,7 @@ fn answers_of_89ff3086_keep_their_results() -> Result<()> {
         ("scale-in", 2850, Assessment::Solved, 4, 0),
     ];
     assert_eq!(answers.len(), expected.len());
-    let mut table = Table::new(None);
+    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
     for (answer, expected) in answers.iter().zip(expected) {
         table.add(answer);
         let scenario = &answer.opened.as_ref().ok().context("it opens")?.saved.scenario;
@@ -391,7 +391,7 @@ fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
     assert_eq!(linked.title.en, "Own lesson: <replace> & \"retire\"");
     assert_eq!(lesson.scenario(0)?, linked);
 
-    let mut table = Table::new(Some(lesson));
+    let mut table = Table::new(Lessons::Only(vec![lesson]));
     table.add(&split(&fixture(WITH_COURSE, "own-lesson-hand-in.txt"))[0]);
     let row = &table.rows()[0];
     assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Assessment::Solved, 2));

@@ -11,7 +11,6 @@ use crate::components::live_picture::SceneFeed;
 use crate::components::page;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
-use crate::model::classroom::PROGRESS;
 use crate::model::classroom::editor::EditorMsg;
 use crate::model::clock::LONGEST_FRAME_MS;
 use crate::model::keys::key_msg;
@@ -67,6 +66,9 @@ pub(crate) struct App {
     _gestures: Option<Gestures>,
     _fragment: Option<EventListener>,
     _return: Option<EventListener>,
+    _storage: Option<EventListener>,
+    /// Asks before the page is left with work of the course that is not stored.
+    leave_guard: Option<EventListener>,
     _story: Option<EventListener>,
     /// The line of the editor to select once it is drawn.
     line: Option<usize>,
@@ -105,6 +107,8 @@ impl Component for App {
             _gestures: gestures,
             _fragment: listen_to_fragment(ctx),
             _return: has_overview.then(|| listen_to_return(ctx)).flatten(),
+            _storage: if has_overview { listen_to_storage(ctx) } else { None },
+            leave_guard: None,
             _story: screen::on_parent_line(ctx.link().callback(ScreenMsg::FromStory)),
             line: None,
             feed: Rc::default(),
@@ -197,14 +201,18 @@ impl App {
         self.send.emit(Msg::Saving(SavingMsg::Stored(is_stored)));
     }
 
-    fn keep_progress(&mut self) {
+    /// Carries out an effect on the course's storage, which an embedded lesson leaves alone.
+    fn keep_course(&mut self, ctx: &Context<Self>, effect: &Effect) {
         if self.storage.is_none() {
             return;
         }
-        let stored = storage::remembered(PROGRESS).unwrap_or_default();
-        let text = self.model.classroom.merge_stored(&stored);
-        if text.is_some_and(|text| !storage::remember(PROGRESS, &text)) {
-            self.send.emit(ClassroomMsg::NotStored.into());
+        let (shared, tab) = (storage::shared(), storage::tab());
+        let update = self.model.classroom.keep(effect, &shared, &tab, storage::unix_ms());
+        self.perform(ctx, update);
+        if !self.model.classroom.has_unsaved_work() {
+            self.leave_guard = None;
+        } else if self.leave_guard.is_none() {
+            self.leave_guard = storage::ask_before_leaving();
         }
     }
 
@@ -240,6 +248,7 @@ impl App {
                 send.emit(Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
             });
         }
+        let mut redraw = update.redraw;
         for effect in update.effects {
             match effect {
                 Effect::Keep(text) => self.keep(&text),
@@ -249,7 +258,13 @@ impl App {
                 Effect::Focus(id) => self.focus = Some(id),
                 Effect::Later(msg) => self.send_after(0, msg),
                 Effect::After(ms, msg) => self.send_after(ms, msg),
-                Effect::KeepProgress => self.keep_progress(),
+                Effect::KeepProgress
+                | Effect::KeepOwn
+                | Effect::KeepAnswers
+                | Effect::ReadLearner => {
+                    self.keep_course(ctx, &effect);
+                    redraw = true;
+                }
                 Effect::Preview(address) => editor::preview(&address),
                 Effect::SelectLine(line) => self.line = Some(line),
                 Effect::PackLesson { run, title } => {
@@ -263,7 +278,7 @@ impl App {
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(name, value) => _ = storage::remember(name, &value),
+                Effect::Remember(name, value) => storage::remember(name, &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),
@@ -284,7 +299,7 @@ impl App {
                 Effect::CloseSheet => effects::close_sheet(),
             }
         }
-        update.redraw
+        redraw
     }
 }
 
@@ -299,9 +314,12 @@ fn listen_to_fragment(ctx: &Context<App>) -> Option<EventListener> {
 /// The browser's Back button may show a page as it was left, before the progress of a lesson.
 fn listen_to_return(ctx: &Context<App>) -> Option<EventListener> {
     let link = ctx.link().clone();
-    screen::on_return(move || {
-        link.send_message(ClassroomMsg::Stored(storage::remembered(PROGRESS).unwrap_or_default()));
-    })
+    screen::on_return(move || link.send_message(ClassroomMsg::Refresh))
+}
+
+fn listen_to_storage(ctx: &Context<App>) -> Option<EventListener> {
+    let link = ctx.link().clone();
+    storage::on_change(move || link.send_message(ClassroomMsg::Refresh))
 }
 
 fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListener> {

@@ -9,6 +9,7 @@ pub(crate) mod classroom;
 pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod exercise;
+pub(crate) mod file;
 pub(crate) mod graph;
 pub(crate) mod guide;
 pub(crate) mod hand_in;
@@ -274,8 +275,14 @@ pub(crate) enum Effect {
     Later(Msg),
     /// Send this back after so many milliseconds.
     After(u32, Msg),
-    /// Merge the course's progress with the stored one, and store it.
+    /// Store the changes to the learners' progress, and read those of other tabs.
     KeepProgress,
+    /// The same for own lessons and courses.
+    KeepOwn,
+    /// Keep the trainer's answers for a reload.
+    KeepAnswers,
+    /// Go on as the learner who was last selected in any tab.
+    ReadLearner,
     /// Show this address in the frame of the editor's preview.
     Preview(String),
     /// Select this line of the editor's text, once it is drawn.

@@ -10,16 +10,15 @@ use view::guide::Allowed;
 use crate::effects::screen::setting;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
-use crate::model::classroom::editor::DRAFTS;
-use crate::model::classroom::{Memory, PROGRESS, Page};
+use crate::model::classroom::answers::Answers;
+use crate::model::classroom::{Memory, Page};
 use crate::model::hand_in::HELP;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::stage::StoryFrame;
 use crate::model::storage::RunStorage;
 use crate::model::{
-    AddressMsg, ClassroomMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme,
-    ViewForm, journal,
+    AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme, ViewForm, journal,
 };
 
 /// The static picture stays this long at most while the run is replayed behind it.
@@ -136,7 +135,7 @@ fn stored(model: Model) -> Opened {
         Ended::Left | Ended::Closed => AddressMsg::Open(address),
     }));
     if let Some(text) = storage::given_file() {
-        opened.send(Msg::Share(ShareMsg::Chosen("my-cluster.scn".into(), Some(text))));
+        opened.send(Msg::Share(ShareMsg::Chosen("my-cluster.scn".into(), Ok(text))));
     }
     if ended == Ended::Left {
         // Some of this tab's runs may be unsaved: try again, and warn again.
@@ -156,10 +155,14 @@ impl Opened {
         self.model.settings.view_form = ViewForm::from_name(&kept("form"));
         self.model.classroom.memory = Memory {
             help: kept(HELP),
-            drafts: DRAFTS.map(kept),
+            answers: Answers::load(&storage::tab()),
             seed: (storage::unix_ms() % SEEDS) as u32,
         };
-        self.send(ClassroomMsg::Stored(kept(PROGRESS)).into());
+        self.model.classroom.read_learner(&storage::shared());
+        if self.model.is_in_course() {
+            self.model.classroom.shelf.entropy = storage::entropy();
+            self.model.classroom.shelf.sync(&storage::shared(), storage::unix_ms());
+        }
         for preference in [
             Preference::Contrast(kept("contrast") == "more"),
             Preference::Motion(kept("motion") == "less"),

@@ -76,8 +76,8 @@ impl Options {
             selected.extend(seeds);
         } else if selected.is_empty() {
             let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
-            let ids = lessons.map(|it| it.id).chain(library::DRILLS.iter().map(|(id, _)| *id));
-            selected.extend(ids.map(|id| (id.to_owned(), variants.clone())));
+            let drills = library::DRILLS.iter().map(|(id, _)| (*id).to_owned());
+            selected.extend(lessons.map(|it| it.id).chain(drills).map(|id| (id, variants.clone())));
         }
         let opened = |(name, variants): (String, _)| Ok((name.clone(), open(&name)?, variants));
         selected.into_iter().map(opened).collect()
@@ -108,10 +108,15 @@ pub(crate) fn open(name: &str) -> Result<Lesson> {
             return Lesson::built_in(&id).with_context(|| format!("there is no lesson {name}"));
         }
     };
-    if scenario::Opened::from_address(&text).is_some() {
-        let link = Lesson::from_link(&text);
+    read(name, &text)
+}
+
+/// Reads the text of a lesson's file or link; `name` is for errors.
+pub(crate) fn read(name: &str, text: &str) -> Result<Lesson> {
+    if scenario::Opened::from_address(text).is_some() {
+        let link = Lesson::from_link(text);
         return link.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
-    source::read(name, &text)?;
-    Ok(Lesson::parse(&text)?)
+    source::read(name, text)?;
+    Ok(Lesson::parse(text)?)
 }

@@ -5,7 +5,8 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use course::class::{self, Assessment, COLUMNS, Submission, Table};
+use course::class::{self, Assessment, COLUMNS, Lessons, Submission, Table};
+use course::{Course, Lesson};
 use scenario::{Opened, Text};
 use textwrap::core::display_width;
 use view::Lang;
@@ -20,9 +21,13 @@ pub(crate) struct Options {
     /// Links or files of runs; `-` reads standard input, which may be copied from a chat
     #[arg(required = true)]
     runs: Vec<String>,
-    /// The scenario file, link or ID that was handed out [default: any that is built in]
+    /// The file, link or ID of a lesson or course that was handed out; can be repeated [default:
+    /// any lesson that is built in]
     #[arg(long, value_name = "FILE")]
-    exercise: Option<String>,
+    exercise: Vec<String>,
+    /// Replay each answer to its end, however long that takes
+    #[arg(long)]
+    no_budget: bool,
     /// Print CSV, which also has the commands and a link to each replay
     #[arg(long)]
     csv: bool,
@@ -37,7 +42,15 @@ pub(crate) struct Options {
 
 /// Replays each run and prints the table of results.
 pub(crate) fn verify(options: &Options) -> Result<Ending> {
-    let exercise = options.exercise.as_deref().map(lesson::open).transpose()?;
+    let mut given = Vec::new();
+    for name in &options.exercise {
+        given.extend(handed_out(name)?);
+    }
+    let lessons = if options.exercise.is_empty() {
+        Lessons::WithLibrary(given)
+    } else {
+        Lessons::Only(given)
+    };
     let mut submissions = Vec::new();
     for run in &options.runs {
         match run.as_str() {
@@ -49,11 +62,15 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
     if let [Submission { opened: Err(reason), .. }] = submissions.as_slice() {
         bail!("{}", reason.en);
     }
-    let (mut table, lang) = (Table::new(exercise), options.lang.lang());
+    let budget = if options.no_budget { None } else { Some(class::BUDGET) };
+    let (mut table, lang) = (Table::with_budget(lessons, budget), options.lang.lang());
     submissions.iter().for_each(|submission| table.add(submission));
     for row in table.rows() {
         let note = |notice: &Text| terminal::print_note(&format!("{}: {}", row.number, notice.en));
         row.notices.iter().for_each(note);
+    }
+    if table.is_over_budget() {
+        terminal::print_note("--no-budget replays the long answers to their end");
     }
     let mut out = terminal::stdout();
     match options.csv {
@@ -66,6 +83,24 @@ pub(crate) fn verify(options: &Options) -> Result<Ending> {
         return Err(anyhow!("no run can be opened"));
     }
     Ok(Ending::of(are_all(Assessment::Solved)))
+}
+
+/// The lessons of a course's file or link, or else the one lesson that a name stands for.
+fn handed_out(name: &str) -> Result<Vec<Lesson>> {
+    let (is_file, is_input) = (Path::new(name).is_file(), name == "-");
+    let text = if is_input {
+        source::standard_input()?
+    } else if is_file {
+        source::file_text(name)?
+    } else {
+        name.to_owned()
+    };
+    match Course::read(&text) {
+        Some(Ok(course)) => Ok(course.lessons),
+        Some(Err(why)) => bail!("the course cannot be opened: {}", why.en),
+        None if is_input || is_file => Ok(vec![lesson::read(name, &text)?]),
+        None => Ok(vec![lesson::open(name)?]),
+    }
 }
 
 /// The answer in a file or link, or an incident as it begins.

@@ -1,7 +1,7 @@
 //! A lesson with all its variants, and the variant that belongs to a learner.
 
 use scenario::variant::{mix, varies, with_variant};
-use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library};
+use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library, revision};
 
 /// The number of variants that names select. Variant 0 is for learners without a name.
 const NAMED_VARIANTS: u64 = 9_999;
@@ -49,10 +49,27 @@ impl Lesson {
     /// # Errors
     /// If the lesson is too large for a link.
     pub fn link(&self) -> Result<String, Text> {
-        let is_built_in = library::text(&self.id) == Some(&self.source);
-        let text =
-            if is_built_in { format!("scenario {}\n", self.id) } else { self.source.clone() };
-        scenario::link_of_file(&text).map_err(|error| error.text())
+        scenario::link_of_file(&self.short_file()).map_err(|error| error.text())
+    }
+
+    /// Its file, or only its ID if it is built in.
+    pub(crate) fn short_file(&self) -> String {
+        if self.is_built_in() { format!("scenario {}\n", self.id) } else { self.source.clone() }
+    }
+
+    /// Whether the library has it, word for word.
+    pub fn is_built_in(&self) -> bool {
+        library::text(&self.id) == Some(&self.source)
+    }
+
+    /// Its name in a course and in a learner's progress. Rewording a lesson keeps it; own lessons
+    /// that share an ID but not their exercise have different keys.
+    pub fn key(&self) -> String {
+        if self.is_built_in() {
+            return self.id.clone();
+        }
+        let script = self.scenario(0).map(revision::script).unwrap_or_default();
+        format!("{}-{:08x}", self.id, digest(&script) as u32)
     }
 
     /// The ID of its scenario.
@@ -94,9 +111,18 @@ impl Lesson {
 /// The variant that a name selects, whatever its case and spacing; 0 for an empty name. Saved
 /// answers depend on this function, so it must never change.
 pub fn variant_of(name: &str) -> u32 {
-    let name = learner_name(name).to_lowercase().replace(' ', "");
-    let hash = name.chars().fold(0, |hash, c| mix(hash ^ u64::from(c)));
-    if name.is_empty() { 0 } else { (hash % NAMED_VARIANTS) as u32 + 1 }
+    let name = learner_key(name);
+    if name.is_empty() { 0 } else { (digest(&name) % NAMED_VARIANTS) as u32 + 1 }
+}
+
+/// A name without its case and spacing. Names with the same key are the same learner's.
+pub fn learner_key(name: &str) -> String {
+    learner_name(name).to_lowercase().replace(' ', "")
+}
+
+/// A hash of a text that is the same in every version and on every machine.
+pub fn digest(text: &str) -> u64 {
+    text.chars().fold(0, |hash, c| mix(hash ^ u64::from(c)))
 }
 
 /// The link that a learner hands in, from `v2.` on.

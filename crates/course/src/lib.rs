@@ -7,14 +7,16 @@
 pub mod author;
 mod check;
 pub mod class;
+mod course;
 pub mod drill;
 mod lesson;
 mod outline;
 mod progress;
 
 pub use check::{Flaw, check};
+pub use course::{Course, Handout};
 pub use drill::{Debrief, Drill, Score};
-pub use lesson::{Lesson, answer_file, answer_link, variant_of};
-pub use outline::{Entry, Part, next_lesson, parts};
+pub use lesson::{Lesson, answer_file, answer_link, digest, learner_key, variant_of};
+pub use outline::{Entry, Part, parts};
 pub use progress::{LessonProgress, Progress, Status};
 pub use scenario::HandIn;

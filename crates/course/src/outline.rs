@@ -2,6 +2,8 @@
 
 use scenario::{Text, library};
 
+use crate::Lesson;
+
 /// A group of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
@@ -14,8 +16,8 @@ pub struct Part {
 /// A lesson in the overview.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The ID of its scenario.
-    pub id: &'static str,
+    /// Its [`Lesson::key`]: for a built-in lesson, the ID of its scenario.
+    pub id: String,
     /// Its name.
     pub title: Text,
     /// One sentence on its subject.
@@ -24,7 +26,21 @@ pub struct Entry {
     pub minutes: u64,
 }
 
-/// The course.
+impl Entry {
+    /// `None` if the lesson's first variant cannot be read.
+    pub(crate) fn of(lesson: &Lesson) -> Option<Entry> {
+        let scenario = lesson.scenario(0).ok()?;
+        let title = if scenario.title == Text::default() {
+            Text::of(|_| scenario.id.clone())
+        } else {
+            scenario.title
+        };
+        let minutes = scenario.minutes.unwrap_or(0);
+        Some(Entry { id: lesson.key(), title, opening: scenario.opening, minutes })
+    }
+}
+
+/// The built-in course.
 pub fn parts() -> Vec<Part> {
     let mut parts: Vec<Part> = Vec::new();
     for line in lines() {
@@ -36,30 +52,14 @@ pub fn parts() -> Vec<Part> {
         } else if let Some(part) = parts.last_mut() {
             match line.strip_prefix("part zh ") {
                 Some(title) => title.clone_into(&mut part.title.zh),
-                None => part.lessons.extend(entry(line)),
+                None => part.lessons.extend(Lesson::built_in(line).as_ref().and_then(Entry::of)),
             }
         }
     }
     parts
 }
 
-/// The lesson after this one.
-pub fn next_lesson(id: &str) -> Option<&'static str> {
-    ids().skip_while(|other| *other != id).nth(1)
-}
-
-/// The IDs of all lessons, in order.
-pub(crate) fn ids() -> impl Iterator<Item = &'static str> {
-    lines().filter(|line| !line.starts_with("part "))
-}
-
 fn lines() -> impl Iterator<Item = &'static str> {
     let lines = library::LESSON_ORDER.lines().map(str::trim);
     lines.filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-fn entry(id: &'static str) -> Option<Entry> {
-    let lesson = library::load(id)?;
-    let minutes = lesson.minutes.unwrap_or(0);
-    Some(Entry { id, title: lesson.title, opening: lesson.opening, minutes })
 }

@@ -13,7 +13,7 @@ use std::fmt;
 use scenario::{Text, learner_name};
 use text::text;
 
-use crate::outline;
+use crate::{Entry, Part};
 
 const MARK: &str = "regionscope progress";
 const VERSION: u64 = 1;
@@ -69,20 +69,42 @@ impl Progress {
     /// # Errors
     /// If it is another kind of text, of a later version, or damaged.
     pub fn parse(text: &str) -> Result<Progress, Text> {
+        match Progress::salvage(text)? {
+            (progress, None) => Ok(progress),
+            (_, Some(damage)) => Err(damage),
+        }
+    }
+
+    /// Reads the lines that are whole, and says what is wrong with the first that is not.
+    ///
+    /// # Errors
+    /// If the text is of a later version.
+    pub fn salvage(text: &str) -> Result<(Progress, Option<Text>), Text> {
         let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
         let version = lines.next().and_then(|(line, _)| line.strip_prefix(MARK));
-        match version.and_then(|version| version.trim().parse::<u64>().ok()) {
-            Some(VERSION) => {}
-            Some(0) | None => return Err(Text::of(|lang| text!(lang, "progress-foreign"))),
+        let mut damage = match version.and_then(|version| version.trim().parse::<u64>().ok()) {
+            Some(VERSION) => None,
+            Some(0) | None => Some(Text::of(|lang| text!(lang, "progress-foreign"))),
             Some(_) => return Err(Text::of(|lang| text!(lang, "progress-newer"))),
-        }
+        };
         let mut progress = Progress::default();
         for (text, line) in lines {
-            let damaged = || Text::of(|lang| text!(lang, "progress-damaged", line));
-            progress.read(text).ok_or_else(damaged)?;
+            if progress.read(text).is_none() && damage.is_none() {
+                damage = Some(Text::of(|lang| text!(lang, "progress-damaged", line)));
+            }
         }
-        Ok(progress)
+        Ok((progress, damage))
+    }
+
+    /// A learner who has done nothing yet.
+    pub fn of(learner: &str) -> Progress {
+        Progress { learner: learner_name(learner), ..Progress::default() }
+    }
+
+    /// Whether no lesson is begun and no drill is finished.
+    pub fn is_empty(&self) -> bool {
+        self.lessons.is_empty() && self.drills.is_empty()
     }
 
     fn read(&mut self, line: &str) -> Option<()> {
@@ -144,9 +166,10 @@ impl Progress {
         }
     }
 
-    /// The first lesson of the course that is not finished.
-    pub fn next(&self) -> Option<&'static str> {
-        outline::ids().find(|id| self.lesson(id).status < Status::Played)
+    /// The first lesson of a course that is not finished.
+    pub fn next<'a>(&self, parts: &'a [Part]) -> Option<&'a Entry> {
+        let mut lessons = parts.iter().flat_map(|part| &part.lessons);
+        lessons.find(|entry| self.lesson(&entry.id).status < Status::Played)
     }
 }
 

@@ -57,6 +57,10 @@ check-variant = The solutions of other variants solve this one too. Vary an ID t
 progress-foreign = This is not a progress file of RegionScope
 progress-newer = This progress file needs a newer RegionScope
 progress-damaged = Line { $line } of the progress file is damaged
+course-untitled = Your course
+course-file-newer = This course needs a newer RegionScope
+course-file-head = Line { $line }: a course begins with `regionscope course 1` and its `title`, and each lesson follows a line `== lesson`
+course-too-large = This course is too large for a link. Hand it out as a file
 
 # The table of a class
 class-number = No.
@@ -73,13 +77,15 @@ class-replay = Replay
 class-solved = solved
 class-played = solution played
 class-not-solved = not solved
+class-not-checked = not checked
 class-unreadable = cannot be opened
 class-bad-line = Line { $line }: { $problem }
 class-no-run = This address holds no run. Ask for the link from “Hand in”
 class-saw-solution = The solution was shown first
 class-other-exercise = This answers another exercise
-class-unknown-exercise = This exercise is not built in. Give its file or link to check the answer
-class-changed = The cluster, steps or goals of the exercise were changed
+class-unknown-exercise = The lesson is missing. Give its file or link to check the answer
+class-changed = The lesson with this ID has another cluster, other steps or other goals. Give the version that was handed out
+class-over-budget = The replay used up its budget after { $minutes } simulated minutes
 class-other-variant = This answers the variant of another name
 class-no-exercise = This scenario has no exercise
 class-not-begun = The exercise has not begun: an earlier step is missing

@@ -389,7 +389,6 @@ share-choose-file = Open a file…
 share-paste = Or paste a link, a scenario or a saved run
 share-open-pasted = Open
 share-nothing-pasted = Paste a link or a scenario first
-share-unreadable = The file is not a text file or is larger than { $limit } MiB
 share-not-opened = Cannot open: { $reason }
 share-link-length = { $characters } characters
 share-link-too-long = { $characters } characters. Some mail and chat programs cut off links after { $limit } characters. Save the run as a file instead.

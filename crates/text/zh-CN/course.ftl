@@ -57,6 +57,10 @@ check-variant = 其他变体的解法也能完成此变体。请让解法所需�
 progress-foreign = 这不是 RegionScope 的进度文件
 progress-newer = 此进度文件需要更新版本的 RegionScope
 progress-damaged = 进度文件的第 { $line } 行已损坏
+course-untitled = 自编课程
+course-file-newer = 这套课程需要更新版本的 RegionScope
+course-file-head = 第 { $line } 行：课程文件应以 `regionscope course 1` 和 `title` 开头，每一课之前须有一行 `== lesson`
+course-too-large = 这套课程太大，无法生成链接。请以文件形式分发
 
 # The table of a class
 class-number = 序号
@@ -73,13 +77,15 @@ class-replay = 回放
 class-solved = 已完成
 class-played = 播放了参考解法
 class-not-solved = 未完成
+class-not-checked = 未检查
 class-unreadable = 无法打开
 class-bad-line = 第 { $line } 行：{ $problem }
 class-no-run = 此地址不包含运行记录。请索取通过“提交”生成的链接
 class-saw-solution = 事先查看了参考解法
 class-other-exercise = 这是另一个练习的答案
-class-unknown-exercise = 这不是内置练习。请提供其文件或链接以检查答案
-class-changed = 练习的集群、步骤或目标被修改过
+class-unknown-exercise = 缺少对应的课程。请提供其文件或链接以检查答案
+class-changed = 同一 ID 的课程在集群、步骤或目标上与答案不一致。请提供分发时的版本
+class-over-budget = 回放到模拟时间第 { $minutes } 分钟时，计算预算已用完
 class-other-variant = 这是其他姓名对应变体的答案
 class-no-exercise = 此场景没有练习
 class-not-begun = 练习尚未开始：缺少之前的步骤

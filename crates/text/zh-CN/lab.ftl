@@ -386,7 +386,6 @@ share-choose-file = 打开文件……
 share-paste = 或粘贴链接、场景或已保存的运行
 share-open-pasted = 打开
 share-nothing-pasted = 请先粘贴链接或场景
-share-unreadable = 该文件不是文本文件，或超过 { $limit } MiB
 share-not-opened = 无法打开：{ $reason }
 share-link-length = { $characters } 个字符
 share-link-too-long = { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。

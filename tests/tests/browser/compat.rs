@@ -25,7 +25,8 @@ fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
         Ok(serde_json::from_value(browser.test_id("source")?.property("value")?)?)
     };
     ensure!(source()? == include_str!("../../compat/89ff3086/own-lesson.scn"), "another draft");
-    browser.test_id("restore-draft")?.click()?;
+    let earlier = browser.find("[data-testid=own-lessons] option + option")?.property("value")?;
+    browser.type_all("own-lessons", earlier.as_str().context("the earlier draft's ID")?)?;
     browser.wait_until("the earlier draft", || Ok(source()?.starts_with("scenario earlier-draft")))
 }
 

@@ -12,7 +12,7 @@ fn draft(lines: &str) -> Result<Draft> {
         Saved::opening(library::load(library::PLAYGROUND).expect("it is in the library"));
     let mut run = Run::replay(scenario, &record)?;
     enter(&mut run, lines);
-    Ok(Draft::of(&run))
+    Ok(Draft::of(&run, "my-lesson"))
 }
 
 #[test]

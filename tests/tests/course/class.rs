@@ -1,7 +1,7 @@
 //! Answers in pasted text, and their table.
 
 use anyhow::Result;
-use course::class::{Assessment, Submission, Table, split};
+use course::class::{Assessment, Lessons, Submission, Table, split};
 use course::{HandIn, Lesson, answer_file, answer_link};
 use scenario::Run;
 use tests::project;
@@ -10,7 +10,10 @@ use view::Lang;
 use super::{LESSON, answer, assert_recorded, changed, lesson, saved};
 
 fn table(exercise: Option<Lesson>, pasted: &str) -> Table {
-    let mut table = Table::new(exercise);
+    let mut table = Table::new(match exercise {
+        Some(exercise) => Lessons::Only(vec![exercise]),
+        None => Lessons::WithLibrary(Vec::new()),
+    });
     split(pasted).iter().for_each(|submission| table.add(submission));
     table
 }
@@ -38,7 +41,7 @@ fn solved(lesson: &Lesson, name: &str) -> Run {
 
 #[test]
 fn runs_that_repaired_nothing_fail_and_a_reworded_one_passes() -> Result<()> {
-    let mut table = Table::new(None);
+    let mut table = table(None, "");
     let files = project::files("tests/inputs/answers", "")?;
     for file in &files {
         let name = file.path.rsplit('/').next().unwrap_or_default();
@@ -154,4 +157,27 @@ fn names_stay_text_in_csv() {
     assert!(csv.starts_with('\u{feff}') && csv.matches("\r\n").count() == 6, "{csv}");
     let lines = csv[3..].lines().map(|line| line.split("#v2.").next().unwrap_or_default());
     assert_recorded("csv", &lines.collect::<Vec<_>>().join("\n"));
+}
+
+#[test]
+fn an_answer_that_outlasts_its_budget_is_not_checked_and_the_next_one_is() {
+    let lesson = lesson(LESSON);
+    let honest = solved(&lesson, "");
+    let mut long = saved(&honest);
+    long.record.until = long.record.until.after(sim::ids::DAY);
+    let mut table = Table::with_budget(Lessons::Only(vec![lesson]), Some(50_000));
+    let pasted = format!("{}\n{}", long.link(), link(&honest, ""));
+    split(&pasted).into_iter().for_each(|answer| table.enqueue(answer));
+    let mut slices = 0;
+    while table.rows().is_empty() {
+        table.work();
+        slices += 1;
+    }
+    assert!(3 < slices && table.is_over_budget(), "{slices}");
+    while 0 < table.waiting() {
+        table.work();
+    }
+    let results = Vec::from_iter(table.rows().iter().map(|row| row.result));
+    assert_eq!(results, [Assessment::NotChecked, Assessment::Solved]);
+    assert!(table.rows()[0].reason.en.contains("budget"));
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use course::{Drill, drill, next_lesson, parts};
+use course::{Drill, drill, parts};
 use scenario::{Run, Saved, Step, library};
 
 use super::saved;
@@ -13,10 +13,6 @@ fn each_lesson_is_listed_once_and_each_id_is_unique() {
     let lines =
         library::LESSON_ORDER.lines().filter(|it| !it.is_empty() && !it.contains([' ', '#']));
     assert_eq!(listed, Vec::from_iter(lines), "each ID of lessons.txt has its file");
-    assert_eq!(
-        (next_lesson(listed[0]), next_lesson(listed[listed.len() - 1])),
-        (Some(listed[1]), None)
-    );
     listed.sort_unstable();
     assert_eq!(listed, Vec::from_iter(library::LESSONS.iter().map(|(id, _)| *id)));
     for (id, text) in library::LESSONS.iter().chain(library::DRILLS) {

@@ -5,6 +5,7 @@ mod class;
 mod format;
 mod judge;
 mod library;
+mod own_course;
 mod progress;
 
 use course::Lesson;

@@ -47,11 +47,12 @@ fn no_result_is_lost_by_merging_or_starting_over() {
 fn continue_leads_to_the_first_unfinished_lesson() {
     let mut progress = Progress::default();
     progress.learner = "two\nlines".to_owned();
-    for lesson in parts().into_iter().flat_map(|part| part.lessons) {
-        progress.reach(lesson.id, 1);
-        assert_eq!(progress.next(), Some(lesson.id));
-        progress.finish(lesson.id, true);
+    let parts = parts();
+    for lesson in parts.iter().flat_map(|part| &part.lessons) {
+        progress.reach(&lesson.id, 1);
+        assert_eq!(progress.next(&parts), Some(lesson));
+        progress.finish(&lesson.id, true);
     }
-    assert_eq!(progress.next(), None);
+    assert_eq!(progress.next(&parts), None);
     assert_eq!(Progress::parse(&progress.to_string()).expect("it opens").learner, "two lines");
 }

@@ -3,17 +3,20 @@
 mod drill;
 mod editor;
 mod editor_form;
+mod hand_out;
 mod lesson;
 mod overview;
+mod progress;
+mod shelf;
 mod trainer;
 
-use text::text;
 use yew::{Callback, Event, Html, html};
 
-use super::{sends, term};
+use super::term;
 use crate::effects::share as files;
 use crate::model::classroom::Page;
-use crate::model::{ClassroomMsg, Mode, Model, Msg};
+use crate::model::file::FileText;
+use crate::model::{Mode, Model, Msg};
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson;
 
@@ -22,7 +25,7 @@ pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.classroom.page {
         None => Html::default(),
         Some(Page::Overview) => overview::overview(model, send),
-        Some(Page::Name) => overview::name(model, send),
+        Some(Page::Name) => progress::name(model, send),
         Some(Page::Lesson(sitting)) => lesson::panel(model, sitting, send),
         Some(Page::Drill(on_call)) => drill::panel(model, on_call, send),
         Some(Page::Trainer(trainer)) => trainer::page(model, trainer, send),
@@ -48,33 +51,25 @@ fn glossary(model: &Model) -> Html {
 fn all_lessons(model: &Model) -> Html {
     html! {
         if has_site(model) {
-            <a class="screen-link" href="index.html">{ model.lang.text("overview-all") }</a>
+            <a class="screen-link" href={model.classroom.href(None)} data-testid="all-lessons">
+                { model.lang.text("overview-all") }
+            </a>
         }
     }
 }
 
-/// The learner's name, and the button that changes it.
-fn learner(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, name) = (model.lang, &model.classroom.progress.learner);
+/// Why an address or a file was not opened, and what the browser has not stored.
+fn problem(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
-        if !name.is_empty() {
-            <p class="learner">
-                <span>{ text!(lang, "name-shown", name) }</span>
-                <button type="button" class="screen-link" data-testid="change-name"
-                    onclick={sends(send, ClassroomMsg::AskName.into())}>
-                    { lang.text("name-change") }
-                </button>
-            </p>
-        }
-    }
-}
-
-/// Why an address or a file was not opened, or the progress is not stored.
-fn problem(model: &Model) -> Html {
-    html! {
-        if let Some(why) = &model.classroom.problem {
-            <p class="problem" role="alert" data-testid="course-problem">{ why.get(model.lang) }</p>
-        }
+        <>
+            if let Some(why) = &model.classroom.problem {
+                <p class="problem" role="alert" data-testid="course-problem">
+                    { why.get(model.lang) }
+                </p>
+            }
+            { progress::warnings(model, send) }
+            { shelf::warnings(model, send) }
+        </>
     }
 }
 
@@ -101,7 +96,7 @@ fn file_button(
     label: &'static str,
     id: &'static str,
     multiple: bool,
-    chosen: Callback<(String, Option<String>)>,
+    chosen: Callback<(String, FileText)>,
 ) -> Html {
     let onchange = move |event: Event| {
         let chosen = chosen.clone();

@@ -13,8 +13,9 @@ use super::steps::chips;
 use super::world::{name, target_name};
 use super::{sends, when, with_code};
 use crate::effects;
+use crate::model::classroom::progress::ProgressMsg;
 use crate::model::exercise::ExerciseMsg;
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::model::{Model, Msg};
 
 /// The panel, from the end of the steps on.
 pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
@@ -202,7 +203,7 @@ pub(super) fn hand_in(model: &Model, send: &Callback<Msg>) -> Html {
     }
     let lang = model.lang;
     let oninput =
-        send.reform(|event: InputEvent| ClassroomMsg::NameInput(effects::value_of(&event)).into());
+        send.reform(|event: InputEvent| ProgressMsg::NameInput(effects::value_of(&event)).into());
     html! {
         <div class="hand-in" role="group" aria-label={lang.text("handin")}>
             if !model.is_in_course() {

@@ -1,7 +1,8 @@
 //! The clipboard, files and the address. Whatever is made is made here: nothing is sent anywhere.
 
 use gloo::events::EventListener;
-use js_sys::{Array, ArrayBuffer, Uint8Array};
+use js_sys::{Array, ArrayBuffer, Object, Reflect, Uint8Array};
+use text::Encoding;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -10,7 +11,8 @@ use web_sys::{
 };
 
 use super::{element, when_settled};
-use crate::model::share::{Address, LARGEST_FILE};
+use crate::model::file::{FileProblem, FileText, LARGEST_FILE};
+use crate::model::share::Address;
 
 /// The page's address.
 pub(crate) fn address() -> Address {
@@ -121,12 +123,8 @@ pub(crate) fn save_png(name: &str, svg: &str) {
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{text}"));
 }
 
-/// Reads the files that were chosen in a field, and calls back with the name and the text of each;
-/// with no text if it is too large or none.
-pub(crate) fn read_files(
-    event: &Event,
-    callback: impl Fn(String, Option<String>) + Clone + 'static,
-) {
+/// Reads the files that were chosen in a field, and calls back with the name and the text of each.
+pub(crate) fn read_files(event: &Event, callback: impl Fn(String, FileText) + Clone + 'static) {
     let input = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok());
     let Some(input) = input else { return };
     let Some(files) = input.files() else { return };
@@ -135,14 +133,15 @@ pub(crate) fn read_files(
     input.set_value("");
 }
 
-fn read(file: &web_sys::File, callback: impl Fn(String, Option<String>) + 'static) {
+fn read(file: &web_sys::File, callback: impl Fn(String, FileText) + 'static) {
     let name: String = file.name().chars().take(80).collect();
     if (LARGEST_FILE as f64) < file.size() {
-        return callback(name, None);
+        return callback(name, Err(FileProblem::TooLarge));
     }
     when_settled(&file.array_buffer(), move |bytes| {
-        let bytes = bytes.dyn_ref::<ArrayBuffer>().map(|bytes| Uint8Array::new(bytes));
-        callback(name, bytes.and_then(|bytes| decode(&bytes)));
+        let bytes = bytes.dyn_ref::<ArrayBuffer>().ok_or(FileProblem::NotRead);
+        let text = |bytes: &ArrayBuffer| decode(&Uint8Array::new(bytes));
+        callback(name, bytes.and_then(|it| text(it).map_err(|_| FileProblem::UnknownEncoding)));
     });
 }
 
@@ -151,32 +150,17 @@ extern "C" {
     type TextDecoder;
 
     #[wasm_bindgen(constructor, catch)]
-    fn new(encoding: &str) -> Result<TextDecoder, JsValue>;
+    fn new(encoding: &str, options: &Object) -> Result<TextDecoder, JsValue>;
 
-    #[wasm_bindgen(method)]
-    fn decode(this: &TextDecoder, bytes: &Uint8Array) -> String;
+    #[wasm_bindgen(method, catch)]
+    fn decode(this: &TextDecoder, bytes: &Uint8Array) -> Result<String, JsValue>;
 }
 
-/// UTF-8, UTF-16 or GBK as text. The browser has the tables that the program takes from a library.
-fn decode(bytes: &Uint8Array) -> Option<String> {
-    let encodings = encodings(&bytes.to_vec());
-    let mut texts =
-        encodings.iter().filter_map(|it| Some(TextDecoder::new(it).ok()?.decode(bytes)));
-    // Bytes that are invalid in an encoding arrive as replacement characters.
-    texts.find(|text| !text.contains(['\0', '\u{fffd}']))
-}
-
-/// The encodings that a file may have, the likeliest first.
-fn encodings(bytes: &[u8]) -> &'static [&'static str] {
-    match bytes {
-        [0xFF, 0xFE, ..] | [1..0x80, 0, 1..0x80, 0, ..] => &["utf-16le"],
-        [0xFE, 0xFF, ..] | [0, 1..0x80, 0, 1..0x80, ..] => &["utf-16be"],
-        // Latin-1 is often valid GBK by accident, but has no two such bytes in a row.
-        _ if bytes.windows(2).any(|pair| matches!(pair, [0xA1..=0xFE, 0xA1..=0xFE])) => {
-            &["utf-8", "gb18030"]
-        }
-        _ => &["utf-8"],
-    }
+/// A file as text. The browser has the tables that the program takes from a library.
+fn decode(bytes: &Uint8Array) -> Result<String, JsValue> {
+    let options = Object::new();
+    Reflect::set(&options, &"fatal".into(), &JsValue::TRUE)?;
+    TextDecoder::new(Encoding::of(&bytes.to_vec()).label(), &options)?.decode(bytes)
 }
 
 /// What a field of several lines holds.

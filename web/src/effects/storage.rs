@@ -1,5 +1,7 @@
 //! The browser's storage areas, and the preferences in them.
 
+use gloo::events::{EventListener, EventListenerOptions};
+
 use crate::model::storage::Area;
 
 /// Another page of the site leaves a file to open under this key; `plan.js` does.
@@ -44,14 +46,32 @@ pub(crate) fn unix_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
+/// A random number, for the IDs of own lessons.
+pub(crate) fn entropy() -> u64 {
+    js_sys::Math::random().to_bits() ^ unix_ms()
+}
+
+/// Calls back when another tab has changed the storage.
+pub(crate) fn on_change(callback: impl Fn() + 'static) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    Some(EventListener::new(&window, "storage", move |_| callback()))
+}
+
+/// Has the browser ask before the page is left, until the result is dropped.
+pub(crate) fn ask_before_leaving() -> Option<EventListener> {
+    let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
+    let ask = |event: &web_sys::Event| event.prevent_default();
+    Some(EventListener::new_with_options(&window, "beforeunload", options, ask))
+}
+
 /// Takes the scenario file that another page of the site gave to this tab.
 pub(crate) fn given_file() -> Option<String> {
     tab().get(GIVEN).inspect(|_| tab().remove(GIVEN))
 }
 
-/// Remembers a preference, and returns whether the browser allowed it.
-pub(crate) fn remember(name: &str, value: &str) -> bool {
-    shared().set(&format!("regionscope.{name}"), value)
+/// Remembers a preference, if the browser allows it.
+pub(crate) fn remember(name: &str, value: &str) {
+    shared().set(&format!("regionscope.{name}"), value);
 }
 
 /// A remembered preference.

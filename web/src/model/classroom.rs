@@ -1,46 +1,54 @@
 //! The pages at `course/`: which one the address names, the learner's progress, and which of the
 //! playground's controls they offer.
 
+pub(crate) mod answers;
 pub(crate) mod drill;
 pub(crate) mod editor;
+pub(crate) mod learners;
 pub(crate) mod lesson;
+pub(crate) mod progress;
+pub(crate) mod shelf;
 pub(crate) mod trainer;
 
 use std::rc::Rc;
 
-use course::{Lesson, Part, Progress};
-use scenario::{Saved, Scenario, Text};
+use course::{Course, Handout, Lesson, Part};
+use scenario::{Record, Saved, Scenario, Text};
 use text::text;
 
+use super::file::FileText;
 use super::session::{OnReady, Session};
-use super::share::{Address, unreadable_file};
+use super::share::Address;
+use super::storage::Area;
 use super::{BranchMsg, Effect, Model, Msg, OverlayMsg, Sheet, Update};
+use answers::Answers;
 use drill::{DrillMsg, OnCall};
 use editor::{Editor, EditorMsg};
+use learners::Learners;
 use lesson::{LessonMsg, Sitting};
+use progress::{ProgressMsg, Question, attempt_mark};
+use shelf::{Item, Shelf};
 use trainer::{Trainer, TrainerMsg};
 
-/// The name under which the browser remembers the progress.
-pub(crate) const PROGRESS: &str = "course";
+/// The ID of the heading above the own lessons and courses.
+pub(crate) const SHELF_HEADING: &str = "own-title";
 
-/// A message of the course's pages.
+/// A message of the course's pages. Own lessons and courses are given by their IDs on the shelf.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ClassroomMsg {
     Lesson(LessonMsg),
     Drill(DrillMsg),
     Trainer(TrainerMsg),
     Editor(EditorMsg),
-    /// Ask for the learner's name.
-    AskName,
-    NameInput(String),
-    SubmitName,
-    SaveProgress,
-    /// A file of progress was chosen. It has no text if it is too large or binary.
-    LoadProgress(Option<String>),
-    /// The progress in the browser's storage, which another tab may have changed.
-    Stored(String),
-    /// The browser refused to store the progress.
-    NotStored,
+    Progress(ProgressMsg),
+    /// Take the lesson or course in a file.
+    OpenFile(FileText),
+    Download(String),
+    Remove(String),
+    /// Undo the last removal.
+    Restore,
+    /// Another tab or a later page may have changed the storage.
+    Refresh,
     Copy(String),
 }
 
@@ -60,8 +68,8 @@ pub(crate) enum Page {
 pub(crate) struct Memory {
     /// The help that was taken in the last exercise.
     pub(crate) help: String,
-    /// The author's text, and the one that it replaced.
-    pub(crate) drafts: [String; 2],
+    /// The trainer's answers from before a reload.
+    pub(crate) answers: Answers,
     /// The seed of a drill that the learner is unlikely to have seen.
     pub(crate) seed: u32,
 }
@@ -71,12 +79,17 @@ pub(crate) struct Memory {
 pub(crate) struct Classroom {
     /// `None` in the playground and the lab.
     pub(crate) page: Option<Page>,
+    /// The lessons of the built-in course, or the one part of an own course.
     pub(crate) parts: Vec<Part>,
-    pub(crate) progress: Progress,
+    /// Whether the address holds or names an own course.
+    pub(crate) is_own_course: bool,
+    pub(crate) learners: Learners,
+    pub(crate) shelf: Shelf,
+    pub(crate) question: Option<Question>,
     pub(crate) memory: Memory,
     /// The content of the name's field.
     pub(crate) name: String,
-    /// Why the address or a file was not opened, or the progress is not stored.
+    /// Why the address or a file was not opened.
     pub(crate) problem: Option<Text>,
     /// Whether a file of progress has just been loaded.
     pub(crate) is_loaded: bool,
@@ -98,76 +111,132 @@ impl Classroom {
         Some(value.trim_end_matches(is_mark))
     }
 
-    /// Adds the stored progress, and returns the text to store. Text that this version cannot
-    /// read is never replaced.
-    pub(crate) fn merge_stored(&mut self, stored: &str) -> Option<String> {
-        if !stored.is_empty() {
-            let stored = Progress::parse(stored).map_err(|why| self.problem = Some(why)).ok()?;
-            let learner = self.progress.learner.clone();
-            self.progress.merge(stored);
-            self.progress.learner = learner;
+    /// The address of a lesson of the open course, or else of its overview.
+    pub(crate) fn href(&self, lesson: Option<&str>) -> String {
+        let mut query = Vec::from_iter(lesson.map(|key| format!("lesson={key}")));
+        if !self.is_own_course {
+            return query.pop().map_or_else(|| "index.html".into(), |query| format!("?{query}"));
         }
-        Some(self.progress.to_string())
+        if self.is_handed_out() {
+            query.push("class".into());
+        }
+        query.extend(self.parameter("own").map(|id| format!("own={id}")));
+        match self.address.fragment.as_str() {
+            "" => format!("?{}", query.join("&")),
+            link => format!("?{}#{link}", query.join("&")),
+        }
+    }
+
+    /// Goes on as the learner who was last selected in any tab.
+    pub(crate) fn read_learner(&mut self, shared: &impl Area) {
+        self.learners.open(shared);
+        self.name = self.learners.name().to_owned();
+    }
+
+    /// Carries out one of the effects that store or read the course's state.
+    pub(crate) fn keep<A: Area>(
+        &mut self,
+        effect: &Effect,
+        shared: &A,
+        tab: &A,
+        ms: u64,
+    ) -> Update {
+        let mut update = Update::redraw();
+        match (effect, &mut self.page) {
+            (Effect::KeepProgress, _) => self.learners.sync(shared),
+            (Effect::ReadLearner, _) => self.read_learner(shared),
+            (Effect::KeepAnswers, Some(Page::Trainer(trainer))) => trainer.answers.store(tab),
+            (Effect::KeepOwn, page) => {
+                self.shelf.sync(shared, ms);
+                // Unlike the editor, this page has no text that the change would pull away.
+                if let Some(Page::Trainer(trainer)) = page
+                    && self.shelf.read_open(shared)
+                {
+                    trainer.follow(&self.shelf);
+                }
+                update.effects.extend(self.name_open_item());
+            }
+            _ => {}
+        }
+        update
+    }
+
+    /// Puts the ID of what the page edits into the address, so that a reload goes on with it.
+    fn name_open_item(&mut self) -> Option<Effect> {
+        let query = format!("?page={}&own={}", self.parameter("page")?, self.shelf.stored_open()?);
+        if query == self.address.query && self.address.fragment.is_empty() {
+            return None;
+        }
+        (self.address.query, self.address.fragment) = (query.clone(), String::new());
+        Some(Effect::SetAddress(query))
+    }
+
+    /// Whether leaving the page would lose a lesson, a course or collected answers.
+    pub(crate) fn has_unsaved_work(&self) -> bool {
+        let has_answers = matches!(&self.page, Some(Page::Trainer(it)) if it.answers.is_unsaved);
+        has_answers || self.shelf.unsaved().next().is_some()
     }
 }
 
 impl Model {
     pub(super) fn use_classroom(&mut self, msg: ClassroomMsg) -> Update {
-        let (room, mut effects) = (&mut self.classroom, Vec::new());
-        match msg {
+        let room = &mut self.classroom;
+        let on_shelf = vec![Effect::KeepOwn, Effect::Focus(SHELF_HEADING.into())];
+        let effects = match msg {
             ClassroomMsg::Lesson(msg) => return self.use_lesson(msg),
             ClassroomMsg::Drill(msg) => return self.use_drill(msg),
             ClassroomMsg::Trainer(msg) => return self.use_trainer(msg),
             ClassroomMsg::Editor(msg) => return self.use_editor(msg),
-            ClassroomMsg::AskName => {
-                room.page = Some(Page::Name);
-                effects = self.pause().effects;
-                effects.push(Effect::Focus("learner".into()));
-            }
-            ClassroomMsg::NameInput(name) => {
-                room.name = name;
-                self.exercise.answer = None;
-            }
-            ClassroomMsg::SubmitName => {
-                room.progress.learner = room.name.trim().to_owned();
-                let address = room.address.clone();
-                effects = self.open_classroom(address).effects;
-                effects.extend([Effect::KeepProgress, Effect::Focus("course-title".into())]);
-            }
-            ClassroomMsg::SaveProgress => effects.push(Effect::Save {
-                name: "regionscope-progress.txt".into(),
-                kind: "text/plain",
-                text: room.progress.to_string(),
+            ClassroomMsg::Progress(msg) => return self.use_progress(msg),
+            ClassroomMsg::OpenFile(text) => self.take_file(text).unwrap_or_else(|why| {
+                self.classroom.problem = Some(why);
+                vec![Effect::Focus("course-title".into())]
             }),
-            ClassroomMsg::LoadProgress(text) => {
-                let loaded = text.ok_or_else(unreadable_file).and_then(|it| Progress::parse(&it));
-                (room.is_loaded, room.problem) = (loaded.is_ok(), loaded.as_ref().err().cloned());
-                if let Ok(loaded) = loaded {
-                    room.progress.merge(loaded);
-                    room.name.clone_from(&room.progress.learner);
-                    effects.push(Effect::KeepProgress);
-                }
+            ClassroomMsg::Download(id) => Vec::from_iter(room.shelf.get(&id).map(Item::download)),
+            ClassroomMsg::Remove(id) => {
+                room.shelf.remove(&id);
+                on_shelf
             }
-            ClassroomMsg::Stored(text) if text.is_empty() => {}
-            ClassroomMsg::Stored(text) => match Progress::parse(&text) {
-                Ok(stored) => {
-                    room.progress.merge(stored);
-                    room.name.clone_from(&room.progress.learner);
+            ClassroomMsg::Restore => {
+                room.shelf.restore();
+                on_shelf
+            }
+            ClassroomMsg::Refresh => match room.page {
+                // The overview's links open as the last selected learner, so it shows that one.
+                Some(Page::Overview) => vec![Effect::ReadLearner, Effect::KeepOwn],
+                Some(Page::Trainer(_) | Page::Editor(_)) => vec![Effect::KeepOwn],
+                Some(Page::Name | Page::Lesson(_) | Page::Drill(_)) | None => {
+                    return Update::nothing();
                 }
-                Err(why) => room.problem = Some(why),
             },
-            ClassroomMsg::NotStored => {
-                room.problem = Some(Text::of(|lang| lang.text("overview-not-stored").into()));
-            }
-            ClassroomMsg::Copy(text) => effects.push(Effect::Copy(text)),
-        }
+            ClassroomMsg::Copy(text) => vec![Effect::Copy(text)],
+        };
         Update { redraw: true, effects }
+    }
+
+    /// Puts a trainer's file on the shelf, and opens it as the trainer's link would.
+    fn take_file(&mut self, text: FileText) -> Result<Vec<Effect>, Text> {
+        let handout = Handout::read(&text?)?;
+        let id = self.classroom.shelf.add(handout.file());
+        // The link also works where the browser stores nothing.
+        let (query, fragment) = match handout.link() {
+            Ok(link) => ("?class".to_owned(), link),
+            Err(_) => (format!("?class&own={id}"), String::new()),
+        };
+        let address = Address { page: self.share.page.clone(), query, fragment };
+        let mut effects = vec![Effect::KeepOwn, Effect::SetAddress(address.request())];
+        self.classroom.problem = None;
+        effects.extend(self.open_classroom(address).effects);
+        let is_asked = matches!(self.classroom.page, Some(Page::Name));
+        effects.push(Effect::Focus(if is_asked { "learner" } else { "course-title" }.into()));
+        Ok(effects)
     }
 
     /// Opens the page that an address names, or else the overview with the reason.
     pub(super) fn open_classroom(&mut self, address: Address) -> Update {
         self.share.page.clone_from(&address.page);
-        (self.classroom.address, self.classroom.parts) = (address, course::parts());
+        let room = &mut self.classroom;
+        (room.address, room.parts, room.is_own_course) = (address, course::parts(), false);
         self.open_named_page().unwrap_or_else(|why| {
             (self.classroom.page, self.classroom.problem) = (Some(Page::Overview), Some(why));
             self.pause()
@@ -177,47 +246,74 @@ impl Model {
     fn open_named_page(&mut self) -> Result<Update, Text> {
         let room = &self.classroom;
         let link = Some(room.address.fragment.clone()).filter(|it| Saved::is_link(it));
-        let [page, lesson, drill] =
-            ["page", "lesson", "drill"].map(|name| room.parameter(name).map(str::to_owned));
-        let unknown = |name: &str| {
-            let name: String = name.chars().take(60).collect();
-            Text::of(|lang| text!(lang, "overview-unknown", name))
+        let [page, lesson, drill, own] =
+            ["page", "lesson", "drill", "own"].map(|name| room.parameter(name).map(str::to_owned));
+        match page.as_deref() {
+            Some("trainer") => return Ok(self.open_trainer(link, own)),
+            Some("write") => return Ok(self.open_editor(link, own)),
+            Some(page) => return Err(unknown(page)),
+            None => {}
+        }
+        if room.is_handed_out() && room.learners.name().is_empty() {
+            self.classroom.page = Some(Page::Name);
+            return Ok(Update::redraw());
+        }
+        let handout = match (link, own) {
+            (Some(link), _) => Some(Handout::read(&link)?),
+            (None, Some(id)) => Some(room.shelf.handout(&id)?),
+            (None, None) => None,
         };
-        let needs_name = room.is_handed_out() && room.progress.learner.is_empty();
-        let page = match (page.as_deref(), link, lesson, drill) {
-            (Some("trainer"), link, ..) => Page::Trainer(Box::new(Trainer::new(link))),
-            (Some("write"), link, ..) => return Ok(self.open_editor(link)),
-            (Some(page), ..) => return Err(unknown(page)),
-            _ if needs_name => Page::Name,
-            (_, Some(link), ..) => return self.open_lesson(&Lesson::from_link(&link)?, false),
-            (_, _, Some(id), _) => {
-                let lesson = Lesson::built_in(&id).filter(|_| !course::drill::is_drill(&id));
-                return self.open_lesson(&lesson.ok_or_else(|| unknown(&id))?, true);
-            }
-            (_, _, _, Some(seed)) => {
+        match (handout, lesson, drill) {
+            (Some(Handout::Course(course)), lesson, _) => self.open_course(&course, lesson),
+            (Some(Handout::Lesson(lesson)), ..) => self.open_lesson(&lesson, None),
+            (None, Some(id), _) => match Lesson::built_in(&id) {
+                Some(lesson) if !course::drill::is_drill(&id) => {
+                    self.open_lesson(&lesson, Some(id))
+                }
+                Some(_) | None => Err(unknown(&id)),
+            },
+            (None, None, Some(seed)) => {
                 let drill = seed.parse().ok().and_then(course::Drill::new);
-                return Ok(self.open_drill(drill.ok_or_else(|| unknown(&seed))?));
+                Ok(self.open_drill(drill.ok_or_else(|| unknown(&seed))?))
             }
-            (None, None, None, None) => Page::Overview,
+            (None, None, None) => {
+                self.classroom.page = Some(Page::Overview);
+                Ok(Update::redraw())
+            }
+        }
+    }
+
+    /// Opens the lesson of this key in an own course, or else the course's overview.
+    fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<Update, Text> {
+        (self.classroom.parts, self.classroom.is_own_course) = (vec![course.part()], true);
+        let Some(key) = key else {
+            self.classroom.page = Some(Page::Overview);
+            return Ok(self.pause());
         };
-        self.classroom.page = Some(page);
-        Ok(Update::redraw())
+        let lesson = course.lessons.iter().find(|lesson| lesson.key() == key);
+        self.open_lesson(lesson.ok_or_else(|| unknown(&key))?, Some(key))
     }
 
     /// Continues the learner's last run of a scenario, or else begins with `start`.
     fn resume(&mut self, start: Saved) {
         self.runs.reword(&start.scenario);
-        let text = start.scenario.to_string();
-        let is_same = |other: &Scenario| other.id == start.scenario.id && other.to_string() == text;
-        let last =
-            self.runs.last_saved(|run| run.record.worlds.len() == 1 && is_same(&run.scenario));
-        match last.filter(|_| !is_same(&self.runs.shown.scenario)) {
-            Some(number) => {
-                self.change_run(|runs| runs.switch(number));
-                self.recall_help();
+        let (text, learners) = (start.scenario.to_string(), &self.classroom.learners);
+        let is_own = |scenario: &Scenario, record: &Record| {
+            scenario.id == start.scenario.id
+                && scenario.to_string() == text
+                && learners.may_continue(attempt_mark(scenario, record))
+        };
+        if !is_own(&self.runs.shown.scenario, &self.runs.shown.record()) {
+            let last = self.runs.last_saved(|run| {
+                run.record.worlds.len() == 1 && is_own(&run.scenario, &run.record)
+            });
+            match last {
+                Some(number) => {
+                    self.change_run(|runs| runs.switch(number));
+                    self.recall_help();
+                }
+                None => self.begin_with(start),
             }
-            None if is_same(&self.runs.shown.scenario) => {}
-            None => self.begin_with(start),
         }
         self.notice = None;
     }
@@ -239,6 +335,9 @@ impl Model {
     pub(crate) fn course_title(&self) -> Option<String> {
         let lang = self.lang;
         let name = match self.classroom.page.as_ref()? {
+            Page::Overview if self.classroom.is_own_course => {
+                self.classroom.parts[0].title.get(lang)
+            }
             Page::Overview | Page::Name => return Some(lang.text("course-page-title").to_owned()),
             Page::Lesson(_) => self.run().scenario().title.get(lang),
             Page::Drill(_) => lang.text("oncall-title"),
@@ -278,6 +377,12 @@ impl Model {
         };
         is_off.then(Update::nothing)
     }
+}
+
+/// Says that an address names something that the course does not have.
+fn unknown(name: &str) -> Text {
+    let name: String = name.chars().take(60).collect();
+    Text::of(|lang| text!(lang, "overview-unknown", name))
 }
 
 impl From<ClassroomMsg> for Msg {

@@ -17,8 +17,9 @@ impl Model {
         if let Some(sitting) = self.sitting() {
             // The keyboard is in the picture or the console, far from "Next lesson".
             let mut effects = vec![Effect::Focus(STAGE.into())];
-            if sitting.is_built_in {
-                self.classroom.progress.finish(&self.runs.shown.scenario.id, attempt.is_played);
+            if let Some(key) = sitting.key.clone() {
+                self.classroom.learners.note(|progress| progress.finish(&key, attempt.is_played));
+                self.claim_attempts();
                 effects.push(Effect::KeepProgress);
             }
             return effects;
@@ -49,13 +50,13 @@ impl Model {
     /// Whether the exercise can be handed in. In the course, the name has selected the variant, so
     /// it cannot be added afterwards.
     pub(crate) fn can_hand_in(&self) -> bool {
-        let has_name = !self.classroom.progress.learner.is_empty();
+        let has_name = !self.classroom.learners.name().is_empty();
         self.mode != Mode::Embed && (has_name || !self.is_in_course())
     }
 
     fn hand_in(&self) -> HandIn {
         let room = &self.classroom;
-        let learner = if self.is_in_course() { &room.progress.learner } else { &room.name };
+        let learner = if self.is_in_course() { room.learners.name() } else { &room.name };
         let (hints, saw_solution) = (self.exercise.hints, self.exercise.saw_solution);
         HandIn { learner: learner.trim().to_owned(), hints, saw_solution }
     }

@@ -152,6 +152,11 @@ impl Runs {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
 
+    /// The runs that are not on the screen.
+    pub(super) fn all_saved(&self) -> impl Iterator<Item = &SavedRun> {
+        self.saved.iter()
+    }
+
     /// The newest views of a run, if they are known.
     pub(crate) fn end(&self, number: u32) -> Option<&Rc<Frame>> {
         match number == self.shown.number {

@@ -3,9 +3,8 @@
 use std::rc::Rc;
 
 use figure::drawing;
-use scenario::{MAX_FILE_BYTES, Opened, Saved, Text};
+use scenario::{Opened, Saved, Text};
 use sim::Millis;
-use text::text;
 use view::export::itf::itf;
 use view::export::mermaid::{last_drawn, mermaid};
 use view::export::shiviz::shiviz;
@@ -14,15 +13,13 @@ use view::state::timeline::Frame;
 use view::words::narration::Names;
 
 use super::clock::Playing;
+use super::file::FileText;
 use super::runs::RunKind;
 use super::session::OnReady;
 use super::{BranchMsg, Effect, Mode, Model, Notice, Session, Update, journal};
 
 /// The playback speed of a cure that is opened from an address: 4 times real time.
 const WATCHED: usize = 3;
-
-/// The largest file that is read, in bytes. A download of all runs can exceed the limit for one.
-pub(crate) const LARGEST_FILE: usize = 4 * MAX_FILE_BYTES;
 
 /// Something about sharing.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,8 +44,8 @@ pub(crate) enum ShareMsg {
     Input(String),
     /// Open it.
     OpenPasted,
-    /// A file was chosen: its name, and its text if it is text and not too long.
-    Chosen(String, Option<String>),
+    /// A file was chosen: its name and its text.
+    Chosen(String, FileText),
 }
 
 /// Something about the page's address.
@@ -193,7 +190,7 @@ impl Model {
                 return self.close_if_opened(opened);
             }
             ShareMsg::Chosen(name, text) => {
-                let text = text.ok_or_else(unreadable_file);
+                let text = text.map_err(Text::from);
                 let opened = text.and_then(|text| self.open_file(&name, &text));
                 return self.close_if_opened(opened);
             }
@@ -411,11 +408,6 @@ pub(crate) fn file_name(saved: &Saved, ending: &str) -> String {
 /// What the parser says is the same in both languages.
 pub(super) fn both(error: &scenario::FileError) -> Text {
     Text::of(|_| error.to_string())
-}
-
-/// Why a chosen file has no text.
-pub(super) fn unreadable_file() -> Text {
-    Text::of(|lang| text!(lang, "share-unreadable", limit = LARGEST_FILE >> 20))
 }
 
 pub(super) fn word(word: &'static str) -> Text {

@@ -143,9 +143,10 @@ fn a_saved_run_is_opened_from_its_file() {
     };
     assert_eq!(name, "regionscope-tikv-18440.scn");
     let mut other = page();
-    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), Some(text.clone())))));
+    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), Ok(text.clone())))));
     replay(&mut other);
     assert_eq!(prints(&other), prints(&model));
-    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), None))));
+    let garbled = Err(crate::model::file::FileProblem::UnknownEncoding);
+    drop(other.update(Msg::Share(ShareMsg::Chosen(name.clone(), garbled))));
     assert!(other.share.refused.is_some());
 }

@@ -350,6 +350,9 @@ fn time_series_are_drawn_while_they_are_open() {
 
 mod classroom;
 mod compat;
+mod course_tab;
+mod learners;
+mod own_lessons;
 mod exercise;
 mod gone;
 mod guide;

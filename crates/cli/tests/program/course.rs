@@ -68,3 +68,27 @@ fn check_reports_rows_that_belong_to_no_region() {
     assert_eq!(status, Some(1));
     assert!(text.contains("Some rows of shop.items belong to no Region"), "{text}");
 }
+
+#[test]
+fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> Result<()> {
+    const OWN: &str = "../../../tests/inputs/own-course";
+    let read =
+        |name| fs::read_to_string(format!("{}/tests/{OWN}/{name}", env!("CARGO_MANIFEST_DIR")));
+    let lessons = [read("lesson-3.scn")?, read("move-zone.scn")?].join("== lesson\n");
+    let file = format!("regionscope course 1\n== lesson\n{lessons}");
+    let link = scenario::link_of_course(&file).expect("it is short");
+    let chat = read("chat.txt")?;
+    let solved = chat.split_whitespace().find(|word| word.contains("#v2.")).expect("it has links");
+    let verify = |exercises: &str, input: &str| {
+        outcome(&mut regionscope(CAPS, &format!("verify {exercises} '{solved}'"), input))
+    };
+    let other = format!("--exercise {OWN}/lesson-3.scn");
+    assert_eq!(verify("--exercise -", &file).0, Some(0));
+    assert_eq!(verify(&format!("--exercise {link} --no-budget"), "").0, Some(0));
+    assert_eq!(verify(&format!("{other} --exercise {OWN}/move-zone.scn"), "").0, Some(0));
+    let (status, table) = verify(&other, "");
+    assert!(status == Some(1) && table.contains("not checked"), "{table}");
+    let (status, error) = verify(&format!("--exercise {}", &link[..80]), "");
+    assert!(status == Some(64) && error.contains("the course cannot be opened"), "{error}");
+    Ok(())
+}

@@ -1,13 +1,14 @@
 //! Turns a run into the text of a lesson.
 
 mod renumber;
+mod stored;
 
 use commands::words::Span;
 use commands::{Bound, Condition, Measure};
 use scenario::story::InputMode;
-use scenario::{Check, Origin, Outcome, Run, Scenario, Text, holds, measured};
+use scenario::{Check, Origin, Outcome, Request, Run, Scenario, Text, holds, library, measured};
 use sim::ids::SECOND;
-use sim::{Cluster, Millis};
+use sim::{Cluster, Millis, Release};
 use text::Lang;
 
 use crate::check::play;
@@ -21,6 +22,11 @@ pub struct Draft {
     pub title: String,
     /// The language of the texts.
     pub lang: Lang,
+    /// The release that the lesson runs in.
+    pub release: Release,
+    /// The commands with which the playground had prepared the cluster. They are lines of the
+    /// first step.
+    pub set_up: Vec<SetUp>,
     /// One step for each command of the run.
     pub steps: Vec<DraftStep>,
     /// The steps from this one on are the solution, and are not shown.
@@ -35,8 +41,17 @@ pub struct Draft {
     pub varies: bool,
     /// Whether learners click or type.
     pub input: InputMode,
-    /// The lines with the seed, the release and the cluster.
+    /// The lines with the seed and the cluster.
     cluster: String,
+}
+
+/// A command that the author did not give.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SetUp {
+    /// The command.
+    pub line: String,
+    /// Whether the author wants it in the lesson.
+    pub is_kept: bool,
 }
 
 /// A step of a [`Draft`].
@@ -51,19 +66,20 @@ pub struct DraftStep {
 }
 
 impl Draft {
-    /// A draft of the first cluster of a run. Refused commands are left out, and the time between
+    /// A draft of one cluster of a run. Refused commands are left out, and the time between
     /// commands becomes waits of whole seconds. The task begins with the first command that was not
     /// part of a step.
-    pub fn of(run: &Run) -> Draft {
+    pub fn of(run: &Run, id: &str) -> Draft {
+        let world = chosen_world(run);
         let (mut steps, mut task_from) = (vec![DraftStep::default()], None);
         let (mut now, mut origin) = (Millis::ZERO, None);
         let is_kept =
             |outcome: &Option<Outcome>| matches!(outcome, Some(Outcome::Done | Outcome::Asked));
-        for issued in run.issued().iter().filter(|issued| is_kept(&issued.outcomes[0])) {
+        for issued in run.issued().iter().filter(|issued| is_kept(&issued.outcomes[world])) {
             let last = steps.last_mut().expect("there is a first step");
             last.wait(issued.at.since(now));
             let is_own =
-                issued.origin == Origin::Console && issued.outcomes[0] == Some(Outcome::Done);
+                issued.origin == Origin::Console && issued.outcomes[world] == Some(Outcome::Done);
             let is_next = issued.origin.step().is_some_and(|step| origin != Some(step));
             if (is_own || is_next) && !last.lines.is_empty() {
                 steps.push(DraftStep::default());
@@ -76,9 +92,11 @@ impl Draft {
         }
         steps.last_mut().expect("there is a first step").wait(run.now().since(now));
         Draft {
-            id: "my-lesson".to_owned(),
+            id: id.to_owned(),
             title: String::new(),
             lang: Lang::En,
+            release: run.record().worlds[world].0.unwrap_or(run.scenario().releases[0]),
+            set_up: set_up(run.scenario()),
             task_from: task_from.unwrap_or(steps.len() - 1),
             steps,
             task: String::new(),
@@ -90,15 +108,8 @@ impl Draft {
         }
     }
 
-    /// Conditions that hold after the solution. Those that do not hold where the task begins come
-    /// first. This plays the draft.
-    pub fn offered_goals(&self) -> Vec<Check> {
-        let (new, kept) = self.goals_by_change();
-        [new, kept].concat()
-    }
-
-    /// The same in two lists: the conditions that the solution brings about, and those that it
-    /// keeps. A task needs at least one of the first.
+    /// The conditions that the solution brings about, and those that it keeps. A task needs at
+    /// least one of the first. This plays the draft.
     pub fn goals_by_change(&self) -> (Vec<Check>, Vec<Check>) {
         let plain = Draft { varies: false, goals: Vec::new(), ..self.clone() };
         let Ok(scenario) = Scenario::parse("", &plain.text()) else { return Default::default() };
@@ -111,15 +122,27 @@ impl Draft {
         true_ones.partition(|check| !is_so(check, &start.worlds()[0].cluster))
     }
 
+    /// The steps without the set-up that the author has not asked for.
+    pub fn kept_steps(&self) -> Vec<DraftStep> {
+        let mut steps = self.steps.clone();
+        let is_dropped = |line: &str| self.set_up.iter().any(|it| it.line == line && !it.is_kept);
+        if let Some(first) = steps.first_mut() {
+            first.lines.retain(|line| !is_dropped(line));
+        }
+        steps
+    }
+
     /// The scenario file.
     pub fn text(&self) -> String {
-        let (shown, solution) = self.steps.split_at(self.task_from.min(self.steps.len()));
+        let steps = self.kept_steps();
+        let (shown, solution) = steps.split_at(self.task_from.min(steps.len()));
         let id = self.id.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "-");
         let mut out = format!("scenario {}\n", if id.is_empty() { "my-lesson" } else { &id });
         out += &self.prose("title", &self.title);
         if self.input == InputMode::Commands {
             out += "input commands\n";
         }
+        out += &format!("releases {}\n", self.release.name());
         out += &self.cluster;
         for step in shown {
             out += "\nstep\n";
@@ -161,6 +184,27 @@ fn indented(lines: &[String]) -> String {
     lines.iter().map(|line| format!("    {line}\n")).collect()
 }
 
+/// The cluster that a draft is made of. The playground shows a faulty release beside its fix
+/// without being asked to, and a lesson must not get the faults from that.
+fn chosen_world(run: &Run) -> usize {
+    let (scenario, worlds) = (run.scenario(), &run.record().worlds);
+    let is_offered = scenario.warm_up().is_some()
+        || library::clusters().any(|(cluster, _)| cluster == scenario.id);
+    let releases = worlds.iter().map(|(release, _)| *release);
+    let is_default = releases.eq(scenario.releases.into_iter().map(Some));
+    if is_offered && is_default { worlds.len() - 1 } else { 0 }
+}
+
+/// The commands of a scenario's warm-up, none of them kept.
+fn set_up(scenario: &Scenario) -> Vec<SetUp> {
+    if scenario.warm_up().is_none() {
+        return Vec::new();
+    }
+    let requests = scenario.steps[0].lines.iter().map(|line| &line.request);
+    let commands = requests.filter(|request| matches!(request, Request::Command(_)));
+    commands.map(|command| SetUp { line: command.to_string(), is_kept: false }).collect()
+}
+
 /// The head and cluster of the run's scenario, as the file of a lesson needs them.
 fn cluster_lines(run: &Run) -> String {
     let bare = Scenario {
@@ -176,10 +220,8 @@ fn cluster_lines(run: &Run) -> String {
         expectations: Vec::new(),
         ..run.scenario().clone()
     };
-    let release = run.record().worlds[0].0.unwrap_or(bare.releases[0]);
     let line = |line: &str| match line.split(' ').next() {
-        Some("scenario" | "end") => String::new(),
-        Some("releases") => format!("releases {}\n", release.name()),
+        Some("scenario" | "end" | "releases") => String::new(),
         _ => format!("{line}\n"),
     };
     bare.to_string().lines().map(line).collect()

@@ -28,6 +28,7 @@ impl Row {
     /// The row as text.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
         let is_read = self.result != Assessment::Unreadable;
+        let is_checked = self.result != Assessment::NotChecked;
         let count = |count: usize| if is_read { count.to_string() } else { String::new() };
         let harms = Vec::from_iter(self.harms.iter().map(|harm| harm.get(lang)));
         let reason = self.reason.get(lang);
@@ -36,7 +37,7 @@ impl Row {
             self.name.clone(),
             self.exercise.get(lang).to_owned(),
             self.result.text(lang).to_owned(),
-            count(self.commands.len()),
+            if is_checked { count(self.commands.len()) } else { String::new() },
             count(self.hints),
             self.duplicate_of.map(|first| first.to_string()).unwrap_or_default(),
             harms.join("; "),

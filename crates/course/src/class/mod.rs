@@ -5,16 +5,26 @@
 
 mod chat;
 mod export;
+mod original;
+mod replay;
 
-use scenario::{
-    HandIn, Opened, Outcome, Record, Run, Saved, Scenario, Text, library, revision, variant,
-};
+use std::collections::VecDeque;
+
+use scenario::{Opened, Outcome, Record, Run, Saved, Text};
 use text::{Lang, text};
 use view::words::phrases;
 
-use crate::{Lesson, drill, variant_of};
+use crate::course::at_line;
+use crate::variant_of;
 pub use chat::split;
 pub use export::{COLUMNS, headings};
+pub use original::Lessons;
+use replay::{Replaying, Stepped};
+
+/// The [`Run::work`] that one answer may take. A lesson's cluster needs hours to use it up.
+pub const BUDGET: u64 = 3_000_000;
+/// The [`Run::work`] of one call of [`Table::work`]: about a frame of the page.
+const SLICE: u64 = 20_000;
 
 /// One answer, before it is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,12 +40,8 @@ pub struct Submission {
 impl Submission {
     /// An answer that was handed in as a file, which holds a run or a link.
     pub fn file(name: &str, text: &str) -> Submission {
-        let opened = Opened::from_address(text).unwrap_or_else(|| {
-            Opened::from_file(name, text).map_err(|file| {
-                let (line, problem) = (file.error.line, file.error.problem);
-                Text::of(|lang| text!(lang, "class-bad-line", line, problem = problem.text(lang)))
-            })
-        });
+        let opened = Opened::from_address(text)
+            .unwrap_or_else(|| Opened::from_file(name, text).map_err(|file| at_line(&file.error)));
         let is_signed = opened.as_ref().is_ok_and(|opened| !opened.hand_in.learner.is_empty());
         Submission { line: 0, sender: if is_signed { "" } else { name }.to_owned(), opened }
     }
@@ -51,6 +57,8 @@ pub enum Assessment {
     /// The exercise is not solved.
     #[default]
     NotSolved,
+    /// There is no verdict: the lesson is missing, or the replay did not end.
+    NotChecked,
     /// The link or file cannot be opened.
     Unreadable,
 }
@@ -62,6 +70,7 @@ impl Assessment {
             Assessment::Solved => "class-solved",
             Assessment::Played => "class-played",
             Assessment::NotSolved => "class-not-solved",
+            Assessment::NotChecked => "class-not-checked",
             Assessment::Unreadable => "class-unreadable",
         })
     }
@@ -80,7 +89,7 @@ pub struct Row {
     pub exercise: Text,
     /// The result.
     pub result: Assessment,
-    /// Why it is not solved, or that the solution was shown.
+    /// Why it is not solved or not checked, or that the solution was shown.
     pub reason: Text,
     /// The commands that were carried out.
     pub commands: Vec<String>,
@@ -97,68 +106,133 @@ pub struct Row {
 }
 
 /// The results of a class.
-#[derive(Clone, Debug, Default)]
 pub struct Table {
-    exercise: Option<Lesson>,
+    lessons: Lessons,
+    /// The [`Run::work`] after which an answer is given up; `None` for no limit.
+    budget: Option<u64>,
     rows: Vec<Row>,
     /// The variant and record of each answer, with the number of its row.
     seen: Vec<(u32, Record, usize)>,
+    queue: VecDeque<Submission>,
+    /// The answer that is being replayed.
+    current: Option<Pending>,
+    is_over_budget: bool,
+}
+
+/// A row that waits for its verdict.
+struct Pending {
+    row: Row,
+    replaying: Replaying,
+    saw_solution: bool,
 }
 
 impl Table {
-    /// An empty table for answers to this exercise, or else to any of the library.
-    pub fn new(exercise: Option<Lesson>) -> Table {
-        Table { exercise, ..Table::default() }
+    /// An empty table for answers to these lessons, each with the usual [`BUDGET`].
+    pub fn new(lessons: Lessons) -> Table {
+        Table::with_budget(lessons, Some(BUDGET))
     }
 
-    /// The answers so far.
+    /// The same with another budget, or with none.
+    pub fn with_budget(lessons: Lessons, budget: Option<u64>) -> Table {
+        let (rows, seen, queue) = Default::default();
+        Table { lessons, budget, rows, seen, queue, current: None, is_over_budget: false }
+    }
+
+    /// The answers that are judged so far.
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }
 
-    /// Replays an answer and adds its row.
-    pub fn add(&mut self, submission: &Submission) {
-        let (number, line) = (self.rows.len() + 1, submission.line);
-        let mut row = Row { number, line, name: submission.sender.clone(), ..Row::default() };
-        match &submission.opened {
-            Ok(opened) => self.judge(opened, &mut row),
-            Err(reason) => (row.result, row.reason) = (Assessment::Unreadable, reason.clone()),
-        }
-        self.rows.push(row);
+    /// The number of answers that have no row yet.
+    pub fn waiting(&self) -> usize {
+        self.queue.len() + usize::from(self.current.is_some())
     }
 
-    fn judge(&mut self, opened: &Opened, row: &mut Row) {
-        let Opened { saved, hand_in, .. } = opened;
+    /// Whether some answer is not checked because it used up its budget.
+    pub fn is_over_budget(&self) -> bool {
+        self.is_over_budget
+    }
+
+    /// Replays an answer and adds its row.
+    pub fn add(&mut self, submission: &Submission) {
+        self.enqueue(submission.clone());
+        while 0 < self.waiting() {
+            self.work();
+        }
+    }
+
+    /// Leaves an answer to [`Table::work`].
+    pub fn enqueue(&mut self, submission: Submission) {
+        self.queue.push_back(submission);
+    }
+
+    /// Does a short slice of the work on the first waiting answer.
+    pub fn work(&mut self) {
+        if let Some(pending) = self.current.take() {
+            self.go_on(pending);
+        } else if let Some(submission) = self.queue.pop_front() {
+            self.begin(submission);
+        }
+    }
+
+    fn begin(&mut self, Submission { line, sender, opened }: Submission) {
+        let mut row = Row { number: self.rows.len() + 1, line, name: sender, ..Row::default() };
+        let begun = match &opened {
+            Ok(opened) => self.prepare(opened, &mut row),
+            Err(reason) => Err((Assessment::Unreadable, reason.clone())),
+        };
+        match begun {
+            Ok(replaying) => {
+                let saw_solution = opened.is_ok_and(|opened| opened.hand_in.saw_solution);
+                self.current = Some(Pending { row, replaying, saw_solution });
+            }
+            Err((result, reason)) => self.rows.push(Row { result, reason, ..row }),
+        }
+    }
+
+    /// Fills in what the answer says of itself, and begins its replay.
+    fn prepare(&mut self, opened: &Opened, row: &mut Row) -> Result<Replaying, (Assessment, Text)> {
+        let Opened { saved, hand_in, notices, outcome } = opened;
         row.name = name(&hand_in.learner, &row.name);
         row.exercise = saved.scenario.title.clone();
         row.hints = hand_in.hints;
-        row.notices.clone_from(&opened.notices);
+        row.notices.clone_from(notices);
         row.duplicate_of = self.first_with(saved, row.number);
         row.replay = scenario::link_of_file(&saved.short_file()).ok();
-        let run = self.original(&saved.scenario, hand_in).and_then(|original| {
-            let shown = Saved { scenario: original.clone(), ..saved.clone() };
-            row.replay = scenario::link_of_file(&shown.short_file()).ok().or(row.replay.take());
-            replay(original, &saved.record)
-        });
-        let mut run = match run {
-            Ok(run) => run,
-            Err(reason) => return row.reason = reason,
-        };
-        row.notices.extend(opened.outcome.as_ref().and_then(|outcome| outcome.notice(&run)));
-        run.settle_attempt(0);
-        let done = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
-        row.commands = done.map(|issued| issued.request.to_string()).collect();
-        let attempt = run.attempt(0);
-        let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
-        row.harms = harms.map(|harm| Text::of(|lang| harm.text(lang))).collect();
-        (row.result, row.reason) = match shortcoming(&run) {
-            Some(reason) => (Assessment::NotSolved, reason),
-            None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
-            None if hand_in.saw_solution => {
-                (Assessment::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
+        let original = self.lessons.original(&saved.scenario);
+        let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
+        let is_signed = !hand_in.learner.is_empty();
+        let is_own_variant = saved.scenario.variant == variant_of(&hand_in.learner);
+        if original.is_personal && is_signed && !is_own_variant {
+            let reason = Text::of(|lang| text!(lang, "class-other-variant"));
+            return Err((Assessment::NotSolved, reason));
+        }
+        let shown = Saved { scenario: original.scenario, ..saved.clone() };
+        row.replay = scenario::link_of_file(&shown.short_file()).ok().or(row.replay.take());
+        let replaying = Replaying::begin(shown.scenario, &saved.record, outcome.clone());
+        replaying.map_err(|reason| (Assessment::NotSolved, reason))
+    }
+
+    fn go_on(&mut self, mut pending: Pending) {
+        let pause_at = pending.replaying.run.work() + SLICE;
+        let reason = loop {
+            match pending.replaying.step() {
+                Stepped::Going => {}
+                Stepped::Done => return self.rows.push(pending.judged()),
+                Stepped::Stopped(reason) => break reason,
             }
-            None => (Assessment::Solved, Text::default()),
+            let run = &pending.replaying.run;
+            if self.budget.is_some_and(|budget| budget < run.work()) {
+                self.is_over_budget = true;
+                let minutes = run.now().0 / sim::ids::MINUTE;
+                break Text::of(|lang| text!(lang, "class-over-budget", minutes));
+            }
+            if pause_at <= run.work() {
+                self.current = Some(pending);
+                return;
+            }
         };
+        self.rows.push(Row { result: Assessment::NotChecked, reason, ..pending.row });
     }
 
     /// The earlier row with the same run. Waiting longer or signing it does not make it another.
@@ -171,41 +245,26 @@ impl Table {
         self.seen.push((variant, record.clone(), number));
         first
     }
-
-    /// The scenario in which an answer has to be replayed.
-    fn original(&self, own: &Scenario, hand_in: &HandIn) -> Result<Scenario, Text> {
-        let say = |key| Text::of(|lang| lang.text(key).to_owned());
-        let built_in = library::text(&own.id);
-        let (source, original) = match &self.exercise {
-            Some(lesson) if lesson.id() != own.id => return Err(say("class-other-exercise")),
-            Some(lesson) if Some(lesson.source()) != built_in => {
-                let is_same =
-                    |it: &Scenario| revision::script(it.clone()) == revision::script(own.clone());
-                (lesson.source(), lesson.scenario(own.variant).ok().filter(is_same))
-            }
-            Some(_) | None => {
-                (built_in.ok_or_else(|| say("class-unknown-exercise"))?, revision::original(own))
-            }
-        };
-        let original = original.ok_or_else(|| say("class-changed"))?;
-        let is_personal = variant::varies(source) && !drill::is_drill(&own.id);
-        let is_signed = !hand_in.learner.is_empty();
-        if is_personal && is_signed && own.variant != variant_of(&hand_in.learner) {
-            return Err(say("class-other-variant"));
-        }
-        Ok(original)
-    }
 }
 
-fn replay(scenario: Scenario, record: &Record) -> Result<Run, Text> {
-    if record.inputs.is_empty() && record.until == scenario.opens_at() {
-        return Ok(Run::at_task(scenario));
-    }
-    let run = Run::replay(scenario, record);
-    let run = run.map_err(|problem| Text::of(|lang| problem.text(lang)))?;
-    match run.limit().filter(|_| run.now() < record.until) {
-        Some(limit) => Err(Text::of(|lang| limit.text(lang))),
-        None => Ok(run),
+impl Pending {
+    fn judged(self) -> Row {
+        let Pending { mut row, replaying: Replaying { run, notice, .. }, saw_solution } = self;
+        row.notices.extend(notice);
+        let done = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
+        row.commands = done.map(|issued| issued.request.to_string()).collect();
+        let attempt = run.attempt(0);
+        let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
+        row.harms = harms.map(|harm| Text::of(|lang| harm.text(lang))).collect();
+        (row.result, row.reason) = match shortcoming(&run) {
+            Some(reason) => (Assessment::NotSolved, reason),
+            None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
+            None if saw_solution => {
+                (Assessment::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
+            }
+            None => (Assessment::Solved, Text::default()),
+        };
+        row
     }
 }
 

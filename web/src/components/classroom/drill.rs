@@ -5,7 +5,8 @@ use text::text;
 use view::words::clock::minutes;
 use yew::{Callback, Html, classes, html};
 
-use super::{all_lessons, glossary, has_site, learner, problem};
+use super::progress::learner;
+use super::{all_lessons, glossary, has_site, problem};
 use crate::components::exercise::{hand_in, harms, hint_button, hints};
 use crate::components::instruments::console;
 use crate::components::side::log_panel;
@@ -23,7 +24,7 @@ pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Ht
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
             <p class="kicker">{ text!(lang, "oncall-place", seed) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(exercise.title.get(lang)) }</h1>
-            { problem(model) }
+            { problem(model, send) }
             <div id={STAGE} class="stage" tabindex="-1">
                 if let Some(debrief) = &on_call.debrief {
                     { self::debrief(model, debrief, send) }

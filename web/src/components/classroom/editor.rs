@@ -1,13 +1,13 @@
 //! The author's page: the form or the text, its problems and its results, beside the preview.
 
 use text::{Lang, text};
-use yew::{Callback, Html, InputEvent, classes, html};
+use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use super::editor_form::form;
-use super::{all_lessons, file_button, link_field};
+use super::{all_lessons, file_button, link_field, shelf};
 use crate::components::sends;
-use crate::effects::share as files;
-use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed};
+use crate::effects::{self, share as files};
+use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed, Source};
 use crate::model::{ClassroomMsg, Model, Msg};
 
 /// The page.
@@ -21,7 +21,7 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
                 { tools(model, editor, send) }
             </div>
             <div class="editor-body">
-                if let Some(draft) = editor.draft.as_ref().filter(|_| !editor.shows_text) {
+                if let (Some(draft), false) = (&editor.draft, editor.shows_text) {
                     { form(model, draft, &editor.offered, send) }
                 } else {
                     <p class="mute">{ lang.text(hint) }</p>
@@ -29,7 +29,8 @@ pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html
                 }
             </div>
             <div class="editor-foot">
-                <div role="status" data-testid="editor-status">
+                { shelf::warnings(model, send) }
+                <div class="editor-status" role="status" data-testid="editor-status">
                     { status(model, editor, &problems, send) }
                 </div>
                 if let Ok(parsed) = &editor.parsed {
@@ -55,23 +56,54 @@ fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-    let chosen = send.reform(|(_, text)| EditorMsg::Replace(text).into());
+    let chosen = send.reform(|(_, text)| EditorMsg::Open(Source::File(text)).into());
     html! {
         <div class="button-row">
-            if editor.draft.is_some() {
+            { lessons(model, send) }
+            if editor.form_fits {
                 <div class="segments">
                     { view(false, "editor-form") }{ view(true, "editor-text") }
                 </div>
-            }
-            { file_button(lang.text("editor-open"), "open-lesson", false, chosen) }
-            if !editor.before.is_empty() {
-                <button type="button" class="screen-link" data-testid="restore-draft"
-                    onclick={sends(send, EditorMsg::Replace(Some(editor.before.clone())).into())}>
-                    { lang.text("editor-restore") }
+            } else if editor.draft.is_some() {
+                <button type="button" data-testid="form-as-new"
+                    onclick={sends(send, EditorMsg::Open(Source::Form).into())}>
+                    { lang.text("editor-form-as-new") }
                 </button>
             }
+            <button type="button" data-testid="new-lesson"
+                onclick={sends(send, EditorMsg::Open(Source::Example).into())}>
+                { lang.text("editor-new") }
+            </button>
+            { file_button(lang.text("editor-open"), "open-lesson", true, chosen) }
             { all_lessons(model) }
         </div>
+    }
+}
+
+/// The choice among the lessons that the browser keeps.
+fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, shelf) = (model.lang, &model.classroom.shelf);
+    let open = shelf.open.clone().unwrap_or_default();
+    let option = |id: &str, title: String| {
+        let selected = id == open;
+        html! {
+            <option key={format!("{id} {selected}")} value={id.to_owned()} {selected}>
+                { title }
+            </option>
+        }
+    };
+    let mut options = Vec::new();
+    if shelf.get(&open).is_none() {
+        options.push(option(&open, text!(lang, "editor-new")));
+    }
+    let lessons = shelf.items().iter().filter(|item| !item.is_course());
+    options.extend(lessons.map(|item| option(&item.id, item.title(lang))));
+    let onchange = send
+        .reform(|event: Event| EditorMsg::Open(Source::Shelf(effects::value_of(&event))).into());
+    html! {
+        <select {onchange} aria-label={lang.text("editor-lessons")} data-testid="own-lessons">
+            { for options }
+        </select>
     }
 }
 

@@ -3,6 +3,7 @@
 use course::author::{Draft, DraftStep};
 use scenario::Check;
 use scenario::story::InputMode;
+use sim::Release;
 use text::text;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, html};
@@ -27,11 +28,13 @@ pub(super) fn form(
     };
     let is_typed = draft.input == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
-    let steps = draft.steps.iter().enumerate();
-    let (shown, solution) = draft.steps.split_at(draft.task_from.min(draft.steps.len()));
+    let kept_steps = draft.kept_steps();
+    let steps = kept_steps.iter().enumerate();
+    let (shown, solution) = kept_steps.split_at(draft.task_from.min(kept_steps.len()));
     html! {
         <div class="draft">
             { field(lang.text("editor-lesson-title"), Field::Title, &draft.title, send) }
+            { cluster(model, draft, send) }
             <label class="field">
                 { lang.text("editor-task-from") }
                 <select data-testid="task-from" onchange={when(send, |event: Event| {
@@ -70,6 +73,39 @@ pub(super) fn form(
             { checkbox(lang.text("editor-varies").into(), "vary".into(), draft.varies,
                 EditorMsg::ToggleVariants, send) }
         </div>
+    }
+}
+
+/// The release, and the commands of the playground's set-up.
+fn cluster(model: &Model, draft: &Draft, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let onchange = when(send, |event: Event| {
+        Some(EditorMsg::SetRelease(Release::from_name(&effects::value_of(&event))?).into())
+    });
+    let release = |release: Release| {
+        let (name, selected) = (release.name(), release == draft.release);
+        html! {
+            <option key={format!("{name} {selected}")} value={name} {selected}>{ name }</option>
+        }
+    };
+    html! {
+        <>
+            <label class="field">
+                { lang.text("editor-release") }
+                <select {onchange} data-testid="draft-release">
+                    { for Release::ALL.map(release) }
+                </select>
+            </label>
+            if !draft.set_up.is_empty() {
+                <fieldset data-testid="set-up">
+                    <legend>{ lang.text("editor-set-up") }</legend>
+                    { for draft.set_up.iter().enumerate().map(|(at, it)| {
+                        let toggle = EditorMsg::ToggleSetUp(at);
+                        checkbox(it.line.clone(), it.line.clone(), it.is_kept, toggle, send)
+                    }) }
+                </fieldset>
+            }
+        </>
     }
 }
 

@@ -6,7 +6,8 @@ use text::text;
 use view::words::glossary::GLOSSARY;
 use yew::{Callback, Html, classes, html};
 
-use super::{all_lessons, glossary, has_site, learner, problem};
+use super::progress::learner;
+use super::{all_lessons, glossary, has_site, problem};
 use crate::components::exercise::exercise;
 use crate::components::{sends, with_code};
 use crate::model::classroom::lesson::{
@@ -31,7 +32,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
             { covered_controls(model, stage, send) }
             <p class="kicker">{ place(model, sitting) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(scenario.title.get(lang)) }</h1>
-            { problem(model) }
+            { problem(model, send) }
             <ol class="steps-done">
                 { for listed().filter(|(at, _)| *at < current).map(|(at, _)| done(model, at)) }
             </ol>
@@ -110,8 +111,8 @@ fn name(stage: Stage) -> &'static str {
 fn place(model: &Model, sitting: &Sitting) -> String {
     let (lang, parts) = (model.lang, &model.classroom.parts);
     let lessons = parts.iter().flat_map(|part| part.lessons.iter().map(move |it| (part, it)));
-    let mut numbered = lessons.zip(1..).filter(|_| sitting.is_built_in);
-    match numbered.find(|((_, entry), _)| entry.id == model.run().scenario().id) {
+    let mut numbered = lessons.zip(1..);
+    match numbered.find(|((_, entry), _)| Some(&entry.id) == sitting.key.as_ref()) {
         Some(((part, _), number)) => {
             let number: usize = number;
             text!(lang, "lesson-place", part = part.title.get(lang), number)
@@ -278,14 +279,21 @@ fn link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The link to the next lesson of the course, or after the last one to a drill.
+/// The link to the next lesson. After the last one it leads to a drill, or in an own course back to
+/// the overview.
 pub(in crate::components) fn next_lesson(model: &Model) -> Html {
-    if !has_site(model) || !model.sitting().is_some_and(|sitting| sitting.is_built_in) {
+    let room = &model.classroom;
+    let Some(key) = model.sitting().and_then(|sitting| sitting.key.as_ref()) else {
+        return Html::default();
+    };
+    if !has_site(model) {
         return Html::default();
     }
-    let (href, key) = match course::next_lesson(&model.run().scenario().id) {
-        Some(id) => (format!("?lesson={id}"), "lesson-next"),
-        None => (format!("?drill={}", model.classroom.memory.seed), "oncall-start"),
+    let lessons = room.parts.iter().flat_map(|part| &part.lessons);
+    let (href, label) = match lessons.skip_while(|entry| entry.id != *key).nth(1) {
+        Some(next) => (room.href(Some(&next.id)), "lesson-next"),
+        None if room.is_own_course => (room.href(None), "overview-all"),
+        None => (format!("?drill={}", room.memory.seed), "oncall-start"),
     };
-    html! { <a class="go-on" {href} data-testid="next-lesson">{ model.lang.text(key) }</a> }
+    html! { <a class="go-on" {href} data-testid="next-lesson">{ model.lang.text(label) }</a> }
 }

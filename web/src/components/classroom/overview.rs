@@ -1,34 +1,40 @@
-//! The course's first page, and the page that asks a class for names.
+//! The course's first page: that of the built-in course, or of a trainer's own.
 
 use course::{Entry, Status};
 use figure::header::folder;
 use scenario::library;
 use text::text;
-use yew::{Callback, Html, InputEvent, SubmitEvent, classes, html};
+use yew::{Callback, Html, classes, html};
 
-use super::{file_button, learner, problem};
-use crate::components::{sends, with_code};
-use crate::effects;
-use crate::model::{ClassroomMsg, Model, Msg};
+use super::progress::{self, learner};
+use super::{problem, shelf};
+use crate::components::with_code;
+use crate::model::{Model, Msg};
 
-/// The lessons with the learner's progress, the drills, and what else there is.
+/// The lessons with the learner's progress. The built-in course also has the drills and the rest.
 pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, progress, parts) = (model.lang, &model.classroom.progress, &model.classroom.parts);
+    let (lang, room) = (model.lang, &model.classroom);
+    let (progress, parts) = (room.learners.progress(), &room.parts);
     let lessons = Vec::from_iter(parts.iter().flat_map(|part| &part.lessons));
-    let status = |entry: &Entry| progress.lesson(entry.id).status;
+    let status = |entry: &Entry| progress.lesson(&entry.id).status;
     let (solved, all) =
         (lessons.iter().filter(|it| status(it) == Status::Solved).count(), lessons.len());
     let is_new = lessons.iter().all(|entry| status(entry) == Status::New);
-    let next = progress.next().and_then(|id| lessons.iter().find(|entry| entry.id == id));
+    let next = progress.next(parts);
+    let (title, intro) = if room.is_own_course {
+        (parts[0].title.get(lang), lang.text("own-course-intro"))
+    } else {
+        (lang.text("overview-title"), lang.text("course-intro"))
+    };
     let mut numbers = 1..;
     html! {
         <main class="course-page overview">
-            <h1 id="course-title" tabindex="-1">{ lang.text("overview-title") }</h1>
-            <p class="lead">{ lang.text("course-intro") }</p>
-            { problem(model) }
+            <h1 id="course-title" tabindex="-1">{ title }</h1>
+            <p class="lead">{ intro }</p>
+            { problem(model, send) }
             <div class="button-row">
                 if let Some(next) = next {
-                    <a class="go-on" href={format!("?lesson={}", next.id)} data-testid="continue">
+                    <a class="go-on" href={room.href(Some(&next.id))} data-testid="continue">
                         { match is_new {
                             true => lang.text("overview-start").to_owned(),
                             false => text!(lang, "overview-continue", title = next.title.get(lang)),
@@ -41,22 +47,26 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
             <div class="parts">
                 { for parts.iter().map(|part| html! {
                     <section>
-                        <h2>{ part.title.get(lang) }</h2>
+                        if !room.is_own_course { <h2>{ part.title.get(lang) }</h2> }
                         <ol>{ for part.lessons.iter().zip(&mut numbers).map(|(entry, number)| {
                             lesson(model, entry, number)
                         }) }</ol>
                     </section>
                 }) }
             </div>
-            <div class="parts">{ drills(model) }{ saving(model, send) }{ teaching(model) }</div>
-            { reading(model) }
+            <div class="parts">
+                if !room.is_own_course { { drills(model) } }
+                { progress::section(model, send) }
+                if !room.is_own_course { { teaching(model) } }
+            </div>
+            if !room.is_own_course { { shelf::list(model, send) }{ reading(model) } }
         </main>
     }
 }
 
 fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     let lang = model.lang;
-    let status = model.classroom.progress.lesson(entry.id).status;
+    let status = model.classroom.learners.progress().lesson(&entry.id).status;
     let (sign, word) = match status {
         Status::New => (number.to_string(), None),
         Status::Begun => (number.to_string(), Some("overview-begun")),
@@ -66,10 +76,13 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     html! {
         <li class={classes!((status == Status::Solved).then_some("done"))}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <a href={format!("?lesson={}", entry.id)}>{ entry.title.get(lang) }</a>
+            <a href={model.classroom.href(Some(&entry.id))}>{ entry.title.get(lang) }</a>
             <small>
-                { word.map_or_else(|| text!(lang, "overview-minutes", count = entry.minutes),
-                    |word| lang.text(word).to_owned()) }
+                if let Some(word) = word {
+                    { lang.text(word) }
+                } else if entry.minutes != 0 {
+                    { text!(lang, "overview-minutes", count = entry.minutes) }
+                }
             </small>
             <p>{ with_code(entry.opening.get(lang)) }</p>
         </li>
@@ -78,8 +91,8 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
 
 fn drills(model: &Model) -> Html {
     let (lang, room) = (model.lang, &model.classroom);
-    let all = room.progress.drills().count();
-    let solved = room.progress.drills().filter(|(_, is_solved)| *is_solved).count();
+    let all = room.learners.progress().drills().count();
+    let solved = room.learners.progress().drills().filter(|(_, is_solved)| *is_solved).count();
     html! {
         <section>
             <h2>{ lang.text("oncall-title") }</h2>
@@ -90,27 +103,6 @@ fn drills(model: &Model) -> Html {
                 </a>
                 if 0 < all { <span>{ text!(lang, "overview-solved", solved, all) }</span> }
             </div>
-        </section>
-    }
-}
-
-fn saving(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
-    let load = send.reform(|(_, text)| ClassroomMsg::LoadProgress(text).into());
-    html! {
-        <section>
-            <h2>{ lang.text("overview-progress") }</h2>
-            <p>{ lang.text("overview-progress-hint") }</p>
-            <div class="button-row">
-                <button type="button" data-testid="save-progress"
-                    onclick={sends(send, ClassroomMsg::SaveProgress.into())}>
-                    { lang.text("overview-save") }
-                </button>
-                { file_button(lang.text("overview-load"), "load-progress", false, load) }
-            </div>
-            <p role="status">
-                { for model.classroom.is_loaded.then(|| lang.text("overview-loaded")) }
-            </p>
         </section>
     }
 }
@@ -147,30 +139,5 @@ fn reading(model: &Model) -> Html {
                 </li>
             }) }</ul>
         </section>
-    }
-}
-
-/// Asks for the name that selects the variant.
-pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, room) = (model.lang, &model.classroom);
-    let oninput =
-        send.reform(|event: InputEvent| ClassroomMsg::NameInput(effects::value_of(&event)).into());
-    let onsubmit = send.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        ClassroomMsg::SubmitName.into()
-    });
-    html! {
-        <main class="course-page narrow">
-            <h1>{ lang.text("name-title") }</h1>
-            <p class="lead">{ lang.text("name-hint") }</p>
-            <form class="button-row" {onsubmit}>
-                <input id="learner" type="text" value={room.name.clone()} {oninput} maxlength="60"
-                    required={room.is_handed_out()} autocomplete="name" data-testid="learner"
-                    aria-label={lang.text("name-title")} />
-                <button type="submit" class="primary" data-testid="submit-name">
-                    { lang.text("lesson-continue") }
-                </button>
-            </form>
-        </main>
     }
 }

@@ -1,14 +1,16 @@
-//! The trainer's page: the link to hand out, and the table of the answers.
+//! The trainer's page, with the answers and their table.
 
-use course::class::{self, Assessment, Row};
-use text::text;
-use yew::{Callback, Event, Html, InputEvent, classes, html};
+use course::class::{self, Assessment, Row, Table};
+use text::{Lang, text};
+use yew::{Callback, Html, InputEvent, classes, html};
 
-use super::{all_lessons, file_button, link_field, problem};
+use super::hand_out::hand_out;
+use super::{all_lessons, file_button, problem};
 use crate::components::sends;
-use crate::effects::{self, share as files};
-use crate::model::classroom::trainer::{OWN, Trainer, TrainerMsg};
-use crate::model::{ClassroomMsg, Model, Msg};
+use crate::effects::share as files;
+use crate::model::classroom::answers::{Answers, Budget};
+use crate::model::classroom::trainer::{Trainer, TrainerMsg};
+use crate::model::{Model, Msg};
 
 /// The page.
 pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
@@ -18,65 +20,16 @@ pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Ht
             <p>{ all_lessons(model) }</p>
             <h1 id="course-title" tabindex="-1">{ lang.text("trainer-title") }</h1>
             <p class="lead">{ lang.text("trainer-no-exam") }</p>
-            { problem(model) }
+            { problem(model, send) }
             <div class="parts">
-                { hand_out(model, trainer, send) }{ answers(model, trainer, send) }
+                { hand_out(model, trainer, send) }{ answers(model, &trainer.answers, send) }
             </div>
-            { table(model, trainer, send) }
+            { table(model, &trainer.answers, send) }
         </main>
     }
 }
 
-fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
-    let (lang, link) = (model.lang, trainer.link(&model.share.page));
-    let option = |value: String, label: &str| {
-        let selected = value == trainer.chosen;
-        html! {
-            <option key={format!("{value} {selected}")} {value} {selected}>
-                { label.replace('`', "") }
-            </option>
-        }
-    };
-    let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
-    let seed = model.classroom.memory.seed;
-    let mut options = vec![option(String::new(), lang.text("trainer-whole-course"))];
-    options.extend(trainer.own.iter().map(|(_, title, _)| option(OWN.into(), title.get(lang))));
-    options.extend(lessons.map(|it| option(format!("lesson={}", it.id), it.title.get(lang))));
-    options.push(option(format!("drill={seed}"), &text!(lang, "oncall-place", seed)));
-    let onchange = send.reform(|event: Event| TrainerMsg::Choose(effects::value_of(&event)).into());
-    let pasted =
-        send.reform(|event: Event| TrainerMsg::Own(Some(effects::value_of(&event))).into());
-    let chosen = send.reform(|(_, text)| TrainerMsg::Own(text).into());
-    html! {
-        <section>
-            <h2>{ lang.text("trainer-hand-out") }</h2>
-            <p>{ lang.text("trainer-hand-out-hint") }</p>
-            <div class="button-row">
-                <select {onchange} aria-label={lang.text("trainer-what")} data-testid="hand-out">
-                    { for options }
-                </select>
-                <button type="button" class="primary" data-testid="copy-class-link"
-                    onclick={sends(send, ClassroomMsg::Copy(link.clone()).into())}>
-                    { lang.text("share-copy-link") }
-                </button>
-            </div>
-            { link_field(model, &link, "trainer-link") }
-            <p>{ lang.text("trainer-own-hint") }</p>
-            <div class="button-row">
-                <input type="text" onchange={pasted} data-testid="own-link"
-                    aria-label={lang.text("trainer-own-link")}
-                    placeholder={lang.text("trainer-own-link")} />
-                { file_button(lang.text("editor-open"), "own-file", false, chosen) }
-                <a class="screen-link" href="?page=write">{ lang.text("editor-title") }</a>
-            </div>
-            if let Some(why) = &trainer.refused {
-                <p class="problem" role="alert">{ why.get(lang) }</p>
-            }
-        </section>
-    }
-}
-
-fn answers(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
+fn answers(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let oninput = send.reform(|event: InputEvent| TrainerMsg::Input(files::text_of(&event)).into());
     let chosen = send.reform(|(name, text)| TrainerMsg::File(name, text).into());
@@ -85,39 +38,65 @@ fn answers(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
             <h2>{ lang.text("trainer-answers") }</h2>
             <label class="field">
                 { lang.text("trainer-paste") }
-                <textarea rows="7" spellcheck="false" value={trainer.pasted.clone()} {oninput}
-                    data-testid="answers" />
+                <textarea id="answers" rows="7" spellcheck="false" value={answers.pasted.clone()}
+                    {oninput} data-testid="answers" />
             </label>
             <div class="button-row">
                 <button type="button" class="primary" data-testid="check-answers"
-                    onclick={sends(send, TrainerMsg::Check.into())}>
+                    onclick={sends(send, TrainerMsg::Check(Budget::Usual).into())}>
                     { lang.text("trainer-check") }
                 </button>
                 { file_button(lang.text("trainer-files"), "answer-files", true, chosen) }
+                if !answers.is_empty() {
+                    <button type="button" class="screen-link" data-testid="clear-answers"
+                        onclick={sends(send, TrainerMsg::ClearAnswers.into())}>
+                        { lang.text("trainer-clear") }
+                    </button>
+                }
             </div>
+            if answers.is_unsaved {
+                <p class="problem" role="alert">{ lang.text("trainer-unsaved") }</p>
+            }
         </section>
     }
 }
 
-fn table(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
-    let (lang, rows) = (model.lang, trainer.table.rows());
-    let solved = rows.iter().filter(|row| row.result == Assessment::Solved).count();
-    let status = match (trainer.queue.len(), rows.len()) {
-        _ if !trainer.is_checked => String::new(),
-        (0, 0) => lang.text("trainer-no-answers").to_owned(),
-        (0, all) => text!(lang, "overview-solved", solved, all),
-        (_, _) => lang.text("editor-checking").to_owned(),
-    };
-    let lab = model.lab_address();
+/// The table's result in a sentence. Answers that are not checked count neither way.
+fn summary(table: &Table, lang: Lang) -> String {
+    let count = |result| table.rows().iter().filter(|row| row.result == result).count();
+    let (done, unchecked) = (table.rows().len(), count(Assessment::NotChecked));
+    let (solved, all) = (count(Assessment::Solved), done - unchecked);
+    if 0 < table.waiting() {
+        text!(lang, "trainer-checking", done, all = done + table.waiting())
+    } else if done == 0 {
+        text!(lang, "trainer-no-answers")
+    } else if unchecked == 0 {
+        text!(lang, "overview-solved", solved, all)
+    } else {
+        text!(lang, "trainer-solved-unchecked", solved, all, unchecked)
+    }
+}
+
+fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
+    let (lang, table, lab) = (model.lang, answers.table.as_ref(), model.lab_address());
+    let rows = table.map(Table::rows).unwrap_or_default();
     html! {
         <section>
             <div class="button-row">
-                <strong role="status" data-testid="class-status">{ status }</strong>
-                if !rows.is_empty() && trainer.queue.is_empty() {
+                <strong role="status" data-testid="class-status">
+                    { for table.map(|table| summary(table, lang)) }
+                </strong>
+                if !rows.is_empty() && !answers.is_checking() {
                     <button type="button" data-testid="save-csv"
                         onclick={sends(send, TrainerMsg::SaveCsv.into())}>
                         { lang.text("trainer-csv") }
                     </button>
+                    if table.is_some_and(Table::is_over_budget) {
+                        <button type="button" data-testid="check-unlimited"
+                            onclick={sends(send, TrainerMsg::Check(Budget::Unlimited).into())}>
+                            { lang.text("trainer-unlimited") }
+                        </button>
+                    }
                 }
             </div>
             if !rows.is_empty() {
@@ -142,7 +121,7 @@ fn row(model: &Model, row: &Row, lab: &str) -> Html {
     let (lang, result) = (model.lang, row.result.text(model.lang));
     let tone = match row.result {
         Assessment::Solved => "met",
-        Assessment::Played => "open",
+        Assessment::Played | Assessment::NotChecked => "open",
         Assessment::NotSolved | Assessment::Unreadable => "bad",
     };
     html! {

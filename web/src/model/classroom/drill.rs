@@ -66,7 +66,8 @@ impl Model {
                 on_call.debrief = on_call.drill.debrief(self.runs.shown.run(), on_call.named);
                 if let Some(debrief) = &on_call.debrief {
                     let is_solved = debrief.own.is_solved && debrief.is_named;
-                    self.classroom.progress.finish_drill(on_call.drill.seed, is_solved);
+                    let seed = on_call.drill.seed;
+                    self.classroom.learners.note(|it| it.finish_drill(seed, is_solved));
                     self.exercise.saw_solution |= !debrief.own.is_solved;
                     effects.extend([Effect::KeepProgress, self.kept_help()]);
                 }

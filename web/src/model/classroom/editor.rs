@@ -2,17 +2,17 @@
 //! wrong with it. The preview is an embedded lesson in a frame.
 
 use course::author::Draft;
-use course::{Flaw, Lesson};
+use course::{Course, Flaw, Handout, Lesson};
 use scenario::story::InputMode;
 use scenario::{Check, Opened, ParseError, Run, Text};
+use sim::Release;
 use view::Lang;
 
+use super::shelf::{Item, Shelf, file_name, missing};
 use super::{ClassroomMsg, Page};
-use crate::model::share::unreadable_file;
+use crate::model::file::FileText;
 use crate::model::{Effect, Model, Msg, Update};
 
-/// The names under which the browser remembers the text, and the one that it replaced.
-pub(crate) const DRAFTS: [&str; 2] = ["lesson-draft", "lesson-draft-before"];
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");
 /// The pause in typing after which the preview follows, in milliseconds.
@@ -40,12 +40,15 @@ pub(crate) enum EditorMsg {
     ToggleGoal(String),
     ToggleVariants,
     SetInput(InputMode),
+    SetRelease(Release),
+    /// Keep this command of the playground's set-up, or leave it out.
+    ToggleSetUp(usize),
     /// Show the text, or else the form.
     ShowText(bool),
     /// The text was edited.
     Input(String),
-    /// Replace the text by that of a file, an example or the earlier draft.
-    Replace(Option<String>),
+    /// Go on with another lesson. This one stays on the shelf.
+    Open(Source),
     /// Show the preview, unless the text has changed since this revision.
     Preview(u32),
     /// Say that the check has begun, and then make it.
@@ -56,6 +59,20 @@ pub(crate) enum EditorMsg {
     SaveHtml,
     /// The single HTML file, or `None` if the app's files could not be fetched.
     Packed(Option<String>),
+}
+
+/// Where the lesson comes from that the editor goes on with.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Source {
+    Example,
+    /// The shelf's item of this ID.
+    Shelf(String),
+    /// A lesson or a course, as a file or a link.
+    File(FileText),
+    /// The link of a run, for a new form.
+    Run(String),
+    /// The form of the open lesson, whose text was edited since.
+    Form,
 }
 
 /// The result of "Check" for the present text.
@@ -75,14 +92,14 @@ pub(crate) struct Parsed {
 
 /// The state of the author's page.
 pub(crate) struct Editor {
-    /// The form. It ends when the text is edited, since it would overwrite that.
+    /// The form that the lesson was made with.
     pub(crate) draft: Option<Draft>,
+    /// Whether the form gives the present text. If not, it would overwrite the author's edits.
+    pub(crate) form_fits: bool,
     /// The goals that the form offers: those that the solution brings about, and those it keeps.
     pub(crate) offered: (Vec<Check>, Vec<Check>),
     pub(crate) shows_text: bool,
     pub(crate) text: String,
-    /// The text before it was last replaced as a whole.
-    pub(crate) before: String,
     pub(crate) parsed: Result<Parsed, ParseError>,
     pub(crate) checked: Checked,
     /// Why a run, a file or the HTML file failed.
@@ -96,11 +113,12 @@ fn parse(text: &str) -> Result<Parsed, ParseError> {
     Ok(Parsed { title: lesson.scenario(0)?.title, link: lesson.link(), lesson })
 }
 
-fn draft_of(link: &str, lang: Lang) -> Result<Draft, Text> {
+fn draft_of(link: &str, id: &str, lang: Lang) -> Result<Draft, Text> {
     let saved = Opened::from_link(link).map_err(|error| error.text())?.saved;
     let run = Run::replay(saved.scenario, &saved.record);
-    let mut draft = Draft::of(&run.map_err(|problem| Text::of(|lang| problem.text(lang)))?);
+    let mut draft = Draft::of(&run.map_err(|problem| Text::of(|lang| problem.text(lang)))?, id);
     draft.lang = lang;
+    offer_goals(&mut draft);
     Ok(draft)
 }
 
@@ -117,6 +135,72 @@ fn offer_goals(draft: &mut Draft) -> (Vec<Check>, Vec<Check>) {
 }
 
 impl Editor {
+    fn new(text: String, draft: Option<Draft>) -> Editor {
+        let form_fits = draft.as_ref().is_some_and(|draft| draft.text() == text);
+        Editor {
+            offered: draft.as_ref().map(Draft::goals_by_change).unwrap_or_default(),
+            draft,
+            form_fits,
+            shows_text: !form_fits,
+            parsed: parse(&text),
+            text,
+            checked: Checked::No,
+            problem: None,
+            is_packing: false,
+            revision: 0,
+        }
+    }
+
+    /// The example, under an ID of its own. It reaches the shelf with its first change.
+    fn example(shelf: &mut Shelf) -> Editor {
+        let id = shelf.new_id(false);
+        let text = EXAMPLE.replacen("my-lesson", &id, 1);
+        shelf.set_open(Some(id));
+        Editor::new(text, None)
+    }
+
+    fn of_item(id: String, shelf: &mut Shelf) -> Result<Editor, Text> {
+        let item = shelf.get(&id).filter(|item| !item.is_course()).ok_or_else(missing)?;
+        let editor = Editor::new(item.text.clone(), Draft::from_stored(&item.form));
+        shelf.set_open(Some(id));
+        Ok(editor)
+    }
+
+    fn of_draft(draft: Draft, shelf: &mut Shelf) -> Editor {
+        shelf.set_open(Some(draft.id.clone()));
+        shelf.write(draft.text(), draft.stored());
+        Editor::new(draft.text(), Some(draft))
+    }
+
+    /// Opens a scenario file even if it has mistakes. Of a course, the shelf gets each own lesson.
+    fn of_file(text: String, shelf: &mut Shelf) -> Result<Editor, Text> {
+        if !Course::is_file(&text) && Opened::from_address(&text).is_none() {
+            return Editor::of_item(shelf.add(text), shelf);
+        }
+        let handout = Handout::read(&text)?;
+        let own = handout.lessons().iter().filter(|lesson| !lesson.is_built_in());
+        let ids = Vec::from_iter(own.map(|lesson| shelf.add(lesson.source().to_owned())));
+        let none = || Text::of(|lang| lang.text("editor-no-own-lesson").into());
+        Editor::of_item(ids.into_iter().next().ok_or_else(none)?, shelf)
+    }
+
+    /// The editor for another lesson.
+    fn of(&self, source: Source, shelf: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
+        match (source, &self.draft) {
+            (Source::Shelf(id), _) => Editor::of_item(id, shelf),
+            (Source::File(text), _) => Editor::of_file(text?, shelf),
+            (Source::Run(link), _) => {
+                Ok(Editor::of_draft(draft_of(&link, &shelf.new_id(false), lang)?, shelf))
+            }
+            (Source::Form, Some(draft)) => {
+                let mut draft = draft.clone();
+                draft.id = shelf.new_id(false);
+                Ok(Editor::of_draft(draft, shelf))
+            }
+            (Source::Example, _) | (Source::Form, None) => Ok(Editor::example(shelf)),
+        }
+    }
+
     /// The problems of the text, each with its line.
     pub(crate) fn problems(&self, lang: Lang) -> Vec<(usize, String)> {
         let mut problems = match (&self.parsed, &self.checked) {
@@ -135,21 +219,16 @@ impl Editor {
     fn set_text(&mut self, text: String) -> Vec<Effect> {
         (self.parsed, self.checked, self.problem) = (parse(&text), Checked::No, None);
         (self.text, self.revision) = (text, self.revision + 1);
-        let preview = EditorMsg::Preview(self.revision).into();
-        vec![
-            Effect::Remember(DRAFTS[0], self.text.clone()),
-            Effect::After(PREVIEW_AFTER_MS, preview),
-        ]
+        self.form_fits = self.draft.as_ref().is_some_and(|draft| draft.text() == self.text);
+        vec![Effect::After(PREVIEW_AFTER_MS, EditorMsg::Preview(self.revision).into())]
     }
 
-    /// Replaces the whole text, and keeps the earlier one.
-    fn replace(&mut self, text: String) -> Vec<Effect> {
-        if ![text.as_str(), EXAMPLE].contains(&self.text.as_str()) {
-            self.before = std::mem::take(&mut self.text);
-        }
-        let mut effects = self.set_text(text);
-        effects.push(Effect::Remember(DRAFTS[1], self.before.clone()));
-        effects
+    /// Changes what the solution is played in, and so which goals can be offered.
+    fn edit_run(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
+        let Some(draft) = &mut self.draft else { return Vec::new() };
+        edit(draft);
+        self.offered = offer_goals(draft);
+        self.edit_form(|_| ())
     }
 
     fn edit_form(&mut self, edit: impl FnOnce(&mut Draft)) -> Vec<Effect> {
@@ -161,10 +240,10 @@ impl Editor {
 
     fn file_name(&self, ending: &str) -> String {
         let id = self.parsed.as_ref().map_or("lesson", |parsed| parsed.lesson.id());
-        format!("{}{ending}", id.chars().take(40).collect::<String>())
+        file_name(id, ending)
     }
 
-    fn update(&mut self, msg: EditorMsg, lang: Lang) -> Vec<Effect> {
+    fn update(&mut self, msg: EditorMsg, shelf: &mut Shelf, lang: Lang) -> Vec<Effect> {
         let link = self.parsed.as_ref().ok().and_then(|parsed| parsed.link.clone().ok());
         match msg {
             EditorMsg::Fill(field, text) => {
@@ -178,12 +257,9 @@ impl Editor {
                     } = text;
                 });
             }
-            EditorMsg::TaskFrom(step) => {
-                let Some(draft) = &mut self.draft else { return Vec::new() };
-                draft.task_from = step;
-                self.offered = offer_goals(draft);
-                return self.edit_form(|_| ());
-            }
+            EditorMsg::TaskFrom(step) => return self.edit_run(|draft| draft.task_from = step),
+            EditorMsg::SetRelease(release) => return self.edit_run(|it| it.release = release),
+            EditorMsg::ToggleSetUp(at) => return self.edit_run(|it| it.set_up[at].is_kept ^= true),
             EditorMsg::ToggleGoal(goal) => {
                 return self.edit_form(|draft| match draft.goals.contains(&goal) {
                     true => draft.goals.retain(|other| *other != goal),
@@ -193,20 +269,21 @@ impl Editor {
             EditorMsg::ToggleVariants => return self.edit_form(|draft| draft.varies ^= true),
             EditorMsg::SetInput(input) => return self.edit_form(|draft| draft.input = input),
             EditorMsg::ShowText(shows_text) => self.shows_text = shows_text,
-            EditorMsg::Input(text) => {
-                self.draft = None;
-                return self.set_text(text);
-            }
-            EditorMsg::Replace(Some(text)) => {
-                (self.draft, self.shows_text) = (None, true);
-                return self.replace(text);
-            }
-            EditorMsg::Replace(None) => self.problem = Some(unreadable_file()),
+            EditorMsg::Input(text) => return self.set_text(text),
+            EditorMsg::Open(source) => match self.of(source, shelf, lang) {
+                Ok(other) => {
+                    *self = Editor { revision: self.revision + 1, ..other };
+                    let preview = EditorMsg::Preview(self.revision).into();
+                    return vec![Effect::KeepOwn, Effect::After(0, preview)];
+                }
+                Err(why) => self.problem = Some(why),
+            },
             EditorMsg::Preview(revision) => {
-                let link = link.filter(|_| revision == self.revision);
-                return Vec::from_iter(
-                    link.map(|link| Effect::Preview(format!("?embed=1#{link}"))),
-                );
+                if let Some(link) = link
+                    && revision == self.revision
+                {
+                    return vec![Effect::Preview(format!("?embed=1#{link}"))];
+                }
             }
             EditorMsg::BeginCheck => {
                 self.checked = Checked::Running;
@@ -248,46 +325,33 @@ impl Editor {
 }
 
 impl Model {
-    /// Opens the form for the run in a link, or else the author's last text.
-    pub(super) fn open_editor(&mut self, link: Option<String>) -> Update {
-        let [text, before] = match &self.classroom.page {
-            Some(Page::Editor(editor)) => [editor.text.clone(), editor.before.clone()],
-            Some(_) | None => std::mem::take(&mut self.classroom.memory.drafts),
-        };
-        let text = if text.trim().is_empty() { EXAMPLE.to_owned() } else { text };
-        let mut editor = Editor {
-            draft: None,
-            offered: Default::default(),
-            shows_text: true,
-            parsed: parse(&text),
-            text,
-            before,
-            checked: Checked::No,
-            problem: None,
-            is_packing: false,
-            revision: 0,
-        };
-        let mut effects = vec![Effect::After(0, EditorMsg::Preview(0).into())];
-        match link.map(|link| draft_of(&link, self.lang)) {
-            Some(Ok(mut draft)) => {
-                editor.offered = offer_goals(&mut draft);
-                effects = editor.replace(draft.text());
-                // A reload continues the text, instead of making a new one from the run.
-                effects.push(Effect::SetAddress("?page=write".into()));
-                (editor.draft, editor.shows_text) = (Some(draft), false);
-            }
-            Some(Err(why)) => editor.problem = Some(why),
-            None => {}
-        }
+    /// Opens the form for the run in a link, the lesson that the address names, or the last one.
+    pub(super) fn open_editor(&mut self, link: Option<String>, own: Option<String>) -> Update {
+        let shelf = &mut self.classroom.shelf;
+        let last = shelf.items().iter().find(|item| !item.is_course());
+        let last = last.map(|Item { id, .. }| id.clone());
+        let editor = Editor::example(shelf);
         self.classroom.page = Some(Page::Editor(Box::new(editor)));
-        Update { redraw: true, effects }
+        let source = link.map(Source::Run).or(own.or(last).map(Source::Shelf));
+        let mut update = self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)));
+        // If the source does not open, the example stays and needs its preview.
+        update.effects.push(Effect::After(0, EditorMsg::Preview(0).into()));
+        update
     }
 
     pub(super) fn use_editor(&mut self, msg: EditorMsg) -> Update {
+        let shelf = &mut self.classroom.shelf;
         let Some(Page::Editor(editor)) = &mut self.classroom.page else { return Update::nothing() };
-        let revision = editor.revision;
-        let effects = editor.update(msg, self.lang);
-        self.share.copied = self.share.copied.filter(|_| revision == editor.revision);
+        let (revision, is_opening) = (editor.revision, matches!(msg, EditorMsg::Open(_)));
+        let mut effects = editor.update(msg, shelf, self.lang);
+        if revision != editor.revision {
+            self.share.copied = None;
+            if !is_opening {
+                let form = editor.draft.as_ref().map(Draft::stored).unwrap_or_default();
+                shelf.write(editor.text.clone(), form);
+                effects.push(Effect::KeepOwn);
+            }
+        }
         Update { redraw: true, effects }
     }
 }

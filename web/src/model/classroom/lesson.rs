@@ -71,7 +71,8 @@ impl Read {
 /// What a lesson remembers beside its run.
 #[derive(Debug, Default)]
 pub(crate) struct Sitting {
-    pub(crate) is_built_in: bool,
+    /// The name under which its progress is kept; `None` for an own lesson outside a course.
+    pub(crate) key: Option<String>,
     /// The predicted choice of each step.
     pub(crate) predictions: BTreeMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
@@ -158,14 +159,14 @@ impl Model {
     pub(super) fn open_lesson(
         &mut self,
         lesson: &Lesson,
-        is_built_in: bool,
+        key: Option<String>,
     ) -> Result<Update, Text> {
-        let scenario = lesson.for_learner(&self.classroom.progress.learner);
+        let scenario = lesson.for_learner(self.classroom.learners.name());
         let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
         if scenario.input == InputMode::Commands {
             // The switches stand for the machines. The rest is typed.
             self.allowed = Allowed::of(&[Kind::Switch, Kind::Region]);
-        } else if is_built_in {
+        } else if key.is_some() && lesson.is_built_in() {
             // The course teaches unsafe recovery long after its lessons with clicks.
             self.allowed = Allowed::of(&[
                 Kind::Switch,
@@ -202,8 +203,7 @@ impl Model {
             && lesson_steps(scenario).all(|(step, _)| is_started(step));
         let is_task_begun =
             is_at_task && Saved::task((**scenario).clone()).record.is_within(&record);
-        let sitting =
-            Sitting { is_built_in, read, is_at_task: is_task_begun, ..Sitting::default() };
+        let sitting = Sitting { key, read, is_at_task: is_task_begun, ..Sitting::default() };
         self.classroom.page = Some(Page::Lesson(sitting));
         self.play_freely();
         Ok(Update { redraw: true, effects: self.follow_lesson() })
@@ -249,8 +249,8 @@ impl Model {
             (LessonMsg::ToTask, _) => sitting.read = Read::All,
             (LessonMsg::ToConsole, _) => effects.push(Effect::Focus("console-input".into())),
             (LessonMsg::Restart, _) => {
-                let is_built_in = sitting.is_built_in;
-                *sitting = Sitting { is_built_in, is_touched: true, ..Sitting::default() };
+                let key = sitting.key.take();
+                *sitting = Sitting { key, is_touched: true, ..Sitting::default() };
                 self.begin_with(beginning((*scenario).clone()));
                 self.exercise.answer = None;
             }
@@ -289,7 +289,7 @@ impl Model {
             return Vec::new();
         }
         let mut effects = Vec::from_iter(sitting.is_touched.then(|| Effect::Focus(STAGE.into())));
-        let (is_built_in, read) = (sitting.is_built_in, sitting.read);
+        let (key, read) = (sitting.key.clone(), sitting.read);
         let reached = match stage {
             Stage::Before(at) => {
                 let step = &scenario.steps[at];
@@ -305,8 +305,8 @@ impl Model {
             }
             Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => None,
         };
-        if let Some(step) = reached.filter(|_| is_built_in) {
-            self.classroom.progress.reach(&scenario.id, step);
+        if let (Some(step), Some(key)) = (reached, key) {
+            self.classroom.learners.note(|progress| progress.reach(&key, step));
             effects.push(Effect::KeepProgress);
         }
         self.refresh_guide();

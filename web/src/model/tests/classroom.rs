@@ -1,16 +1,18 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
 use course::class::Assessment;
-use course::{Lesson, Progress, Status};
+use course::{Lesson, Status};
 use scenario::story::InputMode;
 use view::guide::{fitting, switch};
 use view::picture::Target as Part;
 
 use super::*;
 use crate::model::classroom::Page;
+use crate::model::classroom::answers::Budget;
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field};
 use crate::model::classroom::lesson::{LessonMsg, Stage};
+use crate::model::classroom::progress::ProgressMsg;
 use crate::model::classroom::trainer::TrainerMsg;
 
 pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
@@ -63,7 +65,7 @@ fn lesson(model: &mut Model, msg: LessonMsg) {
     settle(model);
 }
 
-fn solve(model: &mut Model) {
+pub(super) fn solve(model: &mut Model) {
     let scenario = model.run().scenario().clone();
     for line in &scenario.steps[scenario.solution().expect("it has a solution")].lines {
         type_line(model, &line.request.to_string());
@@ -103,7 +105,7 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     assert_eq!(model.run().now().since(start), 2_000, "the clock does not wait for the learner");
     solve(&mut model);
     assert!(!model.attempt().expect("the task has begun").is_played);
-    assert_eq!(model.classroom.progress, Progress::default(), "it is no lesson of the course");
+    assert!(model.classroom.learners.progress().is_empty(), "it is no lesson of the course");
 }
 
 /// Whether a switch, a menu of the picture or the action bar offers a request.
@@ -126,7 +128,8 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
 fn each_lesson_of_the_course_can_be_taken_in_the_page() {
     let mut model = opened("", "");
     let mut count = 0;
-    while let Some(id) = model.classroom.progress.next() {
+    let parts = course::parts();
+    while let Some(course::Entry { id, .. }) = model.classroom.learners.progress().next(&parts) {
         visit(&mut model, &format!("?lesson={id}"), "");
         let scenario = model.run().scenario().clone();
         while let Some(Stage::Before(step) | Stage::After(step)) = model.stage() {
@@ -146,10 +149,10 @@ fn each_lesson_of_the_course_can_be_taken_in_the_page() {
             }
             settle(&mut model);
         }
-        assert_eq!(model.classroom.progress.lesson(id).status, Status::Begun);
+        assert_eq!(model.classroom.learners.progress().lesson(id).status, Status::Begun);
         send(&mut model, Msg::Step(scenario.solution()));
         until(&mut model, |model| !model.wants_frames());
-        assert_eq!(model.classroom.progress.lesson(id).status, Status::Played, "{id}");
+        assert_eq!(model.classroom.learners.progress().lesson(id).status, Status::Played, "{id}");
         count += 1;
     }
     assert!(16 <= count, "{count}");
@@ -208,20 +211,6 @@ fn a_reworded_lesson_continues_its_run_and_a_changed_one_begins_anew() {
 }
 
 #[test]
-fn progress_of_files_and_other_tabs_is_merged_and_a_newer_one_is_left_alone() {
-    let mut model = opened("", "");
-    let file = "regionscope progress 1\nlesson a solved 1\n";
-    send(&mut model, ClassroomMsg::LoadProgress(Some(file.into())).into());
-    let stored = model.classroom.merge_stored("regionscope progress 1\nlesson b begun 2\n");
-    assert_eq!(stored.expect("it was stored"), format!("{file}lesson b begun 2\n"));
-    assert_eq!(model.classroom.merge_stored("regionscope progress 2\n"), None);
-    assert!(model.classroom.problem.take().is_some());
-    send(&mut model, ClassroomMsg::LoadProgress(Some("scenario x".into())).into());
-    assert!(model.classroom.problem.is_some() && !model.classroom.is_loaded);
-    assert_eq!(model.classroom.progress.lesson("a").status, Status::Solved);
-}
-
-#[test]
 fn wrong_address_opens_the_overview_with_the_reason() {
     let drill = format!("?lesson={}", course::drill::causes()[0].0);
     for (query, fragment) in
@@ -257,7 +246,7 @@ fn drill_hides_its_cause_until_the_debrief() {
     assert!(model.is_concealed());
     send(&mut model, DrillMsg::Finish.into());
     assert!(!model.is_concealed());
-    assert_eq!(Vec::from_iter(model.classroom.progress.drills()), [(7, true)]);
+    assert_eq!(Vec::from_iter(model.classroom.learners.progress().drills()), [(7, true)]);
 }
 
 #[test]
@@ -280,8 +269,8 @@ fn the_lab_opens_and_names_a_drill_only_on_request() {
 fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
     let mut model = opened("?class", &example_link());
     assert!(matches!(model.classroom.page, Some(Page::Name)));
-    send(&mut model, ClassroomMsg::NameInput(" Li Ming ".into()).into());
-    send(&mut model, ClassroomMsg::SubmitName.into());
+    send(&mut model, ProgressMsg::NameInput(" Li Ming ".into()).into());
+    send(&mut model, ProgressMsg::SubmitName.into());
     assert_eq!(model.run().scenario().variant, course::variant_of("Li Ming"));
     lesson(&mut model, LessonMsg::ToTask);
     let mut chat = String::new();
@@ -298,10 +287,11 @@ fn name_selects_the_variant_and_the_trainer_checks_the_answer() {
 
     let mut model = opened("?page=trainer", &example_link());
     send(&mut model, TrainerMsg::Input(chat).into());
-    send(&mut model, TrainerMsg::Check.into());
+    send(&mut model, TrainerMsg::Check(Budget::Usual).into());
     let Some(Page::Trainer(trainer)) = &model.classroom.page else { panic!("another page") };
-    assert_eq!(trainer.link("course/"), format!("course/?class#{}", example_link()));
-    let rows = Vec::from_iter(trainer.table.rows().iter().map(|it| (it.name.as_str(), it.result)));
+    assert_eq!(trainer.link("course/"), Ok(format!("course/?class#{}", example_link())));
+    let table = trainer.answers.table.as_ref().expect("it is checked");
+    let rows = Vec::from_iter(table.rows().iter().map(|it| (it.name.as_str(), it.result)));
     assert_eq!(rows, [("Li Ming", Assessment::NotSolved), ("Li Ming", Assessment::Solved)]);
 }
 
@@ -338,7 +328,8 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     send(&mut model, EditorMsg::TaskFrom(2).into());
     assert_eq!(findings(&mut model), [], "{}", editor(&model).text);
     let parsed = editor(&model).parsed.as_ref().expect("the text is a lesson");
-    assert_eq!((parsed.title.en.as_str(), &editor(&model).before), ("<b>Restart</b>", &wrong));
+    assert_eq!(parsed.title.en, "<b>Restart</b>");
+    assert_eq!(model.classroom.shelf.items()[1].text, wrong);
 }
 
 fn at_task(id: &str) -> Model {

@@ -4,8 +4,10 @@ use course::Status;
 use view::words::clock::Elapsed;
 
 use super::super::classroom::Page;
+use super::super::classroom::progress::ProgressMsg;
 use super::super::storage::Area;
 use super::classroom::{opened, until};
+use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
 use super::*;
 
@@ -147,8 +149,8 @@ fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
         let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
         let mut model = opened(query, fragment);
         assert!(matches!(model.classroom.page, Some(Page::Name)), "{query}");
-        send(&mut model, ClassroomMsg::NameInput("learner-1".into()).into());
-        send(&mut model, ClassroomMsg::SubmitName.into());
+        send(&mut model, ProgressMsg::NameInput("learner-1".into()).into());
+        send(&mut model, ProgressMsg::SubmitName.into());
         until(&mut model, |model| !model.is_replaying());
         assert_eq!(model.classroom.problem, None);
         match &model.classroom.page {
@@ -165,11 +167,33 @@ fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
 fn the_progress_file_of_89ff3086_loads() {
     let mut model = opened("", "");
     let file = fixture!("compat/89ff3086/regionscope-progress.txt");
-    send(&mut model, ClassroomMsg::LoadProgress(Some(file.into())).into());
-    let progress = &model.classroom.progress;
+    send(&mut model, ProgressMsg::Load(Ok(file.into())).into());
+    let progress = model.classroom.learners.progress();
     assert_eq!(progress.learner, "learner-1");
     let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
-    assert_eq!(lessons.filter(|it| progress.lesson(it.id).status == Status::Solved).count(), 3);
+    assert_eq!(lessons.filter(|it| progress.lesson(&it.id).status == Status::Solved).count(), 3);
     assert_eq!(progress.lesson("rolling-restart").status, Status::Begun);
     assert_eq!(Vec::from_iter(progress.drills()), [(7, true)]);
+}
+
+#[test]
+fn the_drafts_and_the_progress_of_89ff3086_open_whether_or_not_there_is_room_to_move_them() {
+    for has_room in [true, false] {
+        let shared = MemoryArea::from_json(fixture!("compat/89ff3086/local-storage.json"));
+        if !has_room {
+            shared.quota.set(Some(shared.used()));
+        }
+        for _ in 0..2 {
+            let tab = CourseTab::new(&shared, "?page=write");
+            assert_eq!(tab.editor().text, fixture!("compat/89ff3086/own-lesson.scn"));
+            let (texts, room) = (tab.texts(), &tab.model.classroom);
+            assert!(texts.len() == 2 && texts[1].starts_with("scenario earlier-draft"));
+            let progress = room.learners.progress().to_string();
+            assert_eq!(progress, fixture!("compat/89ff3086/regionscope-progress.txt"));
+            assert!(!room.has_unsaved_work() && room.learners.not_stored.is_none());
+        }
+        for key in ["course", "lesson-draft", "lesson-draft-before"] {
+            assert_eq!(shared.get(&format!("regionscope.{key}")).is_none(), has_room, "{key}");
+        }
+    }
 }

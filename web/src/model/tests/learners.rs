@@ -1,0 +1,160 @@
+//! Several learners and several tabs on one browser.
+
+use course::{Lesson, Status};
+
+use super::classroom::{solve, until};
+use super::course_tab::CourseTab;
+use super::tab::MemoryArea;
+use super::*;
+use crate::model::classroom::lesson::LessonMsg;
+use crate::model::classroom::progress::{ProgressMsg, Question};
+use crate::model::storage::Area;
+
+fn file(name: &str, lesson: &str) -> String {
+    format!("regionscope progress 1\nlearner {name}\nlesson {lesson} solved 5\n")
+}
+
+fn with_solved(shared: &MemoryArea, name: &str, lesson: &str) -> CourseTab {
+    let mut tab = CourseTab::new(shared, "");
+    tab.sign_in(name);
+    tab.send(ProgressMsg::Load(Ok(file(name, lesson))));
+    tab
+}
+
+fn shown(tab: &CourseTab) -> String {
+    tab.model.classroom.learners.progress().to_string()
+}
+
+#[test]
+fn an_older_tab_keeps_its_learner_and_does_not_bring_the_name_back() {
+    let shared = MemoryArea::default();
+    let mut overview = with_solved(&shared, "learner-1", "scale-in");
+    let mut lesson = CourseTab::new(&shared, "?lesson=majority");
+    overview.sign_in("learner-2");
+    lesson.send(LessonMsg::ToTask);
+    assert_eq!(lesson.model.classroom.learners.name(), "learner-1");
+
+    let mut next = CourseTab::new(&shared, "");
+    assert_eq!(shown(&next), "regionscope progress 1\nlearner learner-2\n");
+    assert_eq!(Vec::from_iter(next.model.classroom.learners.others()), ["learner-1"]);
+    next.sign_in("Learner-1 ");
+    let progress = next.model.classroom.learners.progress();
+    let results = ["scale-in", "majority"].map(|id| progress.lesson(id).status);
+    assert_eq!(results, [Status::Solved, Status::Begun]);
+}
+
+#[test]
+fn a_file_with_another_name_is_loaded_only_after_a_question() {
+    let shared = MemoryArea::default();
+    let (own, other) = (file("learner-1", "majority"), file("learner-2", "scale-in"));
+    let mut tab = with_solved(&shared, "learner-1", "majority");
+    tab.send(ProgressMsg::Load(Ok(other.clone())));
+    assert!(matches!(tab.model.classroom.question, Some(Question::Whose(_))));
+    tab.send(ProgressMsg::Cancel);
+    assert_eq!(shown(&tab.reloaded()), own);
+
+    tab.send(ProgressMsg::Load(Ok(other.clone())));
+    tab.send(ProgressMsg::LoadAsTheirs);
+    assert_eq!(shown(&tab.reloaded()), other);
+    tab.sign_in("learner-1");
+    assert_eq!(shown(&tab), own);
+
+    tab.send(ProgressMsg::Load(Ok(other)));
+    tab.send(ProgressMsg::LoadAsMine);
+    assert_eq!(shown(&tab.reloaded()), own + "lesson scale-in solved 5\n");
+    tab.send(ProgressMsg::Load(Ok("scenario x".into())));
+    assert!(tab.model.classroom.problem.is_some() && !tab.model.classroom.is_loaded);
+}
+
+#[test]
+fn the_first_name_takes_over_what_was_done_without_one() {
+    let mut tab = with_solved(&MemoryArea::default(), "", "majority");
+    tab.sign_in("Ann");
+    assert_eq!(shown(&tab.reloaded()), file("Ann", "majority"));
+    tab.sign_in("");
+    assert!(tab.model.classroom.learners.progress().is_empty());
+}
+
+#[test]
+fn a_reset_spares_the_others_and_is_not_undone_by_an_older_tab() {
+    let shared = MemoryArea::default();
+    with_solved(&shared, "Bo", "scale-out");
+    let mut tab = with_solved(&shared, "Ann", "scale-in");
+    let mut older = CourseTab::new(&shared, "?lesson=majority");
+    tab.send(ProgressMsg::AskReset);
+    tab.send(ProgressMsg::Reset);
+    assert!(tab.reloaded().model.classroom.learners.progress().is_empty());
+    older.send(LessonMsg::ToTask);
+    let mut tab = tab.reloaded();
+    assert!(shown(&tab).contains("majority begun") && !shown(&tab).contains("scale-in"));
+    tab.sign_in("Bo");
+    assert_eq!(shown(&tab), file("Bo", "scale-out"));
+}
+
+#[test]
+fn a_run_is_continued_only_by_its_learner_and_not_after_a_reset() {
+    let text = include_str!("../../../../tests/inputs/answers/replace-a-store.scn");
+    let lesson = Lesson::parse(text).expect("it is a lesson");
+    assert!(!lesson.varies(), "all learners get the same scenario");
+    let address = format!("?class#{}", lesson.link().expect("it has a link"));
+    let commands = |tab: &CourseTab| tab.model.attempt().map_or(0, |attempt| attempt.commands);
+    let mut tab = CourseTab::new(&MemoryArea::default(), &address);
+    tab.sign_in("Ann");
+    tab.send(LessonMsg::ToTask);
+    type_line(&mut tab.model, "add store 4 tikv");
+
+    tab.sign_in("Bo");
+    assert_eq!((commands(&tab), commands(&tab.reloaded())), (0, 0));
+    let mut tab = tab.reloaded();
+    tab.sign_in("Ann");
+    assert_eq!(commands(&tab), 1);
+
+    let mut overview = tab.at("");
+    overview.send(ProgressMsg::AskReset);
+    overview.send(ProgressMsg::Reset);
+    assert_eq!(commands(&overview.at(&address)), 0);
+}
+
+#[test]
+fn damaged_progress_keeps_its_whole_lines_and_is_stored_again() {
+    for key in ["regionscope.course", "regionscope.progress.ann"] {
+        let shared = MemoryArea::default();
+        shared.set("regionscope.learner", "Ann");
+        shared.set(key, &(file("Ann", "majority") + "lesson scale-in sol"));
+        let mut tab = CourseTab::new(&shared, "");
+        assert!(tab.model.classroom.learners.mended.is_some(), "{key}");
+        tab.send(ProgressMsg::Load(Ok(file("Ann", "scale-out"))));
+        let tab = tab.reloaded();
+        assert_eq!(shown(&tab), file("Ann", "majority") + "lesson scale-out solved 5\n");
+        assert_eq!(tab.model.classroom.learners.mended, None);
+    }
+}
+
+#[test]
+fn progress_that_cannot_be_stored_warns_and_is_stored_once_it_can() {
+    let shared = MemoryArea::default();
+    shared.quota.set(Some(0));
+    let mut tab = CourseTab::new(&shared, "?lesson=majority");
+    tab.send(LessonMsg::ToTask);
+    until(&mut tab.model, Model::is_in_exercise);
+    solve(&mut tab.model);
+    tab.send(ProgressMsg::Save);
+    assert!(tab.model.classroom.learners.not_stored.is_some());
+    assert!(tab.download.contains("majority solved"));
+    shared.quota.set(None);
+    tab.keep_progress();
+    assert_eq!(tab.model.classroom.learners.not_stored, None);
+    assert!(shown(&tab.at("")).contains("majority solved"));
+}
+
+#[test]
+fn progress_of_a_later_version_is_left_alone_with_a_warning() {
+    let (shared, key, newer) =
+        (MemoryArea::default(), "regionscope.progress.ann", "regionscope progress 2\n");
+    shared.set(key, newer);
+    let tab = with_solved(&shared, "Ann", "majority");
+    assert!(
+        tab.model.classroom.learners.not_stored.as_ref().is_some_and(|it| it.en.contains("newer"))
+    );
+    assert_eq!(shared.get(key).as_deref(), Some(newer));
+}
