@@ -11,7 +11,7 @@ use tests::page::{ensure_no_errors, enter, part, text_of, wait_for_text};
 use crate::access::Axe;
 
 /// Presses Tab until an element has the focus, and then Enter.
-fn press(browser: &Browser, selector: &str) -> Result<()> {
+pub(crate) fn press(browser: &Browser, selector: &str) -> Result<()> {
     browser.find(selector)?;
     for _ in 0..40 {
         let script = "return document.activeElement.matches(arguments[0])";
@@ -23,11 +23,11 @@ fn press(browser: &Browser, selector: &str) -> Result<()> {
     anyhow::bail!("Tab does not lead to {selector}")
 }
 
-fn id(name: &str) -> String {
+pub(crate) fn id(name: &str) -> String {
     format!("[data-testid={name}]")
 }
 
-fn link(browser: &Browser) -> Result<String> {
+pub(crate) fn link(browser: &Browser) -> Result<String> {
     Ok(serde_json::from_value(browser.test_id("course-link")?.property("value")?)?)
 }
 
@@ -112,7 +112,7 @@ fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
 }
 
 /// A learner's answer: the lesson's solution, typed, or without its last command.
-fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<String> {
+pub(crate) fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<String> {
     let scenario = lesson.for_learner(name)?;
     let lines = &scenario.steps[scenario.solution().context("no solution")?].lines;
     let mut run = Run::at_task(scenario.clone());

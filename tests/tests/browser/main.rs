@@ -21,6 +21,7 @@ mod menus;
 mod offline;
 mod opening;
 mod overlays;
+mod own_course;
 mod picture;
 mod plan;
 mod playground;

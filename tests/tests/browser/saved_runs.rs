@@ -39,7 +39,7 @@ fn crash(browser: &Browser, script: &str) -> Result<()> {
 }
 
 /// Presses a download button by keyboard, and returns the text of the file.
-fn download(browser: &Browser, selector: &str) -> Result<String> {
+pub(crate) fn download(browser: &Browser, selector: &str) -> Result<String> {
     let intercept = "URL.createObjectURL = blob => { window.downloaded = blob; return ''; };
         HTMLAnchorElement.prototype.click = () => {};";
     browser.execute(intercept, &[])?;
@@ -48,11 +48,11 @@ fn download(browser: &Browser, selector: &str) -> Result<String> {
     Ok(text.as_str().context("the file is text")?.to_owned())
 }
 
-fn switch_tab(browser: &Browser, handle: &Value) -> Result<()> {
+pub(crate) fn switch_tab(browser: &Browser, handle: &Value) -> Result<()> {
     browser.session().post("window", &json!({ "handle": handle })).map(drop)
 }
 
-fn new_tab(browser: &Browser) -> Result<()> {
+pub(crate) fn new_tab(browser: &Browser) -> Result<()> {
     let tab = browser.session().post("window/new", &json!({ "type": "tab" }))?;
     switch_tab(browser, &tab["handle"])?;
     browser.resize(1440, 900)

@@ -1,0 +1,230 @@
+//! Own lessons and courses in a real browser: its tabs, its storage and its files.
+
+use std::fs;
+
+use anyhow::{Context, Result, ensure};
+use course::{Course, Lesson};
+use serde_json::json;
+use tests::browser::Browser;
+use tests::keys::ENTER;
+use tests::page::{ensure_no_errors, enter, reload, text_of, wait_for_text};
+use tests::project;
+
+use crate::access::Axe;
+use crate::course::{answer, id, link, press};
+use crate::saved_runs::{download, new_tab, switch_tab};
+
+const WRITE: &str = "../course/?page=write";
+const TRAINER: &str = "../course/?page=trainer";
+const LESSON: &str = include_str!("../../inputs/answers/lesson.scn");
+
+fn source(browser: &Browser) -> Result<String> {
+    Ok(serde_json::from_value(browser.test_id("source")?.property("value")?)?)
+}
+
+fn asks_before_leaving(browser: &Browser) -> Result<bool> {
+    let script = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+    Ok(browser.execute(script, &[])? == true)
+}
+
+/// Chooses a file with these bytes in the field of this test ID.
+fn choose_file(browser: &Browser, field: &str, name: &str, bytes: &[u8]) -> Result<()> {
+    let folder = project::root().join("target/browser");
+    fs::create_dir_all(&folder)?;
+    fs::write(folder.join(name), bytes)?;
+    browser.test_id(field)?.send_keys(folder.join(name).to_str().context("a path in Unicode")?)
+}
+
+/// Chooses the option that contains a text.
+fn choose_option(browser: &Browser, list: &str, text: &str) -> Result<()> {
+    wait_for_text(browser, &id(list), text)?;
+    let script = "return [...document.querySelector(arguments[0]).options]
+        .find(it => it.text.includes(arguments[1])).value";
+    let value = browser.execute(script, &[json!(id(list)), json!(text)])?;
+    browser.type_all(list, value.as_str().context("an option has a value")?)
+}
+
+fn ensure_fits(browser: &Browser) -> Result<()> {
+    let fits = "return document.documentElement.scrollWidth <= innerWidth";
+    ensure!(browser.execute(fits, &[])? == true, "the page is wider than the phone");
+    Ok(())
+}
+
+#[test]
+fn two_tabs_of_the_editor_lose_nothing() -> Result<()> {
+    let browser = Browser::blank("two editors")?;
+    let titled = |title: &str| LESSON.replace("Two stores stop", title);
+    browser.visit(WRITE)?;
+    browser.type_all("source", &titled("Begun"))?;
+    let first = browser.session().get("window")?;
+    new_tab(&browser)?;
+    browser.visit(WRITE)?;
+    ensure!(source(&browser)? == titled("Begun"), "the second tab has another text");
+    let second = browser.session().get("window")?;
+
+    switch_tab(&browser, &first)?;
+    browser.type_all("source", &titled("From the first tab"))?;
+    switch_tab(&browser, &second)?;
+    let has_arrived = "return Object.values(localStorage).some(it => it.includes('first tab'))";
+    browser
+        .wait_until("the other tab's text", || Ok(browser.execute(has_arrived, &[])? == true))?;
+    browser.type_all("source", &titled("From the second tab"))?;
+    browser.test_id("own-forked")?;
+    reload(&browser)?;
+    ensure!(source(&browser)? == titled("From the second tab"), "a reload opens another text");
+    choose_option(&browser, "own-lessons", "From the first tab")?;
+    browser
+        .wait_until("the first text", || Ok(source(&browser)? == titled("From the first tab")))?;
+
+    browser.visit("../course/")?;
+    browser.wait_for_count("[data-testid=own-items] li", 2)?;
+    Axe::load()?.look(&browser, "own lessons")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn a_full_or_denied_storage_warns_the_author_and_offers_the_lesson() -> Result<()> {
+    let fill = "for (let size = 1 << 23; size; size >>= 1)
+        try { localStorage.setItem(size, 'x'.repeat(size)); } catch {}";
+    let deny = "for (const method of ['getItem', 'setItem', 'removeItem', 'key'])
+        Storage.prototype[method] = () => { throw new DOMException('', 'SecurityError'); };";
+    for (name, script) in [("full editor", fill), ("denied editor", deny)] {
+        let browser = Browser::blank(name)?;
+        browser.visit(WRITE)?;
+        browser.type_all("source", "# short")?;
+        ensure!(!asks_before_leaving(&browser)?, "{name}: stored work needs no question");
+        browser.execute(script, &[])?;
+        browser.type_all("source", LESSON)?;
+        ensure!(download(&browser, &id("download-own"))? == LESSON, "{name}: another file");
+        ensure!(asks_before_leaving(&browser)?, "{name}: the page is left without a question");
+        if script == fill {
+            Axe::load()?.look(&browser, "an unsaved lesson")?;
+            browser.execute("localStorage.clear()", &[])?;
+            browser.type_all("source", &format!("{LESSON}# more"))?;
+            browser.wait_for_count(&id("own-unsaved"), 0)?;
+            ensure!(!asks_before_leaving(&browser)?, "the question outlasts the problem");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()> {
+    let (trainer, axe) = (Browser::blank("own course")?, Axe::load()?);
+    // The three share their ID, as lessons from the form of version 0.1.0 do.
+    let texts = [1, 2, 3].map(|number| {
+        let text = LESSON.replace("Two stores stop", &format!("Part {number} <img src=x>"));
+        text.replace("wait 10s", &format!("wait 1{number}s"))
+    });
+    trainer.visit(TRAINER)?;
+    for (text, number) in texts.iter().zip(1..) {
+        choose_file(&trainer, "own-file", &format!("part-{number}.scn"), text.as_bytes())?;
+        wait_for_text(&trainer, &id("hand-out"), &format!("Part {number}"))?;
+    }
+    trainer.test_id("new-course")?.click()?;
+    trainer.type_all("own-course-title", "On call <b>")?;
+    for title in ["Part 2", "Part 3", "Part 1"] {
+        choose_option(&trainer, "pick-lesson", title)?;
+        trainer.test_id("add-lesson")?.click()?;
+    }
+    trainer.focus("#earlier-2")?;
+    trainer.press(ENTER)?;
+    trainer.find("#earlier-1:focus")?;
+    trainer.press(ENTER)?;
+    wait_for_text(&trainer, "[data-testid=course-lessons] li", "1. Part 1")?;
+    axe.look(&trainer, "own course")?;
+    let class = link(&trainer)?;
+    let file = download(&trainer, &id("save-handout"))?;
+    let course = Course::read(&file).and_then(Result::ok).context("the file is no course")?;
+    ensure!(course.lessons.iter().map(Lesson::source).eq(&texts), "{file}");
+
+    let learner = Browser::blank("own course, learner")?;
+    learner.resize(390, 844)?;
+    learner.go(&class)?;
+    learner.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
+    wait_for_text(&learner, "h1", "On call <b>")?;
+    ensure_fits(&learner)?;
+    learner.resize(1440, 900)?;
+    learner.test_id("continue")?.click()?;
+    let mut chat = String::new();
+    for (lesson, number) in course.lessons.iter().zip(1..) {
+        wait_for_text(&learner, ".kicker", &format!("lesson {number}"))?;
+        learner.test_id("to-task")?.click()?;
+        learner.test_id("exercise-outcome")?;
+        let scenario = lesson.for_learner("Ann")?;
+        let solution = &scenario.steps[scenario.solution().context("no solution")?];
+        enter(&learner, &solution.lines[0].request.to_string())?;
+        learner.wait_until("the solved task", || {
+            learner.execute("document.querySelector('[data-testid=skip]')?.click()", &[])?;
+            Ok(text_of(&learner, &id("exercise-outcome"))?.contains("Solved with"))
+        })?;
+        learner.test_id("exercise-link")?.click()?;
+        chat += &format!("Ann: {}\n", link(&learner)?);
+        chat += &format!("Bo: {}\n", answer(lesson, "Bo", true)?);
+        learner.test_id("next-lesson")?.click()?;
+    }
+    wait_for_text(&learner, &id("progress"), "3 of 3 solved")?;
+    press(&learner, &id("change-name"))?;
+    learner.type_all("learner", "Cy")?;
+    learner.test_id("submit-name")?.click()?;
+    wait_for_text(&learner, &id("progress"), "0 of 3 solved")?;
+    learner.test_id("continue")?.click()?;
+    learner.test_id("to-task")?.click()?;
+    learner.find(".to-try:has(.hand-in) summary")?.click()?;
+    learner.test_id("exercise-link")?.click()?;
+    chat += &format!("Cy: {}\n", link(&learner)?);
+    chat += &format!("Cy: {}\n", answer(&Lesson::parse(LESSON)?, "Cy", true)?);
+    learner.test_id("all-lessons")?.click()?;
+    learner.test_id("reset-progress")?.click()?;
+    axe.look(&learner, "own course's overview")?;
+    press(&learner, &id("confirm-reset"))?;
+    wait_for_text(&learner, &id("continue"), "Start the first lesson")?;
+    ensure_no_errors(&learner)?;
+
+    trainer.type_all("answers", &chat)?;
+    trainer.test_id("check-answers")?.click()?;
+    let summary = "6 of 7 solved, 1 more not checked";
+    wait_for_text(&trainer, &id("class-status"), summary)?;
+    reload(&trainer)?;
+    wait_for_text(&trainer, &id("class-status"), summary)?;
+    ensure!(link(&trainer)? == class && trainer.count("main img, main b")? == 0);
+    trainer.resize(390, 844)?;
+    ensure_fits(&trainer)?;
+    ensure_no_errors(&trainer)
+}
+
+#[test]
+fn the_page_stays_usable_while_an_answer_waits_for_thirty_days() -> Result<()> {
+    let browser = Browser::blank("long answer")?;
+    browser.visit(TRAINER)?;
+    browser
+        .type_all("answers", include_str!("../../inputs/own-course/answer-waits-30-days.txt"))?;
+    browser.test_id("check-answers")?.click()?;
+    wait_for_text(&browser, &id("class-status"), "Checking… 0 of")?;
+    browser.test_id("clear-answers")?.click()?;
+    browser.wait_until("an empty table", || Ok(text_of(&browser, &id("class-status"))?.is_empty()))
+}
+
+#[test]
+fn files_are_decoded_as_the_program_does() -> Result<()> {
+    let browser = Browser::blank("encodings")?;
+    browser.visit(WRITE)?;
+    let titled = |title: &[u8]| [b"scenario x\ntitle en ", title, b"\n"].concat();
+    let cases: [&[u8]; 4] = [
+        // Windows-1252, which happens to be valid GBK.
+        b"store\x92s disk, Gr\xF6\xDFe",
+        // GBK.
+        b"\xC0\xA9\xC8\xDD store",
+        b"caf\xE9 ",
+        "\u{FFFD} stays".as_bytes(),
+    ];
+    for (bytes, number) in cases.map(titled).iter().zip(1..) {
+        choose_file(&browser, "open-lesson", &format!("encoding-{number}.scn"), bytes)?;
+        match cluster_files::decode(bytes) {
+            Some(text) => browser.wait_until(&text, || Ok(source(&browser)? == text))?,
+            None => wait_for_text(&browser, &id("editor-status"), "save the text as UTF-8")?,
+        }
+        ensure!(cluster_files::decode(bytes).is_some() == (number % 2 == 0), "case {number}");
+    }
+    Ok(())
+}
