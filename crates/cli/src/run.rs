@@ -136,7 +136,8 @@ pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
 
 /// The unknown releases for which this run has simulated others.
 fn substitutions(run: &Run, options: &Options) -> Vec<String> {
-    let failure = |name: &str| format!("{name} is not known here, and was not simulated");
+    let failure =
+        |name: &str| format!("{name} is not known here, so this run proves nothing of it");
     let mut failures = Vec::new();
     if let Some((_, name)) = options.tikv.as_ref().filter(|(_, it)| is_unknown_release(it)) {
         failures.push(failure(name));

@@ -50,10 +50,10 @@ pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
     }
     let is_sound = all.iter().all(Vec::is_empty);
     if !is_sound {
-        terminal::print_note(
-            "Nothing was written. `regionscope run` shows each answer, and `check refused` after a \
-             command says that its refusal is part of the story",
-        );
+        terminal::print_note("Nothing was written. `regionscope run` shows each answer");
+        if played.iter().any(|flaws| !flaws.refusals.is_empty()) {
+            terminal::print_note("If a refusal is part of the story, add `check refused` after it");
+        }
     }
     Ok(is_sound)
 }
@@ -62,6 +62,10 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
     let transcript = Transcript::of(&mut run);
     let mut flaws = Flaws::default();
+    for (line, name) in scenario.other_cluster_names() {
+        let first = scenario.cluster_name.as_deref().unwrap_or_default();
+        flaws.all.push(format!("line {line}: the cluster is called {first} before, not {name}"));
+    }
     while let Some(step) = run.start_next_step() {
         run.finish_script();
         for exchange in transcript.take() {
@@ -74,6 +78,11 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
                 flaws.refusals.push((exchange.origin, failed[0].clone()));
             }
             flaws.all.extend(failed);
+            // Without a second release that gets there, that is more likely a mistake.
+            if !is_refused && exchange.fails_unexpectedly() && scenario.releases.len() == 1 {
+                let failed = failed_lines(std::slice::from_ref(&exchange), true);
+                terminal::print_note(&format!("warning: {}", failed[0]));
+            }
         }
         let looks = scenario.steps[step].looks.iter();
         for look in looks.filter(|look| look.release.is_none_or(|own| own == release)) {

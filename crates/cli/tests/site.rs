@@ -86,8 +86,10 @@ step
 title en Scale in
 look pay.ledger on 4
     wait 10s
-    tiup cluster scale-in prod -N tikv-4:20160
+    tiup cluster scale-in prod -N tikv-4:20160 -y
     check store 4 is Offline
+    tiup cluster display prod
+    wait until store 4 is Tombstone
 ";
 
 #[test]
@@ -96,6 +98,7 @@ fn a_runbook_shows_its_commands_and_a_broken_one_is_not_published() -> Result<()
     for (right, wrong, reason) in [
         ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
         ("4 is Offline", "3 is Offline", "line 11: "),
+        ("display prod", "display prd", "line 12: the cluster is called prod before, not prd"),
         ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
         ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
         ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),
@@ -109,7 +112,8 @@ fn a_runbook_shows_its_commands_and_a_broken_one_is_not_published() -> Result<()
     folder.put("runbook.scn", RUNBOOK)?;
     folder.succeeds("figure runbook.scn")?;
     let page = fs::read_to_string(folder.path("runbook/embed/runbook.html"))?;
-    assert!(page.contains(">tiup cluster scale-in prod -N tikv-4:20160</pre><button"), "{page}");
+    let typed = ">tiup cluster scale-in prod -N tikv-4:20160 -y\ntiup cluster display prod\n# ";
+    assert!(page.contains(typed), "{page}");
     Ok(())
 }
 

@@ -1,6 +1,6 @@
 //! The lines of a step as one types them for a real cluster.
 
-use scenario::{Query, Request, Scenario, Step, Text, Wait};
+use scenario::{Line, Query, Request, Scenario, Step, Text, Wait};
 use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::ids::{MINUTE, SECOND};
 use sim::{Command, StoreId};
@@ -19,17 +19,22 @@ pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     })
 }
 
-/// The real commands of a step, with the waits between them. Its other lines make the failure
-/// happen, and nobody should copy those.
+/// The real commands of a step as its author wrote them, with what has to be waited for. Its other
+/// lines make the failure happen, and nobody should copy those.
 pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
-    let is_typed = |request: &Request| is_real(&request.to_string());
-    let mut requests = Vec::from_iter(step.lines.iter().map(|line| &line.request));
-    requests.retain(|it| is_typed(it) || matches!(it, Request::Wait(Wait::Until { .. })));
-    let first = requests.iter().position(|it| is_typed(it)).unwrap_or(0);
-    let end = requests.iter().rposition(|it| is_typed(it)).map_or(0, |last| last + 1);
+    let is_typed = |line: &Line| is_real(&line.written) || is_real(&line.request.to_string());
+    let is_wait = |line: &Line| matches!(line.request, Request::Wait(Wait::Until { .. }));
+    let from_first = step.lines.iter().skip_while(|line| !is_typed(line));
+    let shown = Vec::from_iter(from_first.filter(|line| is_typed(line) || is_wait(line)));
     Text::of(|lang| {
-        let lines = requests[first..end].iter().map(|it| of_request(it, scenario, lang));
-        Vec::from_iter(lines).join("\n")
+        let text = |line: &&Line| {
+            if is_real(&line.written) {
+                line.written.clone()
+            } else {
+                of_request(&line.request, scenario, lang)
+            }
+        };
+        Vec::from_iter(shown.iter().map(text)).join("\n")
     })
 }
 

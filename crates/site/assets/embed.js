@@ -33,8 +33,16 @@
     const frame = [...document.querySelectorAll("iframe")].find((one) => one.contentWindow === source && one.src.startsWith(origin));
     if (!frame) return;
     if (data?.keystroke) frame.dispatchEvent(new KeyboardEvent("keydown", data.keystroke));
-    if (data?.isRunbook && !frame.height) frame.style.setProperty("height", frame.clientWidth < 640 ? "840px" : "500px", "important");
+    if (data?.isRunbook) frame.dataset.runbook = "";
+    fit(frame);
   });
+  // The frames that this script has made get the height for their column.
+  const fit = (frame) => {
+    if (frame.style.getPropertyPriority("height") !== "important") return;
+    const [narrow, wide] = "runbook" in frame.dataset ? [880, 500] : [760, 420];
+    frame.style.setProperty("height", `${frame.clientWidth < 640 ? narrow : wide}px`, "important");
+  };
+  addEventListener("resize", () => frames.forEach(fit));
   const show = (shown) => {
     const link = shown.closest("a");
     const frame = document.createElement("iframe");

@@ -133,6 +133,13 @@ impl Scenario {
         before.unwrap_or(self.steps.len())
     }
 
+    /// The lines whose TiUP command names another cluster than the first one does, with that name.
+    pub fn other_cluster_names(&self) -> Vec<(usize, &str)> {
+        let lines = self.steps.iter().flat_map(|step| &step.lines);
+        let names = lines.filter_map(|it| Some((it.number, commands::cluster_name(&it.written)?)));
+        names.filter(|(_, name)| Some(*name) != self.cluster_name.as_deref()).collect()
+    }
+
     /// Printed commands, with the author's name for the cluster.
     pub fn named(&self, commands: impl ToString) -> String {
         match &self.cluster_name {
@@ -149,7 +156,11 @@ impl Scenario {
     /// The scenario without anything that only explains or checks it.
     pub(crate) fn without_prose(self) -> Scenario {
         let bare = |Step { optional, role, lines, .. }| {
-            let lines = lines.into_iter().map(|line| Line { checks: Vec::new(), ..line });
+            let lines = lines.into_iter().map(|line| Line {
+                written: String::new(),
+                checks: Vec::new(),
+                ..line
+            });
             Step { optional, role, lines: lines.collect(), ..Step::default() }
         };
         let exercise = self.exercise.map(|Exercise { before, goals, rules, .. }| Exercise {
@@ -236,6 +247,8 @@ const NO_TITLE: &str = "…";
 pub struct Line {
     /// Its number in the file, from 1.
     pub number: usize,
+    /// Its text in the file, with the flags and names that the request leaves out.
+    pub written: String,
     /// What it asks for.
     pub request: Request,
     /// What has to be true when it is done.

@@ -314,7 +314,8 @@ fn line_of_step(
         word if lesson::KEYWORDS.contains(&word) => lesson::read(step, first, line, words)?,
         _ => {
             let request = parse_line(first.line, line)?;
-            step.lines.push(Line { number: first.line, request, checks: Vec::new() });
+            let written = line.trim().to_owned();
+            step.lines.push(Line { number: first.line, written, request, checks: Vec::new() });
         }
     }
     Ok(())

@@ -203,7 +203,9 @@ pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
             SweepAction::Wait(ms) => Some(Request::Wait(Wait::For(*ms))),
             SweepAction::Upgrade(_) => None,
         });
-        requests.map(|request| Line { number: 0, request, checks: Vec::new() }).collect()
+        requests
+            .map(|request| Line { number: 0, written: String::new(), request, checks: Vec::new() })
+            .collect()
     };
     let length = sweep_run.actions.iter().map(|action| match action {
         SweepAction::Wait(ms) => *ms,
