@@ -5,7 +5,7 @@
 //! The plan is made before the run and does not look at it, so a plan can be printed, shortened and
 //! played in slices of any size. The sweep plays plans that begin with a whole
 //! cluster, lets operators repair it afterwards ([`convergence`]), and judges what it has come to
-//! ([`finding`]); where something fails, [`shrink`] looks for less that fails the same way.
+//! ([`anomaly`]); where something fails, [`shrink`] looks for less that fails the same way.
 
 mod detection;
 mod setup_generator;
