@@ -82,9 +82,13 @@ impl Model {
         self.guide.verdicts = verdicts;
         let has_news = self.guide.history.update(self.runs.on_screen(), self.lang);
         self.guide.last = self.guide.history.last_at(self.shown_at());
-        let sides = self.viewing.sides;
+        let (sides, layers) = (self.viewing.sides, self.viewing.scene.layers);
         self.direct();
         self.follow_tour();
+        // The Raft logs of an earlier moment need a replay, which the scene before may not have.
+        if layers != self.viewing.scene.layers {
+            self.follow_history();
+        }
 
         // Words stay until they can have been read, unless they would be wrong about the verdict.
         let is_read = !self.playback.clock.is_playing() || self.guide.pace.is_read();
