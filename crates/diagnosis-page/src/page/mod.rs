@@ -78,8 +78,7 @@ impl<'a> Page<'a> {
     /// The numbers of what was read, and the output that would add most.
     fn facts(&self) -> Html {
         let Page { snapshot, plan, lang, .. } = self;
-        let add_logs =
-            diagnosis::cure::shell::log_command(snapshot).filter(|_| 0 < plan.regions.lost());
+        let add_logs = plan.log_command(snapshot);
         let next = snapshot.problems.iter().find_map(Problem::command);
         let read = [self.report.origin(), sheet::read(snapshot, plan, *lang)].concat();
         let how_to_add = |command| text!(*lang, "plan-page-how-to-add-logs", command);

@@ -110,8 +110,15 @@ impl Plan {
     pub fn next_command(&self, snapshot: &Snapshot) -> Option<String> {
         let asked = snapshot.problems.iter().find_map(Problem::command);
         let asked = asked.or_else(|| self.lacks_names(snapshot).then_some(TABLE_NAMES));
-        let logs = || crate::cure::shell::log_command(snapshot).filter(|_| 0 < self.regions.lost());
-        asked.map(str::to_owned).or_else(logs)
+        asked.map(str::to_owned).or_else(|| self.log_command(snapshot))
+    }
+
+    /// The command that collects the stores' logs. A plan in which no Region is lost needs none.
+    pub fn log_command(&self, snapshot: &Snapshot) -> Option<String> {
+        if self.regions.lost() == 0 {
+            return None;
+        }
+        crate::cure::shell::log_command(snapshot)
     }
 
     /// Whether the names of tables would help: of those that lose something, if any Region does.
