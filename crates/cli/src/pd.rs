@@ -149,7 +149,7 @@ pub(crate) struct Pd {
     agent: Agent,
 }
 
-/// What came of one try at a member that could be reached.
+/// The outcome of one request to a PD member that could be reached.
 enum Try {
     Answered(Vec<u8>),
     /// It may work a moment later: PD elects a leader, limits the rate, or the answer was cut.

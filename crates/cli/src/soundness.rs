@@ -9,7 +9,7 @@ use crate::run::failed_lines;
 use crate::terminal;
 use crate::transcript::Transcript;
 
-/// What went wrong in one release.
+/// The flaws that playing a story in one release has shown.
 #[derive(Default)]
 struct Flaws {
     /// A sentence for each, with its line.
@@ -101,7 +101,7 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     Ok(flaws)
 }
 
-/// What a `look` names that the cluster does not have, and never had.
+/// The subjects of a `look` that the cluster does not have, and never had.
 fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
     let mut missing = Vec::new();
     for store in look.stores.iter().filter(|store| cluster.store(**store).is_none()) {

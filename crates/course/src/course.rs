@@ -129,7 +129,7 @@ impl fmt::Display for Course {
     }
 }
 
-/// What a trainer hands out.
+/// The material that a trainer hands out as one link or file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Handout {
     /// A single lesson.

@@ -218,7 +218,9 @@ fn rule_set(input: &Snapshot, tables: &[TableFacts]) -> RuleSet {
         let Some(count @ 1..) = table.tiflash_replicas else { continue };
         let (start, end) = (table.rows.clone(), table.end.clone());
         let rule = Rule { start, end, ..Rule::tiflash(table.id, count, None) };
-        rules.extend((!given.contains(rule.id.as_str())).then_some(rule));
+        if !given.contains(rule.id.as_str()) {
+            rules.push(rule);
+        }
     }
     RuleSet::new(rules)
 }

@@ -84,9 +84,9 @@ pub(super) fn read(
     };
     let mut text = Decoded::new(head, input);
     let mut source = Source::new(&mut text);
-    match line::no_text(head).filter(|_| text::Encoding::utf16(head).is_none()) {
-        Some(kind) => file.note_other(kind),
-        None => file.lines(&mut source),
+    match line::no_text(head) {
+        Some(kind) if text::Encoding::utf16(head).is_none() => file.note_other(kind),
+        Some(_) | None => file.lines(&mut source),
     }
     let line = source.line();
     let result = source.finish();

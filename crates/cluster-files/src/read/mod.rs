@@ -68,7 +68,7 @@ pub struct Reader {
     dumps: Vec<(String, Dump)>,
     /// The names of all files, in the order in which they were read.
     files: Vec<String>,
-    /// What PD had not heard in an earlier sample.
+    /// The reports that PD was still waiting for in an earlier sample.
     earlier: Option<new_leader::Silence>,
     /// In how many files something could be used.
     used: usize,

@@ -20,7 +20,7 @@ enum Phase {
     Settling(Settling),
 }
 
-/// What a step has led to.
+/// The state of a replay after one step.
 pub(super) enum Stepped {
     Going,
     /// The run can be judged.

@@ -1,4 +1,4 @@
-//! What else depends on some stores, beside the votes and the TiFlash replicas of Regions.
+//! Dependencies on a set of stores, other than the votes and the TiFlash replicas of Regions.
 
 use sim::diagnosis::RegionFacts;
 use sim::placement::{Rule, RuleRole};

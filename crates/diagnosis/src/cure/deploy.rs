@@ -12,7 +12,7 @@ use text::{Lang, text};
 use super::commands::PlannedCommand;
 use super::shell;
 
-/// What the tool is asked for.
+/// A request to the cluster's deployment tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Task {
     /// Start stores that have stopped.

@@ -146,7 +146,11 @@ fn of_peer(
     vec![
         can_lead.then(|| operator("choice-lead", AddOperator::TransferLeader { region, store })),
         (1 < view.matrix.members(row).count()).then_some(remove),
-        choice::remove_dead_learners(view, row.table_id, lang).filter(|_| cell.is_destroyed()),
+        if cell.is_destroyed() {
+            choice::remove_dead_learners(view, row.table_id, lang)
+        } else {
+            None
+        },
         Some(choice::write(region, lang)),
     ]
 }
