@@ -123,7 +123,8 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
         return Ok(Ending::AsExpected);
     }
 
-    let png = |moment| raster::png(&painter.paint(&slides::slide(moment, lang), PNG_WIDTH)?);
+    let png =
+        |moment| raster::png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?);
     let is_file = |out: &Path| out.extension().is_some_and(|it| it.eq_ignore_ascii_case("png"));
     if let (Some(folder), None) = (out.filter(|out| !is_file(out)), options.step) {
         fs::create_dir_all(folder)

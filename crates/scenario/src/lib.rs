@@ -11,6 +11,7 @@
 mod file;
 pub mod library;
 pub mod migration;
+mod real;
 mod release_note;
 pub mod revision;
 
@@ -40,6 +41,7 @@ pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,
 };
+pub use real::is_real;
 pub use release_note::{is_unknown_release, release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};

@@ -12,6 +12,7 @@ expect-choice = `choice` before its `if`
 expect-goal = a goal before its `say`
 expect-exercise-first = `exercise` before its `solution` or `mistake`
 expect-allowance = `lost writes`, `stopped STORE`, `drop TABLE` or `unwritable TABLE`
+missing-lf = the LF of each line end (the file has only CR; save it with LF or CRLF)
 missing-hint = a `hint` after `when`
 
 # Conditions

@@ -271,7 +271,8 @@ impl Model {
             Export::Svg => ("image/svg+xml", drawing::export(view, &title, lang)),
             Export::Png => {
                 let scene = self.still_drawing(drawing::SLIDE_SCENE);
-                let svg = drawing::slide_file(&self.guide.headline, &self.guide.sentence, &scene);
+                let svg =
+                    drawing::slide_file(&self.guide.headline, &self.guide.sentence, &[], &scene);
                 return Effect::SavePng { name, svg };
             }
             Export::Mermaid => {

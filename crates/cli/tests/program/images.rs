@@ -88,3 +88,24 @@ fn a_strict_run_fails_in_a_release_that_is_not_known() {
     assert_eq!(status(&of_file, "--strict"), Some(1));
     assert_eq!(status(&of_file, "--strict --tikv 8.5.8"), Some(0));
 }
+
+#[test]
+fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
+    let commands = "    manual br backup full -s  's3://b/<1>'\n    pd-ctl store limit 1 5\n";
+    let story = STORY.replace("    stop store 1\n", commands);
+    let folder = folder_with(&story);
+    let scenario = scenario::Scenario::parse("two", &story).expect("it is a scenario");
+    assert!(scenario.to_string().contains(commands), "{scenario}");
+    let story = figure::Story::tell(&scenario);
+    let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
+    let places = ["# not simulated:", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
+    let places = places.map(|line| slide.find(line));
+    assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
+    assert!(regionscope(folder.path(), "run --strict two.scn").status.success());
+}
+
+#[test]
+fn a_file_with_cr_alone_is_refused_for_that_reason() {
+    let output = regionscope(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("only CR"), "{output:?}");
+}

@@ -20,7 +20,7 @@ pub fn export(view: &ClusterView, title: &str, lang: Lang) -> String {
 
 /// The same on a slide.
 pub fn export_slide(view: &ClusterView, title: &str, lang: Lang) -> String {
-    slide_file(title, &state(view, lang), &whole(view, SLIDE_SCENE, lang))
+    slide_file(title, &state(view, lang), &[], &whole(view, SLIDE_SCENE, lang))
 }
 
 fn whole(view: &ClusterView, size: Size, lang: Lang) -> Drawing {
@@ -61,9 +61,22 @@ pub const SLIDE: (u32, u32) = (1280, 720);
 /// The room of a slide's scene. Its smallest text is 2.5% of the slide's height.
 pub const SLIDE_SCENE: Size = Size { width: 1200, height: 530, font: 18 };
 
-/// A drawing on a light slide of 16:9. It is in the same place on every slide, so that slides can
-/// follow each other as frames.
-pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
+/// The height of a line of commands on a slide.
+const COMMAND_LINE: u32 = 28;
+
+/// The room of a slide's scene above so many lines of commands.
+pub fn slide_scene(commands: usize) -> Size {
+    Size { height: SLIDE_SCENE.height - COMMAND_LINE * commands as u32, ..SLIDE_SCENE }
+}
+
+/// A drawing on a light slide of 16:9, above lines of commands. It begins in the same place on
+/// every slide, so that slides can follow each other as frames.
+pub fn slide_file(
+    headline: &str,
+    sentence: &str,
+    commands: &[String],
+    drawing: &Drawing,
+) -> String {
     let (width, height) = (f64::from(SLIDE.0), f64::from(SLIDE.1));
     let (room, margin) = (f64::from(SLIDE_SCENE.width), 40.0);
     let scene_top = height - f64::from(SLIDE_SCENE.height) - 24.0;
@@ -71,10 +84,19 @@ pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
     // The words shrink until they fit above the scene.
     let words = |em: f64| heading(headline, sentence, em, room, (margin, 20.0));
     let em = [24.0, 22.0, 20.0, 17.0].into_iter().find(|em| words(*em).1 <= scene_top - 6.0);
-    let (lines, _) = words(em.unwrap_or(14.0));
+    let (mut lines, _) = words(em.unwrap_or(14.0));
+
+    let scene_height = f64::from(slide_scene(commands.len()).height);
+    for (number, command) in (1..).zip(commands) {
+        let bottom = scene_top + scene_height + f64::from(COMMAND_LINE * number);
+        lines.push(html! {
+            <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(margin)}
+                y={px(bottom)} font-size="20">{ plain(command) }</text>
+        });
+    }
 
     // A scene with many stores is larger than its room.
-    let zoom = (room / drawing.width).min(f64::from(SLIDE_SCENE.height) / drawing.height).min(1.0);
+    let zoom = (room / drawing.width).min(scene_height / drawing.height).min(1.0);
     let left = px((width - zoom * drawing.width) / 2.0);
     let place =
         format!("translate({left} {}) scale(0.{:03})", px(scene_top), (zoom * 999.0) as u32);

@@ -25,7 +25,7 @@ mod words;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
-pub use file::{SLIDE, SLIDE_SCENE, export, export_slide, slide_file, svg_file};
+pub use file::{SLIDE, SLIDE_SCENE, export, export_slide, slide_file, slide_scene, svg_file};
 pub use item::{Area, Color, Control, Item, Role, Shape};
 pub use movement::MOVEMENT_MS;
 use pen::Pen;

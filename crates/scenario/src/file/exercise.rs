@@ -40,6 +40,8 @@ pub struct Exercise {
     pub hints: Vec<Text>,
     /// Hints that respond to what was tried.
     pub responses: Vec<Response>,
+    /// `find out`: the learner has only an operator's tools, because the picture shows the answer.
+    pub is_without_picture: bool,
     /// Deviations from the usual rules of the judge.
     pub rules: Rules,
 }
@@ -141,6 +143,11 @@ impl Reader {
                 rules.bans.push((ban, Text::default()));
                 return Ok(());
             }
+            "find" => {
+                words.keyword("out", "find out")?;
+                self.exercise.is_without_picture = true;
+                return words.finish();
+            }
             "allow" => return rules.allow(words),
             "within" => (&mut rules.within_ms, words.span()?),
             "hold" => (&mut rules.hold_ms, words.span()?),
@@ -220,6 +227,9 @@ impl fmt::Display for Exercise {
         }
         write_text(f, "title", &self.title)?;
         write_text(f, "text", &self.text)?;
+        if self.is_without_picture {
+            writeln!(f, "find out")?;
+        }
         self.hints.iter().try_for_each(|hint| write_text(f, "hint", hint))?;
         for Response { criteria, text } in &self.responses {
             criteria.iter().try_for_each(|criterion| writeln!(f, "when {criterion}"))?;

@@ -225,6 +225,9 @@ pub struct Step {
     pub optional: bool,
     /// What it does.
     pub lines: Vec<Line>,
+    /// The commands that its story shows and nobody simulates, each with the number of `lines`
+    /// before it.
+    pub manual: Vec<(usize, String)>,
     /// What the figure points at once it is done: one for both releases, or one for each.
     pub looks: Vec<Look>,
     /// Whether it is a solution or a mistake of the exercise. Those are optional.
@@ -237,6 +240,13 @@ pub struct Step {
     pub act: Option<Text>,
     /// The explanation after it has played.
     pub result: Text,
+}
+
+impl Step {
+    /// The `manual` commands right before a line. Those after the last one are at `lines.len()`.
+    pub fn manual_before(&self, line: usize) -> impl Iterator<Item = &str> {
+        self.manual.iter().filter(move |(at, _)| *at == line).map(|(_, command)| command.as_str())
+    }
 }
 
 /// The name of a step that has neither a title nor a command.

@@ -16,18 +16,21 @@ use commands::{ParseError, Problem};
 /// The largest file that is read, in bytes: some twenty thousand regions.
 pub const MAX_FILE_BYTES: usize = 8 << 20;
 
-/// Refuses a scenario file or run file that is too large.
-pub(crate) fn check_size(text: &str) -> Result<(), ParseError> {
+/// Refuses a scenario file or run file that is too large, or would be read as a single line.
+pub(crate) fn check_whole(text: &str) -> Result<(), ParseError> {
     if MAX_FILE_BYTES < text.len() {
         let problem = Problem::Limit { what: "limit-file", most: MAX_FILE_BYTES };
         return Err(ParseError { line: 1, column: 1, problem });
+    }
+    if !text.trim_end().contains('\n') && text.trim_end().contains('\r') {
+        return Err(ParseError { line: 1, column: 1, problem: Problem::Missing("missing-lf") });
     }
     Ok(())
 }
 
 /// Reads a whole file of the current format.
 pub(crate) fn read(text: &str) -> Result<Scenario, ParseError> {
-    check_size(text)?;
+    check_whole(text)?;
     let (expanded, variant) = variant::expand(text)?;
     let mut reader = Reader { variant, ..Reader::default() };
     let mut lines = content(&expanded).peekable();
@@ -305,9 +308,13 @@ fn line_of_step(
     step: &mut Step,
     first: Word<'_>,
     line: &str,
-    words: Words<'_>,
+    mut words: Words<'_>,
 ) -> Result<(), ParseError> {
     match first.text {
+        "manual" => {
+            let from = words.word("expect-command")?.column - 1;
+            step.manual.push((step.lines.len(), line.trim_end().chars().skip(from).collect()));
+        }
         "look" => step.looks.push(Look { line: first.line, ..Look::read(words)? }),
         "say" | "broken" | "whole" => story::text_of_look(step, first, line, words)?,
         "check" => super::check::read(step, first, line, words)?,

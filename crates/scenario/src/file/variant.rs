@@ -13,7 +13,7 @@ use std::borrow::Cow;
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
 
-use super::reader::{check_line, check_size, twice};
+use super::reader::{check_line, check_whole, twice};
 
 /// The most values of one `vary` line, and the most names of a file.
 const MOST_VALUES: usize = 10_000;
@@ -65,7 +65,7 @@ pub(super) fn expand(text: &str) -> Result<(Cow<'_, str>, u32), ParseError> {
             expanded.push_str(&values.fill(line));
         }
         expanded.push('\n');
-        check_size(&expanded)?;
+        check_whole(&expanded)?;
     }
     Ok((expanded.into(), variant))
 }

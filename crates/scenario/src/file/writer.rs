@@ -82,7 +82,9 @@ fn write_step(f: &mut fmt::Formatter<'_>, step: &Step, scenario: &Scenario) -> f
         }
         write_text(f, "say", &look.sentence)?;
     }
-    for line in &step.lines {
+    for at in 0..=step.lines.len() {
+        step.manual_before(at).try_for_each(|command| writeln!(f, "    manual {command}"))?;
+        let Some(line) = step.lines.get(at) else { break };
         writeln!(f, "    {}", scenario.named(&line.request))?;
         line.checks.iter().try_for_each(|check| writeln!(f, "    {check}"))?;
     }

@@ -114,7 +114,7 @@ impl Opened {
 }
 
 fn read(text: &str) -> Result<Opened, ParseError> {
-    reader::check_size(text)?;
+    reader::check_whole(text)?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = || text.split_inclusive('\n').enumerate();
     let Some((above, _)) = lines().find(|(_, line)| line.trim_end() == RUN) else {

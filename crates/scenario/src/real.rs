@@ -1,0 +1,95 @@
+//! The commands of a scenario that also work in a real cluster, as opposed to its faults and waits.
+
+use sim::command::{Nodes, TiupAction, TiupCommand};
+use sim::{Command, StoreId};
+
+use crate::{Request, Scenario, Step, parse};
+
+/// The first words of a real cluster's commands, other than SQL.
+const REAL_PROGRAMS: [&str; 7] =
+    ["curl", "echo", "pd-ctl", "pd-recover", "pd-server", "tikv-ctl", "tiup"];
+
+/// Whether a line can be typed in the shell or the SQL client of a real cluster.
+pub fn is_real(line: &str) -> bool {
+    REAL_PROGRAMS.contains(&line.split(' ').next().unwrap_or_default()) || line.ends_with(';')
+}
+
+impl Scenario {
+    /// The request as an operator gives it: a store's switch becomes a TiUP command.
+    pub fn as_operator(&self, request: &Request) -> Request {
+        let tiup = |action, stores: &[StoreId]| {
+            let metas = self.setup.stores.iter().map(|store| &store.meta);
+            let named = metas.filter(|meta| stores.contains(&meta.id));
+            let ids = named.map(|meta| sim::tiup::node_id(meta.engine, &meta.address));
+            Request::Command(Command::Tiup(TiupCommand { action, nodes: Nodes::At(ids.collect()) }))
+        };
+        match request {
+            Request::Command(Command::StopStores(stores)) => tiup(TiupAction::Stop, stores),
+            Request::Command(Command::StartStores(stores)) => tiup(TiupAction::Start, stores),
+            Request::Command(_) | Request::Query(_) | Request::Wait(_) => request.clone(),
+        }
+    }
+
+    /// The real commands that a lesson's steps teach, in their order: those that the learner gives,
+    /// and those that its texts quote. The other lines break the cluster, and would give the task
+    /// away. A drill has none.
+    pub fn real_commands(&self) -> Vec<Request> {
+        let steps = self.steps[..self.exercise_step()].iter().filter(|step| !step.optional);
+        self.real_ones(steps.flat_map(taught).collect())
+    }
+
+    /// The same, followed by the real commands of the first solution.
+    pub fn real_commands_with_solution(&self) -> Vec<Request> {
+        let mut all = self.real_commands();
+        if let Some(solution) = self.solution() {
+            all.extend(self.steps[solution].lines.iter().map(|line| line.request.clone()));
+        }
+        self.real_ones(all)
+    }
+
+    /// The real ones among these requests, each once.
+    fn real_ones(&self, requests: Vec<Request>) -> Vec<Request> {
+        let mut real = Vec::new();
+        for request in requests.iter().map(|request| self.as_operator(request)) {
+            if is_real(&request.to_string()) && !real.contains(&request) {
+                real.push(request);
+            }
+        }
+        real
+    }
+}
+
+/// The learner's action in a step, and the complete commands between backticks in its texts.
+fn taught(step: &Step) -> Vec<Request> {
+    let quoted = [&step.text, &step.result].map(|text| text.en.split('`').skip(1).step_by(2));
+    let quoted = quoted.into_iter().flatten().filter(|code| is_real(code));
+    step.action().cloned().into_iter().chain(quoted.filter_map(|code| parse(code).ok())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::library;
+
+    fn printed(requests: Vec<crate::Request>) -> Vec<String> {
+        requests.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn a_lesson_teaches_its_actions_and_quotations_but_not_its_fault() {
+        let lesson = library::load("scale-out").expect("it is a lesson");
+        let taught = printed(lesson.real_commands());
+        assert!(taught[0].starts_with("tiup cluster display"), "{taught:?}");
+        assert!(taught.contains(&"pd-ctl store".to_owned()), "{taught:?}");
+        assert!(taught.iter().all(|line| !line.starts_with("pd-ctl store limit ")), "{taught:?}");
+        let all = printed(lesson.real_commands_with_solution());
+        assert_eq!(all.iter().filter(|line| *line == "pd-ctl store limit").count(), 1);
+        assert!(all.iter().any(|line| line.starts_with("pd-ctl store limit ")), "{all:?}");
+    }
+
+    #[test]
+    fn a_switch_becomes_a_tiup_command() {
+        let lesson = library::load("majority").expect("it is a lesson");
+        let taught = printed(lesson.real_commands());
+        assert_eq!(taught[0], "tiup cluster stop regionscope -N tikv-2:20160");
+    }
+}
