@@ -42,6 +42,7 @@ pub mod look;
 pub mod menu;
 mod not_modelled;
 mod pasted;
+mod recognize;
 mod request;
 mod rule_json;
 mod shell;
@@ -149,15 +150,7 @@ pub fn reply(command: &sim::Command) -> &'static str {
     if let sim::Command::Pd(sim::PdCommand::SetStoreLimit { store: None, .. }) = command {
         return "Success! Set store limit successfully.";
     }
-    let line = Request::Command(command.clone()).to_string();
-    let mut words = Words::of(1, &line);
-    words.skip("pd-ctl");
-    // Resources of PD's HTTP interface have the same fixed words, and each its path.
-    let is_meant = |syntax: &&Syntax| match syntax.arguments.strip_prefix("http://…") {
-        Some(path) => path.split(char::is_uppercase).take(1).all(|fixed| line.contains(fixed)),
-        None => true,
-    };
-    syntax::longest(&words, all_syntaxes().filter(is_meant)).map_or("", |(_, syntax)| syntax.reply)
+    Request::Command(command.clone()).syntax().map_or("", |syntax| syntax.reply)
 }
 
 /// Reads one line.

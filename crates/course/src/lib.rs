@@ -5,6 +5,7 @@
 //! lessons in order, chooses variants, and checks both lessons and answers.
 
 pub mod author;
+mod card;
 mod check;
 pub mod class;
 mod course;
@@ -13,6 +14,7 @@ mod lesson;
 mod outline;
 mod progress;
 
+pub use card::Card;
 pub use check::{Flaw, check};
 pub use course::{Course, Handout};
 pub use drill::{Debrief, Drill, Score};

@@ -1,5 +1,7 @@
 //! The pages of the course, and the parts that several of them have.
 
+mod cards;
+mod checklist;
 mod drill;
 mod editor;
 mod editor_form;
@@ -17,6 +19,7 @@ use crate::effects::share as files;
 use crate::model::classroom::Page;
 use crate::model::file::FileText;
 use crate::model::{Mode, Model, Msg};
+pub(super) use cards::own_card;
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson;
 
@@ -25,6 +28,7 @@ pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.classroom.page {
         None => Html::default(),
         Some(Page::Overview) => overview::overview(model, send),
+        Some(Page::Cards(cards)) => cards::page(model, cards),
         Some(Page::Name) => progress::name(model, send),
         Some(Page::Lesson(sitting)) => lesson::panel(model, sitting, send),
         Some(Page::Drill(on_call)) => drill::panel(model, on_call, send),

@@ -8,11 +8,12 @@ use view::state::replicas::Replicas;
 use view::words::phrases;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
-use super::classroom::{link_field, next_lesson};
+use super::classroom::{link_field, next_lesson, own_card};
 use super::steps::chips;
 use super::world::{name, target_name};
 use super::{sends, when, with_code};
 use crate::effects;
+use crate::model::classroom::lesson::LessonMsg;
 use crate::model::classroom::progress::ProgressMsg;
 use crate::model::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
@@ -57,11 +58,18 @@ pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="button-row">
                     if is_solved { { next_lesson(model) } }
                     { hint_button(model, &attempt, send) }
+                    if model.is_finding_out() && exercise.hints.len() <= model.exercise.hints {
+                        <button type="button" data-testid="reveal"
+                            onclick={sends(send, LessonMsg::Reveal.into())}>
+                            { lang.text("lesson-reveal") }
+                        </button>
+                    }
                     <button type="button" data-testid="exercise-back"
                         onclick={sends(send, Msg::Exercise(ExerciseMsg::Back))}>
                         { lang.text("exercise-back") }
                     </button>
                 </div>
+                if is_solved && model.sitting().is_some() { { own_card(model) } }
                 { solutions(model, send) }
                 if !is_solved && model.is_in_course() && model.can_hand_in() {
                     <details class="to-try">
@@ -106,6 +114,9 @@ fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
         if *met {
             return item(model, "met", "✓", "goal-met", &shown);
         }
+        if model.is_concealed() {
+            return item(model, "open", "○", "goal-open", &shown);
+        }
         match (replicas.progress(&goal.condition), &goal.condition) {
             (Some((done, all)), _) if done < all => {
                 shown = format!("{shown} · {}", text!(lang, "goal-progress", done, all));
@@ -137,7 +148,7 @@ pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
     let (exercise, asked) =
         (&model.runs.on_screen().run().scenario().exercise, model.exercise.hints);
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(asked);
-    let responses = attempt.responses.iter().filter(|_| 0 < asked || !model.is_concealed());
+    let responses = attempt.responses.iter().filter(|_| 0 < asked || model.on_call().is_none());
     // They say what to do next, and nothing helps a lost attempt.
     let responses = responses.filter(|_| !attempt.is_lost());
     let shown = hints.chain(responses).filter(|_| !attempt.is_met());
@@ -300,10 +311,12 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
     let states = [
         (is_solved, "lesson-played"),
         (attempt.is_met(), "lesson-holding"),
+        (attempt.is_lost() && model.is_concealed(), "lesson-lost-for-good"),
         (attempt.is_lost(), "lesson-lost"),
         (is_stuck, "exercise-idle"),
     ];
     let how = match (model.is_in_course(), model.has_console()) {
+        (true, true) if model.is_concealed() => "lesson-how-blind",
         (true, true) => "lesson-how-commands",
         (true, false) => "lesson-how-clicks",
         (false, _) => "exercise-how",

@@ -106,6 +106,13 @@ pub(crate) fn open_tab(address: &str) {
     }
 }
 
+/// Opens the browser's dialog for printing. A frame may forbid that.
+pub(crate) fn print() {
+    if let Some(window) = web_sys::window() {
+        let _ = window.print();
+    }
+}
+
 /// Whether the browser and the embedding page allow full screen.
 pub(crate) fn has_full_screen() -> bool {
     gloo_document().is_some_and(|document| document.fullscreen_enabled())

@@ -2,6 +2,7 @@
 //! playground's controls they offer.
 
 pub(crate) mod answers;
+pub(crate) mod checklist;
 pub(crate) mod drill;
 pub(crate) mod editor;
 pub(crate) mod learners;
@@ -57,6 +58,8 @@ pub(crate) enum Page {
     Overview,
     /// Asks for the name that selects the learner's variant.
     Name,
+    /// The real commands of each lesson.
+    Cards(Vec<course::Card>),
     Lesson(Sitting),
     Drill(Box<OnCall>),
     Trainer(Box<Trainer>),
@@ -113,7 +116,17 @@ impl Classroom {
 
     /// The address of a lesson of the open course, or else of its overview.
     pub(crate) fn href(&self, lesson: Option<&str>) -> String {
-        let mut query = Vec::from_iter(lesson.map(|key| format!("lesson={key}")));
+        self.href_with(lesson.map(|key| format!("lesson={key}")))
+    }
+
+    /// The address of the open course's cards of commands.
+    pub(crate) fn cards_href(&self) -> String {
+        self.href_with(Some("page=cards".to_owned()))
+    }
+
+    /// An address within the open course. An own course has to be named in each.
+    fn href_with(&self, parameter: Option<String>) -> String {
+        let mut query = Vec::from_iter(parameter);
         if !self.is_own_course {
             return query.pop().map_or_else(|| "index.html".into(), |query| format!("?{query}"));
         }
@@ -205,7 +218,7 @@ impl Model {
                 // The overview's links open as the last selected learner, so it shows that one.
                 Some(Page::Overview) => vec![Effect::ReadLearner, Effect::KeepOwn],
                 Some(Page::Trainer(_) | Page::Editor(_)) => vec![Effect::KeepOwn],
-                Some(Page::Name | Page::Lesson(_) | Page::Drill(_)) | None => {
+                Some(Page::Name | Page::Cards(_) | Page::Lesson(_) | Page::Drill(_)) | None => {
                     return Update::nothing();
                 }
             },
@@ -251,8 +264,8 @@ impl Model {
         match page.as_deref() {
             Some("trainer") => return Ok(self.open_trainer(link, own)),
             Some("write") => return Ok(self.open_editor(link, own)),
+            Some("cards") | None => {}
             Some(page) => return Err(unknown(page)),
-            None => {}
         }
         if room.is_handed_out() && room.learners.name().is_empty() {
             self.classroom.page = Some(Page::Name);
@@ -263,6 +276,9 @@ impl Model {
             (None, Some(id)) => Some(room.shelf.handout(&id)?),
             (None, None) => None,
         };
+        if page.is_some() {
+            return Ok(self.open_cards(handout));
+        }
         match (handout, lesson, drill) {
             (Some(Handout::Course(course)), lesson, _) => self.open_course(&course, lesson),
             (Some(Handout::Lesson(lesson)), ..) => self.open_lesson(&lesson, None),
@@ -281,6 +297,23 @@ impl Model {
                 Ok(Update::redraw())
             }
         }
+    }
+
+    /// Opens the cards of an own course or lesson, or else those of the built-in course.
+    fn open_cards(&mut self, handout: Option<Handout>) -> Update {
+        let room = &mut self.classroom;
+        room.is_own_course = handout.is_some();
+        let lessons = match handout {
+            Some(Handout::Course(course)) => course.lessons,
+            Some(Handout::Lesson(lesson)) => vec![lesson],
+            None => {
+                let entries = room.parts.iter().flat_map(|part| &part.lessons);
+                entries.filter_map(|entry| Lesson::built_in(&entry.id)).collect()
+            }
+        };
+        let scenarios = lessons.iter().filter_map(|it| it.for_learner(room.learners.name()).ok());
+        room.page = Some(Page::Cards(scenarios.map(|it| course::Card::of(&it)).collect()));
+        self.pause()
     }
 
     /// Opens the lesson of this key in an own course, or else the course's overview.
@@ -339,6 +372,7 @@ impl Model {
                 self.classroom.parts[0].title.get(lang)
             }
             Page::Overview | Page::Name => return Some(lang.text("course-page-title").to_owned()),
+            Page::Cards(_) => lang.text("cards-title"),
             Page::Lesson(_) => self.run().scenario().title.get(lang),
             Page::Drill(_) => lang.text("oncall-title"),
             Page::Trainer(_) => lang.text("trainer-title"),

@@ -179,7 +179,10 @@ impl Model {
     /// Whether commands can be typed.
     pub(crate) fn has_console(&self) -> bool {
         let is_typed = || self.run().scenario().input == InputMode::Commands;
-        self.mode == Mode::Lab || self.on_call().is_some() || self.sitting().is_some() && is_typed()
+        self.mode == Mode::Lab
+            || self.on_call().is_some()
+            || self.is_finding_out()
+            || self.sitting().is_some() && is_typed()
     }
 
     /// Whether the run is one of the playground's cluster, or of the tour.

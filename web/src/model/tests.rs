@@ -354,6 +354,7 @@ mod course_tab;
 mod learners;
 mod own_lessons;
 mod exercise;
+mod fading;
 mod gone;
 mod guide;
 mod limits;

@@ -6,10 +6,13 @@ use text::text;
 use view::words::glossary::GLOSSARY;
 use yew::{Callback, Html, classes, html};
 
+use super::cards::own_card;
+use super::checklist::checklist;
 use super::progress::learner;
 use super::{all_lessons, glossary, has_site, problem};
 use crate::components::exercise::exercise;
 use crate::components::{sends, with_code};
+use crate::model::classroom::checklist::is_unsafe_recovery;
 use crate::model::classroom::lesson::{
     LessonMsg, STAGE, Sitting, Stage, is_set_up, lesson_steps, result_of,
 };
@@ -43,8 +46,10 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
                     Stage::Before(at) | Stage::Playing(at) | Stage::After(at) => {
                         step(model, sitting, at, stage, send)
                     }
-                    Stage::Task => exercise(model, send),
-                    Stage::End => html! { <p>{ lang.text("lesson-end") }</p> },
+                    Stage::Task => self::task(model, sitting, send),
+                    Stage::End => html! {
+                        <><p>{ lang.text("lesson-end") }</p>{ own_card(model) }</>
+                    },
                 } }
             </div>
             <ol class="steps-ahead">
@@ -71,6 +76,18 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
                 { all_lessons(model) }
             </footer>
         </aside>
+    }
+}
+
+/// The exercise, below the checklist once that has held a command back.
+fn task(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
+    let asked = sitting.checklist.filter(|checklist| checklist.is_asked);
+    let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());
+    html! {
+        <>
+            if !is_solved { { for asked.map(|asked| checklist(model, asked, send)) } }
+            { exercise(model, send) }
+        </>
     }
 }
 
@@ -193,7 +210,10 @@ fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callba
                     <p class="mute">{ lang.text("lesson-watch") }</p>
                     { link(model, "lesson-skip", send) }
                 } else if sitting.is_predicted(&model.run().scenario().steps, at) {
-                    { act(model, step, send) }
+                    if step.action().is_some_and(is_unsafe_recovery) {
+                        { for sitting.checklist.map(|it| checklist(model, it, send)) }
+                    }
+                    if !sitting.holds_back(step.action()) { { act(model, step, send) } }
                 }
             </div>
         </>

@@ -42,6 +42,9 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
                     </a>
                 }
                 <span data-testid="progress">{ text!(lang, "overview-solved", solved, all) }</span>
+                <a class="screen-link" href={room.cards_href()} data-testid="cards">
+                    { lang.text("cards-title") }
+                </a>
                 { learner(model, send) }
             </div>
             <div class="parts">

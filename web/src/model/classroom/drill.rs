@@ -41,7 +41,7 @@ impl Model {
 
     /// Whether the cluster's true state is hidden.
     pub(crate) fn is_concealed(&self) -> bool {
-        self.on_call().is_some_and(|on_call| on_call.debrief.is_none())
+        self.on_call().is_some_and(|on_call| on_call.debrief.is_none()) || self.is_finding_out()
     }
 
     pub(super) fn open_drill(&mut self, drill: Drill) -> Update {

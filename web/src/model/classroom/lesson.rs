@@ -10,6 +10,7 @@ use scenario::{Request, Run, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
 use view::guide::{Allowed, Kind, written_region};
 
+use super::checklist::{CHECKLIST, Checklist};
 use super::{ClassroomMsg, Page};
 use crate::model::console::answers;
 use crate::model::menu::{Note, Place};
@@ -30,6 +31,10 @@ pub(crate) enum LessonMsg {
     ToTask,
     /// Bring the console into view, where the lesson's panel covers it.
     ToConsole,
+    /// Tick this item of the checklist, or take the tick back.
+    Tick(usize),
+    /// Show the picture of a task that hides it.
+    Reveal,
     Restart,
 }
 
@@ -77,6 +82,10 @@ pub(crate) struct Sitting {
     pub(crate) predictions: BTreeMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
     pub(crate) is_hurried: bool,
+    /// `None` in an own lesson, whose author did not ask for one.
+    pub(crate) checklist: Option<Checklist>,
+    /// Whether a task that hides the picture shows it now.
+    is_revealed: bool,
     read: Read,
     is_at_task: bool,
     /// Whether the learner has used the lesson. Until then it leaves the focus alone.
@@ -91,6 +100,11 @@ impl Sitting {
     /// Whether a step may play: it asks nothing, or the learner has answered.
     pub(crate) fn is_predicted(&self, steps: &[Step], at: usize) -> bool {
         steps[at].prediction.is_none() || self.predictions.contains_key(&at)
+    }
+
+    /// Whether the checklist keeps a request from being carried out.
+    pub(crate) fn holds_back(&self, request: Option<&Request>) -> bool {
+        self.checklist.zip(request).is_some_and(|(checklist, it)| checklist.holds_back(it))
     }
 
     /// The learner's place in the run of the lesson.
@@ -203,7 +217,9 @@ impl Model {
             && lesson_steps(scenario).all(|(step, _)| is_started(step));
         let is_task_begun =
             is_at_task && Saved::task((**scenario).clone()).record.is_within(&record);
-        let sitting = Sitting { key, read, is_at_task: is_task_begun, ..Sitting::default() };
+        let checklist = lesson.is_built_in().then(Checklist::default);
+        let sitting =
+            Sitting { key, checklist, read, is_at_task: is_task_begun, ..Sitting::default() };
         self.classroom.page = Some(Page::Lesson(sitting));
         self.play_freely();
         Ok(Update { redraw: true, effects: self.follow_lesson() })
@@ -212,6 +228,32 @@ impl Model {
     /// The learner's place, if a lesson is open.
     pub(crate) fn stage(&self) -> Option<Stage> {
         Some(self.sitting()?.stage_in(self.run(), self.runs.shown.is_replaying()))
+    }
+
+    /// Whether the picture would answer a task that says `find out`. The last step prepares that
+    /// task, so it has no picture either, unless the learner has to click on one.
+    pub(crate) fn is_finding_out(&self) -> bool {
+        let scenario = self.run().scenario();
+        let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
+        if !has_task || self.sitting().is_none_or(|sitting| sitting.is_revealed) {
+            return false;
+        }
+        match self.stage() {
+            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => {
+                let last = lesson_steps(scenario).next_back().map(|(last, _)| last);
+                scenario.input == InputMode::Commands && last == Some(step)
+            }
+            Some(Stage::Loading | Stage::Task | Stage::End) | None => true,
+        }
+    }
+
+    /// Shows the picture of such a task once it is solved, or its solution was read.
+    fn reveal_when_done(&mut self) {
+        let is_task = self.stage() == Some(Stage::Task) && self.is_finding_out();
+        if is_task && (self.exercise.saw_solution || self.is_solved()) {
+            self.sitting_mut().expect("it has a stage").is_revealed = true;
+            self.playback.redraw();
+        }
     }
 
     /// Whether the lesson keeps the clock from running.
@@ -238,7 +280,10 @@ impl Model {
             (LessonMsg::Continue, Stage::Before(step))
                 if sitting.is_predicted(&scenario.steps, step) =>
             {
-                effects = self.play_step(step)
+                effects = match sitting.holds_back(scenario.steps[step].action()) {
+                    true => vec![Effect::Focus(CHECKLIST.into())],
+                    false => self.play_step(step),
+                }
             }
             (LessonMsg::Continue, Stage::Playing(_)) => {
                 sitting.is_hurried = true;
@@ -248,9 +293,18 @@ impl Model {
             (LessonMsg::Continue, Stage::After(step)) => sitting.read = Read::Before(step + 1),
             (LessonMsg::ToTask, _) => sitting.read = Read::All,
             (LessonMsg::ToConsole, _) => effects.push(Effect::Focus("console-input".into())),
+            (LessonMsg::Tick(item), _) => {
+                if let Some(checklist) = &mut sitting.checklist {
+                    checklist.ticked[item] = !checklist.ticked[item];
+                }
+            }
+            (LessonMsg::Reveal, _) => {
+                sitting.is_revealed = true;
+                effects.push(Effect::Focus(STAGE.into()));
+            }
             (LessonMsg::Restart, _) => {
-                let key = sitting.key.take();
-                *sitting = Sitting { key, is_touched: true, ..Sitting::default() };
+                let (key, checklist) = (sitting.key.take(), sitting.checklist);
+                *sitting = Sitting { key, checklist, is_touched: true, ..Sitting::default() };
                 self.begin_with(beginning((*scenario).clone()));
                 self.exercise.answer = None;
             }
@@ -284,9 +338,13 @@ impl Model {
             self.begin_task();
             stage = Stage::Task;
         }
+        self.reveal_when_done();
         let sitting = self.sitting_mut().expect("it has a stage");
         if sitting.stage.replace(stage) == Some(stage) {
             return Vec::new();
+        }
+        if let Some(checklist) = &mut sitting.checklist {
+            *checklist = Checklist::default();
         }
         let mut effects = Vec::from_iter(sitting.is_touched.then(|| Effect::Focus(STAGE.into())));
         let (key, read) = (sitting.key.clone(), sitting.read);
@@ -326,36 +384,44 @@ impl Model {
     }
 
     /// Handles requests during the steps: the step's action plays it, queries are answered, and
-    /// anything else is refused, at the click's `place` or in the console.
+    /// anything else is refused, at the click's `place` or in the console. In the task, only the
+    /// checklist can hold a request back.
     pub(crate) fn intercept(
         &mut self,
         requests: &[&Request],
         place: Option<&Place>,
     ) -> Option<Update> {
-        let stage = self.stage().filter(|stage| *stage != Stage::Task)?;
-        let (sitting, steps) = (self.sitting()?, &self.run().scenario().steps);
+        let (stage, sitting) = (self.stage()?, self.sitting()?);
+        let steps = &self.run().scenario().steps;
+        let held = requests.iter().find(|request| sitting.holds_back(Some(request)));
         let key = match stage {
+            Stage::Task if held.is_none() => return None,
+            Stage::Task => "checklist-first",
             Stage::Before(step) if !sitting.is_predicted(steps, step) => "lesson-predict-first",
             Stage::Before(step) => match steps[step].action() {
+                Some(action) if held == Some(&action) => "checklist-first",
                 Some(action) if requests.contains(&action) => {
                     return Some(self.use_lesson(LessonMsg::Continue));
                 }
                 Some(_) => "lesson-other-action",
                 None => "lesson-not-now",
             },
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::Task | Stage::End => {
-                "lesson-not-now"
-            }
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => "lesson-not-now",
         };
-        let request = requests.iter().find(|it| !matches!(it, Request::Query(_)))?;
+        let request = held.or(requests.iter().find(|it| !matches!(it, Request::Query(_))))?;
         let lang = self.lang;
-        Some(match place {
+        let mut update = match place {
             Some(place) => {
                 let name = lang.text("lesson-refused").to_owned();
                 self.show_note(name, Note::plain(lang.text(key)), place.clone())
             }
             None => self.refuse_line(request, key),
-        })
+        };
+        if key == "checklist-first" {
+            self.sitting_mut()?.checklist.as_mut()?.is_asked = true;
+            update.effects.push(Effect::Focus(CHECKLIST.into()));
+        }
+        Some(update)
     }
 
     /// Shows the answers to the action and the queries of a step, and to the solution, since the

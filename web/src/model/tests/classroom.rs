@@ -60,21 +60,32 @@ fn settle(model: &mut Model) {
     until(model, |model| !model.wants_frames() || is_at_task(model));
 }
 
-fn lesson(model: &mut Model, msg: LessonMsg) {
+pub(super) fn lesson(model: &mut Model, msg: LessonMsg) {
     send(model, msg.into());
     settle(model);
+}
+
+/// Goes through the checklist, if the page has one.
+pub(super) fn tick_all(model: &mut Model) {
+    let checklist = model.sitting().and_then(|sitting| sitting.checklist);
+    for (item, is_ticked) in checklist.iter().flat_map(|it| it.ticked).enumerate() {
+        if !is_ticked {
+            send(model, LessonMsg::Tick(item).into());
+        }
+    }
 }
 
 pub(super) fn solve(model: &mut Model) {
     let scenario = model.run().scenario().clone();
     for line in &scenario.steps[scenario.solution().expect("it has a solution")].lines {
+        tick_all(model);
         type_line(model, &line.request.to_string());
         until(model, |model| model.run().is_idle());
     }
     until(model, |model| model.is_solved() && !model.wants_frames());
 }
 
-fn last_answer(model: &Model) -> &str {
+pub(super) fn last_answer(model: &Model) -> &str {
     &model.console.entries.last().expect("something was typed").text
 }
 
@@ -134,6 +145,7 @@ fn each_lesson_of_the_course_can_be_taken_in_the_page() {
         let scenario = model.run().scenario().clone();
         while let Some(Stage::Before(step) | Stage::After(step)) = model.stage() {
             send(&mut model, LessonMsg::Predict(0).into());
+            tick_all(&mut model);
             let action = scenario.steps[step].action();
             match action.filter(|_| model.stage() == Some(Stage::Before(step))) {
                 Some(action) => {

@@ -157,7 +157,9 @@ fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
             Some(Page::Overview) => "overview".to_owned(),
             Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
             Some(Page::Drill(on_call)) => format!("drill {}", on_call.drill.seed),
-            Some(Page::Name | Page::Trainer(_) | Page::Editor(_)) | None => panic!("{query}"),
+            Some(Page::Name | Page::Cards(_) | Page::Trainer(_) | Page::Editor(_)) | None => {
+                panic!("{query}")
+            }
         }
     });
     assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "drill 82025", "own-lesson"]);

@@ -1,0 +1,53 @@
+//! Finds the row of the grammar that a request belongs to.
+
+use std::cmp::Reverse;
+
+use crate::words::Words;
+use crate::{Request, Syntax, Tool, all_syntaxes, syntax, tables};
+
+impl Request {
+    /// The row whose text says what the request does, and what its tool replies.
+    pub fn syntax(&self) -> Option<&'static Syntax> {
+        let line = self.to_string();
+        let mut words = Words::of(1, &line);
+        if tables::is_sql(&words) {
+            return statement(&line);
+        }
+        words.skip("pd-ctl");
+        // Resources of PD's HTTP interface have the same fixed words, and each its path.
+        let is_meant = |syntax: &&Syntax| match syntax.arguments.strip_prefix("http://…") {
+            Some(path) => path.split(char::is_uppercase).take(1).all(|fixed| line.contains(fixed)),
+            None => true,
+        };
+        syntax::longest(&words, all_syntaxes().filter(is_meant)).map(|(_, syntax)| syntax)
+    }
+}
+
+/// Statements have names between their keywords, so the row with the most words in common is meant,
+/// and of several the shortest.
+fn statement(line: &str) -> Option<&'static Syntax> {
+    let line = line.to_uppercase();
+    let words = Vec::from_iter(line.split([' ', ';']));
+    let in_common = |syntax: &&Syntax| {
+        let usage = syntax.usage().to_uppercase();
+        (usage.split(' ').filter(|word| words.contains(word)).count(), Reverse(usage.len()))
+    };
+    let statements = all_syntaxes().filter(|syntax| syntax.tool == Tool::Sql);
+    statements.filter(|syntax| syntax.words.starts_with(words[0])).max_by_key(in_common)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_request_finds_its_row() {
+        for (line, help) in [
+            ("ALTER TABLE a.b SET TIFLASH REPLICA 1;", "command-tiflash-replica"),
+            ("select store_id from information_schema.tikv_region_peers;", "command-info-peers"),
+            ("SELECT * FROM information_schema.tiflash_replica;", "command-info-tiflash"),
+            ("SELECT COUNT(*) FROM a.b;", "command-count-tikv"),
+        ] {
+            let request = crate::parse(line).expect("it is a command");
+            assert_eq!(request.syntax().map(|syntax| syntax.help), Some(help), "{line}");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! The checklist before an unsafe recovery.
+
+use yew::{Callback, Html, html};
+
+use crate::components::{sends, with_code};
+use crate::model::classroom::checklist::{CHECKLIST, Checklist, ITEMS};
+use crate::model::classroom::lesson::LessonMsg;
+use crate::model::{Model, Msg};
+
+/// Its items. After a command was held back, it also says that the command can be given again.
+pub(super) fn checklist(model: &Model, checklist: Checklist, send: &Callback<Msg>) -> Html {
+    let lang = model.lang;
+    let is_released = checklist.is_asked && !checklist.ticked.contains(&false);
+    html! {
+        <fieldset id={CHECKLIST} class="checklist" tabindex="-1" data-testid="checklist">
+            <legend>{ lang.text("checklist-title") }</legend>
+            { for ITEMS.into_iter().enumerate().map(|(item, key)| html! {
+                <label class="tick-box">
+                    <input type="checkbox" checked={checklist.ticked[item]}
+                        data-testid={format!("tick-{item}")}
+                        onchange={sends(send, LessonMsg::Tick(item).into())} />
+                    <span>{ with_code(lang.text(key)) }</span>
+                </label>
+            }) }
+            <p role="status">{ if is_released { lang.text("checklist-done") } else { "" } }</p>
+        </fieldset>
+    }
+}

@@ -1,0 +1,31 @@
+//! The checklist that a learner of the course goes through before each unsafe recovery.
+
+use scenario::Request;
+use sim::{Command, PdCommand};
+
+/// The element that gets the focus when the checklist holds a command back.
+pub(crate) const CHECKLIST: &str = "checklist";
+
+/// The texts of the items: mounts, backups, and who must agree.
+pub(crate) const ITEMS: [&str; 3] = ["checklist-mounts", "checklist-backups", "checklist-consent"];
+
+/// The learner's ticks. A step and the task each begin with none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Checklist {
+    pub(crate) ticked: [bool; ITEMS.len()],
+    /// Whether it has held a command back. A task shows it only from then on, since it would
+    /// suggest the recovery.
+    pub(crate) is_asked: bool,
+}
+
+impl Checklist {
+    /// Whether the request gives up stores, and an item is still open.
+    pub(crate) fn holds_back(&self, request: &Request) -> bool {
+        is_unsafe_recovery(request) && self.ticked.contains(&false)
+    }
+}
+
+/// Whether the request begins an online unsafe recovery.
+pub(crate) fn is_unsafe_recovery(request: &Request) -> bool {
+    matches!(request, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
+}

@@ -1,0 +1,82 @@
+//! Help that fades: tasks without the picture, the checklist, and the cards of commands.
+
+use super::classroom::{last_answer, lesson, opened, solve, tick_all, until};
+use super::*;
+use crate::model::classroom::Page;
+use crate::model::classroom::lesson::{LessonMsg, Stage};
+
+fn at_task(id: &str) -> Model {
+    let mut model = opened(&format!("?lesson={id}"), "");
+    assert!(!model.is_concealed(), "the first steps have their picture");
+    lesson(&mut model, LessonMsg::ToTask);
+    model
+}
+
+#[test]
+fn each_task_that_says_find_hides_the_picture() {
+    let mut count = 0;
+    for (id, _) in library::LESSONS {
+        let task = library::load(id).and_then(|it| it.exercise).expect("a lesson has a task");
+        if task.text.en.to_lowercase().contains("find ") {
+            assert!(task.is_without_picture, "{id}");
+            count += 1;
+        }
+    }
+    assert!(3 <= count, "{count}");
+}
+
+#[test]
+fn the_picture_returns_with_the_repair_or_the_solution() {
+    let mut model = at_task("address-cache");
+    assert!(model.is_concealed());
+    type_line(&mut model, "faults");
+    assert!(last_answer(&model).starts_with("A real cluster has no"));
+    solve(&mut model);
+    assert!(!model.is_concealed());
+
+    let mut model = at_task("address-cache");
+    send(&mut model, Msg::Exercise(ExerciseMsg::SawSolution));
+    until(&mut model, |model| !model.is_concealed());
+    assert!(!at_task("scale-in").is_concealed());
+}
+
+#[test]
+fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
+    let mut model = opened("?lesson=unsafe-recovery", "");
+    let steps = model.run().scenario().steps.clone();
+    let step = steps.iter().position(|step| step.action().is_some()).expect("it has an action");
+    while model.stage() != Some(Stage::Before(step)) {
+        lesson(&mut model, LessonMsg::Continue);
+    }
+    let line = steps[step].lines[0].request.to_string();
+    lesson(&mut model, LessonMsg::Predict(1));
+    lesson(&mut model, LessonMsg::Tick(0));
+    lesson(&mut model, LessonMsg::Continue);
+    type_line(&mut model, &line);
+    assert!(last_answer(&model).starts_with("Go through the checklist"));
+    assert!(!model.run().is_started(step));
+    tick_all(&mut model);
+    type_line(&mut model, &line);
+    assert!(model.run().is_started(step));
+
+    lesson(&mut model, LessonMsg::ToTask);
+    type_line(&mut model, "pd-ctl unsafe remove-failed-stores 4,5");
+    assert!(last_answer(&model).starts_with("Go through the checklist"));
+    assert_eq!(model.attempt().map(|attempt| attempt.commands), Some(0));
+    solve(&mut model);
+}
+
+#[test]
+fn each_lesson_has_a_card_with_real_commands_only() {
+    let Some(Page::Cards(cards)) = opened("?page=cards", "").classroom.page else {
+        panic!("the cards open");
+    };
+    assert_eq!(cards.len(), library::LESSONS.len());
+    for card in &cards {
+        assert!(!card.commands.is_empty(), "{}", card.title.en);
+        assert!(card.commands.iter().all(|(line, _)| scenario::is_real(line)), "{card:?}");
+    }
+    let card = cards.iter().find(|card| card.title.en == "A rolling restart").expect("it is there");
+    let has = |words| card.commands.iter().any(|(line, _)| line.starts_with(words));
+    assert!(has("tiup cluster reload") && has("pd-ctl scheduler remove"), "{card:?}");
+}
