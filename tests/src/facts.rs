@@ -160,6 +160,7 @@ fn clients(cluster: &Cluster) -> Vec<String> {
             .collect();
         lines.push(format!("{kind:?}: {}", counts.join(", ")));
     }
+    lines.extend(stats.errors().map(|(kind, error, count)| format!("{kind:?}: {error} × {count}")));
     lines.push(format!("Query: Answered {}", stats.queries_answered()));
     let refused = stats.queries_refused();
     lines.extend(refused.map(|(_, error, count)| format!("Query: {error:?} {count}")));

@@ -12,7 +12,8 @@ use view::tools::log::{self, LogFile};
 use crate::console::type_line;
 
 /// The files that docs/diagnose.md asks for, each with its command.
-const ANSWERS: [(&str, &str); 10] = [
+const ANSWERS: [(&str, &str); 11] = [
+    ("health.json", "pd-ctl health"),
     ("store.json", "pd-ctl store --state Up,Offline,Tombstone"),
     ("region.json", "pd-ctl region"),
     ("rules.json", "pd-ctl config placement-rules show"),
@@ -42,6 +43,10 @@ pub fn cluster(run: &Run) -> &Cluster {
 /// The answers of pd-ctl and SQL, and the logs, each with the name of its file.
 pub fn files(run: &mut Run) -> Vec<(String, String)> {
     let mut files = Vec::from(ANSWERS.map(|(name, line)| (name.to_owned(), type_line(run, line))));
+    // Without a majority, pd-ctl gets no answer at all.
+    if !cluster(run).pd().members().has_majority() {
+        files.push(("display.txt".to_owned(), type_line(run, "tiup cluster display")));
+    }
     let cluster = cluster(run);
     let (events, knobs) = (cluster.events(), cluster.knobs());
     let mut logs: BTreeMap<LogFile, String> = BTreeMap::new();

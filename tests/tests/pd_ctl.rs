@@ -9,6 +9,7 @@
 use std::fmt::Write as _;
 
 use scenario::Run;
+use serde_json::Value;
 use sim::Release;
 use tests::cases::assert_stated;
 use tests::console::type_line;
@@ -45,6 +46,53 @@ fn pd_ctl_is_answered_as_by_pd() {
         answers,
         &["README.md", "crates/text/en/health.ftl", "crates/text/zh-CN/health.ftl"],
     );
+}
+
+/// The recording has other hosts and IDs, so members are compared by their number.
+#[test]
+fn members_are_listed_as_by_pd() {
+    let recorded = include_str!("../recorded/pd-members-8.5.5.txt");
+    let scenario = cluster_of("members", "store 1,2,3 tikv");
+    let mut run = Run::new(scenario, &[(None, Release::V8_5_5.knobs())], Some(1)).expect("whole");
+    for (heading, lines) in [
+        ("#### Three members; the first leads", ["wait 1s", "wait 1s"]),
+        ("#### Twenty seconds later", ["stop pd 1", "wait 20s"]),
+    ] {
+        for line in lines {
+            type_line(&mut run, line);
+        }
+        let part = recorded.split_once(heading).expect("it was recorded").1;
+        for command in ["member", "member leader show", "health"] {
+            let answer = part.split_once(&format!(":2379 {command}\n")).expect("it was asked").1;
+            let mut real = answer.split_once("\n\n").expect("more follows").0.to_owned();
+            for member in 1..=3 {
+                let (host, name) = (format!("10.0.1.{member}"), format!("pd-{member}"));
+                real = real.replace(&format!("pd-{host}-2379"), &name).replace(&host, &name);
+            }
+            assert_eq!(comparable(&type_line(&mut run, command)), comparable(&real), "{command}");
+        }
+    }
+}
+
+/// An answer about members as JSON text, with the members in order and without what is random.
+fn comparable(answer: &str) -> String {
+    fn tidy(value: &mut Value) {
+        if let Some(members) = value.as_array_mut() {
+            members.iter_mut().for_each(tidy);
+            members.sort_by_key(Value::to_string);
+        } else if let Some(fields) = value.as_object_mut() {
+            fields.shift_remove("git_hash");
+            for (name, field) in fields {
+                match name.as_str() {
+                    "cluster_id" | "member_id" | "deploy_path" => *field = field.is_number().into(),
+                    _ => tidy(field),
+                }
+            }
+        }
+    }
+    let mut value = serde_json::from_str(answer).expect("it is JSON");
+    tidy(&mut value);
+    value.to_string()
 }
 
 /// Types every command of a file and tells which answers differ. Returns how many there were.

@@ -42,7 +42,15 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
         affected.iter().map(|sentence| sentence.split_once(": ").unwrap_or((sentence, "")));
     let leaderless =
         (!leaderless.is_empty()).then(|| fact("Regions without leader", leaderless.join(", ")));
-    let mut facts: Vec<Fact> = leaderless.into_iter().collect();
+    let mut facts = Vec::new();
+    if !world.pd.gives_timestamps {
+        let outage = "no timestamps from PD: reads and writes fail with ERROR 9001";
+        facts.push(fact("TiDB", outage.to_owned()));
+    }
+    if !world.pd.stopped.is_empty() {
+        facts.push(fact("stopped PD members", world.pd.stopped.join(", ")));
+    }
+    facts.extend(leaderless);
     if let count @ 1.. = world.split_brain.len() {
         let regions = if count == 1 { "Region" } else { "Regions" };
         let cause = "replicas that were removed by force ran with their old data";

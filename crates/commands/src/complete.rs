@@ -51,7 +51,7 @@ pub struct Candidate {
 const MOST: usize = 50;
 
 /// Words in sketches that stand for something.
-const SLOTS: [&str; 31] = [
+const SLOTS: [&str; 32] = [
     "FILE",
     "ID",
     "JSON",
@@ -65,6 +65,7 @@ const SLOTS: [&str; 31] = [
     "REGION",
     "TABLE",
     "ZONE",
+    "MEMBER",
     "HOST:PORT",
     "SPAN",
     "RATE",
@@ -333,6 +334,7 @@ fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
         "SECONDS" => some(&["60", "600"]),
         "COUNT" => some(&["0", "1", "2", "3", "5"]),
         "N" => some(&["1", "10", "100"]),
+        "MEMBER" => sim::PdMemberId::ALL.iter().map(ToString::to_string).collect(),
         "ROLE" => some(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
         "SCHEDULER" => some(&SchedulerKind::ALL.map(SchedulerKind::name)),
         "RATIO" => some(&["0.7", "0.8", "0.9"]),

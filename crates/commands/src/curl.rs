@@ -51,6 +51,9 @@ const FLAGS: &str = "--request|-X= --data|-d|--data-raw|--data-binary|--json= --
 const ROUTES: &[(&str, &str)] = &[
     ("GET cluster", "cluster"),
     ("GET labels", "label"),
+    ("GET members", "member"),
+    ("GET leader", "member leader show"),
+    ("GET health", "health"),
     ("GET stores", "store"),
     ("GET stores/limit", "store limit"),
     ("GET store/*", "store *"),

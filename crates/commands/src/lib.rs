@@ -20,6 +20,7 @@ mod network;
 mod operators;
 mod pd;
 mod pd_config;
+mod pd_members;
 mod queries;
 mod recovery;
 mod policies;
@@ -63,6 +64,7 @@ pub use error::{Expected, ParseError, Problem};
 pub use grep::Grep;
 pub use measure::{Bound, Measure};
 pub use pasted::pasted;
+pub use pd_members::MemberQuery;
 pub use queries::Top;
 pub use request::{Condition, DEFAULT_LIMIT_MS, Query, Request, Wait, sentence};
 pub use rule_json::{bundle_json, rule_json};
@@ -83,6 +85,7 @@ const SYNTAX: &[&[Syntax]] = &[
     clients::SYNTAX,
     queries::SYNTAX,
     config_queries::SYNTAX,
+    pd_members::SYNTAX,
     pd::SYNTAX,
     curl::SYNTAX,
     schedulers::SYNTAX,
@@ -104,6 +107,7 @@ const OFFERS: &[&[Offer]] = &[
     stores::OFFERS,
     network::OFFERS,
     clients::OFFERS,
+    pd_members::OFFERS,
     pd::OFFERS,
     store_config::OFFERS,
     operators::OFFERS,

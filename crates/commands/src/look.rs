@@ -35,12 +35,21 @@ pub enum Layer {
     Disks,
     /// The number of replicas and leaders on each store.
     Counts,
+    /// TiDB, and the members of PD.
+    Components,
 }
 
 impl Layer {
     /// All layers, in the order of their menu.
-    pub const ALL: [Layer; 6] =
-        [Layer::Messages, Layer::Logs, Layer::Raft, Layer::Caches, Layer::Disks, Layer::Counts];
+    pub const ALL: [Layer; 7] = [
+        Layer::Messages,
+        Layer::Logs,
+        Layer::Raft,
+        Layer::Caches,
+        Layer::Disks,
+        Layer::Counts,
+        Layer::Components,
+    ];
 
     /// Its name after `with`.
     pub fn name(self) -> &'static str {
@@ -51,6 +60,7 @@ impl Layer {
             Layer::Caches => "caches",
             Layer::Disks => "disks",
             Layer::Counts => "counts",
+            Layer::Components => "components",
         }
     }
 }

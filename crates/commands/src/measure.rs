@@ -18,8 +18,12 @@ pub enum Measure {
     Progress(String),
     /// The used part of a store's disk, in percent.
     Disk(StoreId),
-    /// Writes that clients have given up after all their retries.
+    /// Writes that clients have given up after all their retries at a Region.
     FailedWrites,
+    /// Reads and writes that TiDB has ended with the error of this code.
+    Errors(u64),
+    /// The members of PD that run.
+    PdMembers,
     /// Writes that were acknowledged and then lost.
     LostWrites,
     /// The fewest running voters that a Region of a table has.
@@ -79,6 +83,8 @@ impl fmt::Display for Measure {
             Measure::Progress(table) => write!(f, "progress {table}"),
             Measure::Disk(store) => write!(f, "disk of {store}"),
             Measure::FailedWrites => f.write_str("failed writes"),
+            Measure::Errors(code) => write!(f, "errors {code}"),
+            Measure::PdMembers => f.write_str("pd members"),
             Measure::LostWrites => f.write_str("lost writes"),
             Measure::Replicas(table) => write!(f, "replicas {table}"),
             Measure::Zones(table) => write!(f, "zones {table}"),

@@ -8,7 +8,8 @@ use crate::words::Words;
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 const NEAREST: &[(&str, &str)] = &[
     ("label store|isolation", "pd-ctl label"),
-    ("health|member", "tiup cluster display"),
+    ("member delete|leader_priority", "pd-ctl member"),
+    ("member leader transfer", "pd-ctl member leader resign"),
     ("cluster status", "pd-ctl cluster"),
     ("hot", "pd-ctl region topsize 10"),
     ("log|ping|tso|min-resolved-ts|service-gc-safepoint", "metrics pd"),

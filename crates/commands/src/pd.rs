@@ -4,7 +4,7 @@
 //! Usages and messages are those of PD's `tools/pd-ctl/pdctl/command`.
 
 use sim::{Halt, PdCommand, Refusal, Scheduler, StoreId};
-use text::Lang;
+use text::{Lang, text};
 
 use crate::curl::API;
 use crate::error::{ParseError, Problem};
@@ -12,13 +12,11 @@ use crate::menu::{Group, Menu, Offer, ask, offer, when};
 use crate::pd_config::{self, line as set};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
-use crate::words::{Thousandths, Word, Words};
+use crate::words::{List, Thousandths, Word, Words};
 use crate::{operators, recovery, rules, schedulers, store_config};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    other("stop pd", "", "command-stop-pd", |words| end(PdCommand::StopPd, words)),
-    other("start pd", "", "command-start-pd", |words| end(PdCommand::StartPd, words)),
     other("lose pd leader", "", "command-lose-pd-leader",
         |words| end(PdCommand::LosePdLeader, words)),
     other("lose pd disks", "", "command-lose-pd-disks",
@@ -67,10 +65,6 @@ pub(crate) const SYNTAX: &[Syntax] = &[
 
 #[rustfmt::skip]
 pub(crate) const OFFERS: &[Offer] = &[
-    offer(&[Menu::Pd], Group::Process, "command-stop-pd", when::always,
-        |_| ask(PdCommand::StopPd)),
-    offer(&[Menu::Pd], Group::Process, "command-start-pd", when::always,
-        |_| ask(PdCommand::StartPd)),
     offer(&[Menu::Pd], Group::Process, "command-lose-pd-leader", when::always,
         |_| ask(PdCommand::LosePdLeader)),
     offer(&[Menu::Pd], Group::Process, "command-resign-pd-leader", when::always,
@@ -113,6 +107,8 @@ pub(crate) fn line(command: &PdCommand) -> String {
     match command {
         PdCommand::StopPd => "stop pd".to_owned(),
         PdCommand::StartPd => "start pd".to_owned(),
+        PdCommand::StopMembers(members) => format!("stop pd {}", List(members)),
+        PdCommand::StartMembers(members) => format!("start pd {}", List(members)),
         PdCommand::LosePdLeader => "lose pd leader".to_owned(),
         PdCommand::LosePdDisks => "lose pd disks".to_owned(),
         PdCommand::ForceNewPdCluster => "pd-server --force-new-cluster".to_owned(),
@@ -203,6 +199,12 @@ const SENTENCES: &[(PdCommand, &str)] = &[
 
 /// The sentence about what happens to PD; `None` for what operators ask of it.
 pub(crate) fn sentence(command: &PdCommand, lang: Lang) -> Option<String> {
+    if let PdCommand::StopMembers(members) = command {
+        return Some(text!(lang, "pd-members-stopped", members = List(members)));
+    }
+    if let PdCommand::StartMembers(members) = command {
+        return Some(text!(lang, "pd-members-started", members = List(members)));
+    }
     let (_, key) = SENTENCES.iter().find(|(known, _)| known == command)?;
     Some(lang.text(key).to_owned())
 }

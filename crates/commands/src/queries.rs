@@ -19,7 +19,7 @@ use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, Place};
 use crate::words::{Word, Words, hex, number, table_name};
-use crate::{ConfigQuery, Grep, jq, tables, tiup};
+use crate::{ConfigQuery, Grep, MemberQuery, jq, tables, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -215,6 +215,8 @@ pub enum Query {
     Nodes(Nodes),
     /// `tiup cluster audit`: the output of TiUP's latest command.
     TiupOutput,
+    /// PD's own members.
+    Members(MemberQuery),
     /// PD's configuration.
     Config(ConfigQuery),
     /// `… | grep`: some lines of an answer.
@@ -280,6 +282,7 @@ impl Query {
             Query::Select(_)
             | Query::TableRegions { .. }
             | Query::Nodes(_)
+            | Query::Members(_)
             | Query::TiupOutput
             | Query::RaftRegion { .. }
             | Query::CountRows { .. }
@@ -333,6 +336,7 @@ pub(crate) fn line(query: &Query) -> String {
         Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::filters(nodes)),
         Query::TiupOutput => "tiup cluster audit".to_owned(),
         Query::Config(query) => query.line(),
+        Query::Members(query) => query.line().to_owned(),
         Query::Grep(query, grep) => format!("{} | {grep}", line(query)),
         Query::RaftRegion { at, region } => tikv_ctl::raft_region_line(at, *region),
         Query::CountRows { table, from } => tables::count_rows(table, *from),

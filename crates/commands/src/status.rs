@@ -52,6 +52,7 @@ fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
             ConditionStatus::of(stores.iter().all(runs))
         }
         Condition::Writable(table) => writable(cluster, table),
+        Condition::PdHasLeader => ConditionStatus::of(cluster.pd().is_serving()),
         Condition::SplitBrain => ConditionStatus::of(cluster.split_brain().next().is_some()),
         Condition::TiupFinished if cluster.tiup().has_failed() => ConditionStatus::Never,
         Condition::TiupFinished => ConditionStatus::of(!cluster.tiup().is_busy()),
@@ -108,6 +109,11 @@ pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
         Measure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
         Measure::Disk(store) => cluster.disk(*store)?.used_percent(),
         Measure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
+        Measure::Errors(code) => {
+            let errors = cluster.client_stats().errors();
+            errors.filter(|(_, error, _)| error.code() == *code).map(|(.., count)| count).sum()
+        }
+        Measure::PdMembers => cluster.pd().members().running().count() as u64,
         Measure::LostWrites => cluster.client_stats().lost(),
         Measure::Replicas(table) => fewest(cluster, table, |store| Some(store.id()))?,
         Measure::Zones(table) => fewest(cluster, table, |store| {

@@ -4,7 +4,7 @@
 use sim::file::{Document, FileReader};
 use sim::limits::MAX_COUNT;
 use sim::store::Engine;
-use sim::tiup::{NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, is_pd, node_id};
+use sim::tiup::{NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, is_whole_pd, node_id};
 use sim::{Command, PdCommand, Release};
 
 use crate::error::{ParseError, Problem};
@@ -145,7 +145,7 @@ fn on_processes(action: TiupAction, words: &mut Words<'_>) -> Result<Request, Pa
     let nodes = nodes(&named(words, FILTERS, 1)?)?;
     let is_only_pd = match nodes.filters() {
         ([], roles) => roles == [Role::Pd],
-        (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_pd(id)),
+        (ids, roles) => roles.is_empty() && ids.iter().all(|id| is_whole_pd(id)),
     };
     match (is_only_pd, action) {
         (true, TiupAction::Stop) => command(PdCommand::StopPd),

@@ -33,6 +33,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "until writable TABLE [for at most SPAN]", "wait-writable", read),
     other("wait", "until split brain [for at most SPAN]", "wait-split-brain", read),
     other("wait", "until tiup finished [for at most SPAN]", "wait-tiup", read),
+    other("wait", "until pd has leader [for at most SPAN]", "wait-pd-leader", read),
+    other("wait", "until pd members at least|most N [for at most SPAN]", "wait-pd-members", read),
+    other("wait", "until errors 9001|9002|9005|1105 at least|most N [for at most SPAN]",
+        "wait-errors", read),
     other("wait", "until leaders on STORE at least|most N [for at most SPAN]",
         "wait-leaders", read),
     other("wait", "until regions on STORE at least|most N [for at most SPAN]",
@@ -156,6 +160,8 @@ pub enum Condition {
     SplitBrain,
     /// No command of TiUP is under way.
     TiupFinished,
+    /// One of PD's members leads, and answers this cluster.
+    PdHasLeader,
     /// A number of the cluster is within a bound.
     Within(Measure, Bound),
 }
@@ -222,6 +228,9 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "writable" => Ok(Condition::Writable(table_name(words.word(TABLE)?)?)),
         "split" => words.keyword("brain", "split brain").map(|()| Condition::SplitBrain),
         "tiup" => words.keyword("finished", "tiup finished").map(|()| Condition::TiupFinished),
+        "pd" if words.skip("members") => within(Measure::PdMembers, words),
+        "pd" => words.keyword("has leader", "pd has leader").map(|()| Condition::PdHasLeader),
+        "errors" => within(Measure::Errors(error_code(words)?), words),
         "replicas" => within(Measure::Replicas(table_name(words.word(TABLE)?)?), words),
         "zones" => within(Measure::Zones(table_name(words.word(TABLE)?)?), words),
         "starts" => {
@@ -265,6 +274,14 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
 
 fn within(measure: Measure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
     Ok(Condition::Within(measure, Bound::read(words)?))
+}
+
+/// The code of an error that clients can get from TiDB.
+fn error_code(words: &mut Words<'_>) -> Result<u64, ParseError> {
+    let word = words.word("expect-error-code")?;
+    let code =
+        [9001, 9002, 9005, 1105].into_iter().find(|code: &u64| code.to_string() == word.text);
+    code.ok_or_else(|| word.expected("expect-error-code"))
 }
 
 fn recovery(words: &mut Words<'_>) -> Result<Condition, ParseError> {
@@ -335,6 +352,7 @@ impl fmt::Display for Condition {
             Condition::Down(stores) => write!(f, "down {}", List(stores)),
             Condition::Writable(table) => write!(f, "writable {table}"),
             Condition::SplitBrain => f.write_str("split brain"),
+            Condition::PdHasLeader => f.write_str("pd has leader"),
             Condition::TiupFinished => f.write_str("tiup finished"),
             Condition::Within(measure, bound) => write!(f, "{measure} {bound}"),
             Condition::Healthy(table) => write!(f, "healthy {table}"),

@@ -4,7 +4,7 @@ use std::fmt;
 
 use sim::disk::{GIB, TIB};
 use sim::fault::Node;
-use sim::ids::{DAY, HOUR, MINUTE, RegionId, SECOND, StoreId};
+use sim::ids::{DAY, HOUR, MINUTE, PdMemberId, RegionId, SECOND, StoreId};
 use sim::limits::{MAX_COUNT, MAX_ID, MAX_SPAN_MS};
 use sim::region::Key;
 use sim::setting::ONE;
@@ -275,7 +275,16 @@ impl<'a> Words<'a> {
         })
     }
 
-    /// `1,2,pd`: the same, and PD may be among them.
+    /// `1,3`: members of PD, each once.
+    pub fn pd_members(&mut self) -> Result<Vec<PdMemberId>, ParseError> {
+        let what = "expect-pd-members";
+        self.list(what, |word, part| {
+            let known = PdMemberId::ALL.into_iter().find(|member| member.to_string() == part);
+            Ok((known.ok_or_else(|| word.expected(what))?, format!("pd {part}")))
+        })
+    }
+
+    /// `1,2,pd`: stores, and PD may be among them.
     pub fn nodes(&mut self) -> Result<Vec<Node>, ParseError> {
         let what = "expect-nodes";
         self.list(what, |word, part| match part {

@@ -30,6 +30,7 @@ pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
         knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
         now_ms: input.now_ms,
         is_pd_serving: has_answers.then_some(true),
+        is_pd_handing_over: false,
         pd_members: pd_members(input),
         is_pd_new: is_pd_new(input),
         stores: input.stores.iter().map(|(id, it)| (*id, store_facts(input, it, latest))).collect(),

@@ -36,6 +36,7 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             | Condition::Writable(_)
             | Condition::SplitBrain
             | Condition::TiupFinished
+            | Condition::PdHasLeader
             | Condition::Within(..)
             | Condition::RecoveryFinished
             | Condition::RecoveryFailed => {}

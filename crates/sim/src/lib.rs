@@ -62,8 +62,8 @@
 //! force leader and the plans of unsafe recovery; PD's records, placement rules, checker, operators
 //! and unsafe recovery controller; TiDB's `SET TIFLASH REPLICA` and the poll behind AVAILABLE.
 //!
-//! Left out are keys and values (a write is its place in the log, and a row more), PD's
-//! members one by one, and most of TiDB. FIDELITY.md has the whole list.
+//! Left out are keys and values (a write is its place in the log, and a row more), the Raft
+//! group of PD's own members, and most of TiDB. FIDELITY.md has the whole list.
 //!
 //! # Using it
 //!
@@ -155,7 +155,7 @@ pub use proto::{
 pub use tidb::clients;
 pub use tikv::{raft_client, raftstore};
 
-pub use base::ids::{EventId, Millis, PeerId, RegionId, StoreId, TableId};
+pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Knobs, Release};
 pub use cluster::{Cluster, DeadReason, Replay, Tiup, TiupJob};
 pub use proto::command::{

@@ -74,7 +74,7 @@ state-no-leader = { $count ->
    *[other] { $count } Regions need a new leader
 }
 state-recovery-failed = unsafe recovery has failed, and writes still stop
-state-pd-silent = without PD, nothing is repaired
+state-pd-silent = without PD, TiDB can neither read nor write
 state-blocked = { $count ->
     [one] { $tables } never gets its TiFlash replica
    *[other] { $tables } never get their TiFlash replicas
@@ -153,7 +153,7 @@ now-committed = { $learners ->
 }
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
-now-pd-silent = Without PD, Raft goes on, but nothing is repaired. A real TiDB would also lack timestamps for transactions.
+now-pd-silent = Without PD, Raft goes on. But TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
 now-collect = PD marks the failed stores as Tombstone (removed for good), and asks the others which replicas they have.
 now-destroy = Some TiFlash learners have a newer log than any voter that is left. They cannot lead, so recovery destroys them.
 now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
@@ -190,6 +190,7 @@ choice-reconnect = Restore the cut links
 choice-restore-link = Restore the link
 choice-start-pd = Start PD
 choice-stop-pd = Stop PD
+choice-stop-pd-member = Stop { $member }
 choice-recover = Run unsafe recovery
 choice-tiflash = { $count ->
     [one] Set { $count } TiFlash replica
@@ -280,6 +281,9 @@ goal-regions = Regions on store { $store }: { $bound }
 goal-tiflash-progress = TiFlash progress of { $table }: { $bound }%
 goal-disk = Disk usage of store { $store }: { $bound }%
 goal-failed-writes = Failed writes: { $bound }
+goal-errors = Statements that failed with error { $code }: { $bound }
+goal-pd-leader = PD has a leader
+goal-pd-members = Running PD members: { $bound }
 goal-lost-writes = Lost writes: { $bound }
 goal-not = This is not the case: { $goal }
 
@@ -315,6 +319,7 @@ layer-raft = Terms and indexes
 layer-caches = Address caches
 layer-disks = Disks
 layer-counts = Replicas per store
+layer-components = TiDB and PD’s members
 layer-both = Releases side by side
 
 ## The tour

@@ -46,3 +46,4 @@ outcome-running = running stores
 outcome-offline = Offline stores
 outcome-tombstone = Tombstone stores
 outcome-refused = refused commands
+outcome-timestamps = TiDB gets timestamps from PD

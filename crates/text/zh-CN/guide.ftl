@@ -44,7 +44,7 @@ state-no-leader = { $count ->
    *[other] { $count } 个 Region 需要新的 Leader
 }
 state-recovery-failed = unsafe recovery 失败，写入仍然中断
-state-pd-silent = PD 无响应，任何故障都不会被修复
+state-pd-silent = PD 无响应，TiDB 无法读写
 state-blocked = { $count ->
    *[other] { $tables } 的 TiFlash 副本一直无法补齐
 }
@@ -107,7 +107,7 @@ now-committed = { $learners ->
 }
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
-now-pd-silent = 没有 PD 时 Raft 照常工作，但无法修复副本。真实的 TiDB 还会因取不到时间戳而无法执行事务。
+now-pd-silent = 没有 PD 时 Raft 照常工作，但 TiDB 取不到时间戳，无法读写，副本也不会被修复。
 now-collect = PD 把故障的 store 标记为 Tombstone（永久下线），并询问其余 store 有哪些副本。
 now-destroy = 一些 TiFlash learner 的日志比幸存的 voter 都新，却无法成为 leader，因此恢复流程将其销毁。
 now-force = 在失去多数派的 Region 中，PD 强制日志最新的幸存副本担任 leader。
@@ -144,6 +144,7 @@ choice-reconnect = 恢复中断的链路
 choice-restore-link = 恢复这条链路
 choice-start-pd = 启动 PD
 choice-stop-pd = 停止 PD
+choice-stop-pd-member = 停止 { $member }
 choice-recover = 执行 unsafe recovery
 choice-tiflash = 将 TiFlash 副本数设为 { $count }
 choice-tiflash-again = 重新设置 TiFlash 副本
@@ -219,6 +220,9 @@ goal-regions = store { $store } 上的 Region 数：{ $bound }
 goal-tiflash-progress = { $table } 的 TiFlash 同步进度：{ $bound }%
 goal-disk = store { $store } 的磁盘使用率：{ $bound }%
 goal-failed-writes = 失败的写入：{ $bound }
+goal-errors = 因错误 { $code } 失败的语句：{ $bound }
+goal-pd-leader = PD 有 leader
+goal-pd-members = 运行中的 PD 成员：{ $bound }
 goal-lost-writes = 丢失的写入：{ $bound }
 goal-not = 以下情况不成立：{ $goal }
 
@@ -251,6 +255,7 @@ layer-raft = 任期与日志索引
 layer-caches = 地址缓存
 layer-disks = 磁盘
 layer-counts = 各 store 的副本数
+layer-components = TiDB 和 PD 成员
 layer-both = 并排显示各版本
 
 ## The tour

@@ -46,3 +46,4 @@ outcome-running = 运行中的 store 数
 outcome-offline = Offline 状态的 store 数
 outcome-tombstone = Tombstone 状态的 store 数
 outcome-refused = 被拒绝的命令数
+outcome-timestamps = TiDB 能从 PD 获取时间戳

@@ -39,7 +39,7 @@ pub struct Case {
 }
 
 impl Case {
-    /// The case of a seed. A quarter of them have no fault.
+    /// The case of a seed. Almost a quarter of them have no fault.
     pub fn of(seed: u64) -> Case {
         let mut prng = Prng::new(seed);
         let tikv: Vec<u64> = (1..=prng.between(3, 6)).collect();
@@ -84,6 +84,7 @@ impl Case {
             lines,
         };
         let (kind, expected, lines) = match prng.once_in(4) {
+            _ if seed % 10 == 3 => case.fault_beside_raft(&mut prng),
             true => case.routine(&mut prng),
             false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones))
                 .flatten()
@@ -134,6 +135,23 @@ impl Case {
             _ => "wait 1s".to_owned(),
         };
         ("no fault", &[], lines)
+    }
+
+    /// A fault of PD's members or of a store's machine. They take turns, in every tenth seed.
+    fn fault_beside_raft(&self, prng: &mut Prng) -> Injection {
+        let (store, members) = (prng.one_of(&self.tikv), prng.some_of(&[1, 2, 3], 2));
+        match self.seed / 10 % 3 {
+            0 => (
+                "a PD member is lost",
+                &[Code::PdMemberDown],
+                format!("stop pd {}; wait 2m", members[0]),
+            ),
+            1 => {
+                let lines = format!("stop pd {}; wait 20s; stop pd {}", members[0], members[1]);
+                ("PD loses its majority", &[Code::PdNoMajority], lines)
+            }
+            _ => ("a store is slow", &[Code::StoreSlow], format!("slow disk of {store} by 600ms")),
+        }
     }
 
     /// A random fault; `None` if the one that was drawn does not fit the cluster.

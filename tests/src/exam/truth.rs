@@ -94,6 +94,8 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
     let mut faults = Vec::new();
     let mut note = |is_fault: bool, what: &dyn Fn() -> String| faults.extend(is_fault.then(what));
     note(!service.is_whole, &|| "a Region cannot commit".to_owned());
+    note(pd.members().stopped().next().is_some(), &|| "a member of PD is stopped".to_owned());
+    note(has_slow_disk(cluster), &|| "a disk is slow".to_owned());
     note(pd.recovery().stage().is_running(), &|| "a recovery runs".to_owned());
     for table in cluster.tidb().tables() {
         let (name, wants) = (&table.name, table.replica_count > 0);
@@ -134,6 +136,11 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         "a link is cut".to_owned()
     });
     faults
+}
+
+/// Whether a disk answers late. No command cures that.
+pub fn has_slow_disk(cluster: &Cluster) -> bool {
+    cluster.faults().iter().any(|fault| matches!(fault, Fault::SlowDisk(..)))
 }
 
 /// Whether only a backup helps: the definitions of the tables were on disks that are all lost.

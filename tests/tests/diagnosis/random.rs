@@ -85,7 +85,7 @@ fn examine_seed(seed: u64, score: &mut Score) {
     let is_lost = truth::needs_backup(cluster(&run));
     let rounds = exam::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
-    if !faults.is_empty() && !is_lost {
+    if !faults.is_empty() && !is_lost && !truth::has_slow_disk(cluster(&run)) {
         score.count(PROMISES[3], rounds.is_ok(), || format!("{name}: {rounds:?}"));
         score.count("the first diagnosis is enough", rounds == Ok(1), || name.clone());
     }

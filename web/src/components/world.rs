@@ -80,6 +80,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Caches => "layer-caches",
             Layer::Disks => "layer-disks",
             Layer::Counts => "layer-counts",
+            Layer::Components => "layer-components",
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
     };

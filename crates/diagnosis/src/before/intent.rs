@@ -90,6 +90,8 @@ fn action(command: Command) -> Option<Action> {
         Command::Pd(PdCommand::StopPd) => Action::StopPd,
         Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
         Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
+        // The files say nothing about TiDB.
+        Command::Tiup(TiupCommand { nodes, .. }) if nodes.names_tidb() => return None,
         Command::Tiup(TiupCommand { action, nodes }) => {
             let nodes = Selection::Nodes(nodes);
             match action {

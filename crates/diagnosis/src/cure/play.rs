@@ -34,7 +34,8 @@ impl Stage<'_> {
                 Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) => {
                     vec![step.command(), until("tiup finished")]
                 }
-                Task::StartPd(_) | Task::Stop(_) => return None,
+                Task::StartPd(_) => vec!["start pd".to_owned(), until("pd has leader")],
+                Task::Stop(_) => return None,
             },
             Step::SetTiflashReplica { table, count, .. } => set(table, *count),
             Step::RemoveTiflashReplicas(table) => set(table, 0),

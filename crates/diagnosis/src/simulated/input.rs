@@ -13,6 +13,8 @@ pub(super) fn of(cluster: &Cluster, facts: &diagnosis::Snapshot<'_>) -> Snapshot
         rules: facts.rules.all().iter().map(|rule| sim::placement::Rule::clone(rule)).collect(),
         ..Snapshot::default()
     };
+    let members = cluster.pd().members();
+    input.pd_members = members.all().map(|it| (it.address(), members.is_running(it))).collect();
     let version = Release::like(&cluster.knobs()).name();
     for (id, record) in cluster.pd().stores() {
         let store = Store {

@@ -13,7 +13,6 @@ mod requests;
 use ::commands::Request;
 use sim::command::MachineCommand;
 use sim::diagnosis::{Code, Diagnosis, Process, Severity, Snapshot};
-use sim::pd::leader::PdState;
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
@@ -55,7 +54,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
     if cluster.tiup().is_busy() {
         return Vec::new();
     }
-    if cluster.pd().presence() == PdState::Stopped {
+    if !cluster.pd().members().has_majority() {
         return vec![PlayableCure::of_simulation(
             Code::PdUnavailable,
             Vec::new(),
@@ -143,10 +142,11 @@ impl PlayableCure {
     /// Whether it only brings processes, links or disk space back. That may be all that it takes.
     pub fn restores(&self) -> bool {
         use Code::{
-            DiskFull, NetworkFault, NoMajority, PdUnavailable, RecoveryHangs, StoreBlacklisted,
-            StoreDown, StoreUnregistered,
+            DiskFull, NetworkFault, NoMajority, PdMemberDown, PdUnavailable, RecoveryHangs,
+            StoreBlacklisted, StoreDown, StoreUnregistered,
         };
-        let of_machines = [PdUnavailable, NoMajority, RecoveryHangs, StoreDown, DiskFull];
+        let of_machines =
+            [PdUnavailable, PdMemberDown, NoMajority, RecoveryHangs, StoreDown, DiskFull];
         let of_links = [NetworkFault, StoreBlacklisted, StoreUnregistered];
         self.gives_up.is_empty()
             && (of_machines.contains(&self.code) || of_links.contains(&self.code))

@@ -115,7 +115,7 @@ fn footer(pen: &mut Pen<'_>) {
         notes.push(("verdict", Grade::from(health).into(), words::verdict(health, lang)));
     }
     if let Some(opened) = &pen.panel.opened {
-        if pen.is_contrast() && !opened.row.accepts_writes {
+        if pen.is_contrast() && !(opened.row.accepts_writes && pen.panel.has_timestamps) {
             notes.push(("writes", Color::Broken, lang.text("picture-writes-fail").to_owned()));
         } else if notes.is_empty() {
             notes.push(("region", Color::Soft, words::regions(&opened.row, lang)));

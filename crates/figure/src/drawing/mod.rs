@@ -8,6 +8,7 @@
 //! `data-target`, and the page around them listens.
 
 mod caches;
+mod components;
 mod file;
 mod item;
 mod margins;
@@ -69,6 +70,7 @@ impl Drawing {
         for side in 0..picture.panels.len() {
             let mut pen = Pen::new(&mut drawing, picture, side, lang);
             margins::draw(&mut pen);
+            components::draw(&mut pen);
             pd::draw(&mut pen);
             stores::draw(&mut pen);
             opened::draw(&mut pen);

@@ -373,7 +373,8 @@ pub(super) fn way_from_app(app: Area, layout: &Layout, body: Body, leader: usize
 fn application(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
     let Some(area) = application_area(pen, body) else { return };
     let (em, lang, row) = (pen.em, pen.lang, &opened.row);
-    let (paint, color, state) = if row.accepts_writes {
+    let can_write = row.accepts_writes && pen.panel.has_timestamps;
+    let (paint, color, state) = if can_write {
         (
             Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
             Color::Whole,
@@ -397,14 +398,12 @@ fn application(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
             area,
         );
     }
-    if let Some(leader) =
-        row.members.iter().find(|it| it.mark == Mark::Leader && row.accepts_writes)
-    {
+    if let Some(leader) = row.members.iter().find(|it| it.mark == Mark::Leader && can_write) {
         let way = Shape::Curve(way_from_app(area, pen.layout, body, leader.column));
         pen.add(("app-link", 0, 0), Depth::Line, way, Paint::line(Color::Kv, Stroke::Thin));
     }
     if pen.layout.gutter.width == 0.0 {
-        let words = if row.accepts_writes { format!("{name} ✓") } else { state };
+        let words = if can_write { format!("{name} ✓") } else { state };
         pen.write(("app", 0, 2), &words, (x, y), Font::small(color).bold());
         return;
     }

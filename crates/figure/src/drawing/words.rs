@@ -41,6 +41,7 @@ pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
                 .map(|(amount, label)| format!("{label}: {amount}")),
         );
         parts.push(text!(lang, "picture-summary", stores, regions));
+        parts.extend(panel.components.iter().flat_map(|it| super::components::in_full(it, lang)));
         parts.extend(panel.opened.iter().map(|opened| row_in_full(&opened.row, lang)));
         parts.extend(panel.health.map(|health| health_text(health, lang).to_owned()));
         parts.iter().map(|part| format!("{}. ", part.trim())).collect::<String>()

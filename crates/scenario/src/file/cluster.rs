@@ -1,7 +1,8 @@
-//! The cluster of a scenario file: `max-replicas`, `cores`, `store`, `table` and `region`.
+//! The cluster of a scenario file: `max-replicas`, `cores`, `pd`, `store`, `table` and `region`.
 //!
 //! ```text
 //! cores COUNT
+//! pd MEMBER,… zone Z
 //! store ID,… tikv|tiflash [zone Z] [address HOST:PORT] [heartbeat SPAN] [label KEY VALUE]…
 //!     [capacity SIZE] [offline|tombstone] [stopped]
 //! table [ID] DB.NAME,… [tiflash COUNT] [available] [regions COUNT] [size MIB]
@@ -95,6 +96,19 @@ impl Cluster {
         let at = &mut self.raft_log_gc_count_limit_at;
         self.setup.raft_log_gc_count_limit = Some(once(at, first, words, "expect-entries")?);
         Ok(())
+    }
+
+    /// Puts members of PD into a zone.
+    pub(super) fn pd(&mut self, first: Word<'_>, mut words: Words<'_>) -> Result<(), ParseError> {
+        let members = words.pd_members()?;
+        words.keyword("zone", "pd 1 zone z1")?;
+        let zone = name(&mut words, "expect-zone")?;
+        for member in members {
+            if self.setup.pd_zones.insert(member, zone.text.to_owned()).is_some() {
+                return Err(first.error(Problem::Twice(format!("pd {member}"))));
+            }
+        }
+        words.finish()
     }
 
     pub(super) fn store(&mut self, mut words: Words<'_>) -> Result<(), ParseError> {

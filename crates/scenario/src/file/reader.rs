@@ -245,6 +245,7 @@ impl Reader {
             "raft-log-gc-count-limit" => {
                 return self.cluster.raft_log_gc_count_limit(first, words);
             }
+            "pd" => return self.cluster.pd(first, words),
             "store" => return self.cluster.store(words),
             "table" => return self.cluster.table(words),
             "region" => return self.cluster.region(words),

@@ -99,6 +99,9 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     if let Some(limit) = setup.raft_log_gc_count_limit {
         writeln!(f, "raft-log-gc-count-limit {limit}")?;
     }
+    for (member, zone) in &setup.pd_zones {
+        writeln!(f, "pd {member} zone {zone}")?;
+    }
     setup.stores.iter().try_for_each(|store| write_store(f, setup, store))?;
     setup.tables.iter().try_for_each(|table| write_table(f, table))?;
     setup.regions.iter().try_for_each(|region| write_region(f, setup, region))

@@ -10,6 +10,7 @@
 //! It holds results that users see. Event fingerprints and running totals, such as failed writes,
 //! change with every correction of timing, and are left out. Only the measures that both versions
 //! know are compared, so one can be added without a new link version. Never redefine a name.
+//! The exception is [`TIMESTAMPS`].
 
 use std::collections::BTreeMap;
 
@@ -24,6 +25,10 @@ use crate::run::{Outcome, Run};
 /// The line between the run file and the outcome.
 pub(super) const SEPARATOR: &str = "\noutcome\n";
 
+/// The measure of whether TiDB gets timestamps. A link without it was made when clients wrote
+/// without PD, so it counts as having said yes.
+const TIMESTAMPS: &str = "timestamps";
+
 /// How a run ended when its link was made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedOutcome {
@@ -37,7 +42,10 @@ impl RecordedOutcome {
         let cluster = |line: &str| -> Option<BTreeMap<String, u64>> {
             let words: Vec<&str> = line.split(' ').collect();
             let measure = |pair: &[&str]| Some((pair[0].to_owned(), pair.get(1)?.parse().ok()?));
-            words.chunks(2).map(measure).collect()
+            let mut measures: BTreeMap<_, _> =
+                words.chunks(2).map(measure).collect::<Option<_>>()?;
+            measures.entry(TIMESTAMPS.to_owned()).or_insert(1);
+            Some(measures)
         };
         let clusters: Vec<_> = text.lines().map(cluster).collect::<Option<_>>()?;
         (clusters.len() == record.worlds.len())
@@ -127,5 +135,25 @@ fn measures(run: &Run, index: usize) -> Vec<Measure> {
         count("offline", "outcome-offline", stores(StoreState::Offline)),
         count("tombstone", "outcome-tombstone", stores(StoreState::Tombstone)),
         count("refused", "outcome-refused", refused.count()),
+        flag(TIMESTAMPS, "outcome-timestamps", cluster.pd().gives_timestamps()),
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::library;
+
+    #[test]
+    fn a_link_from_when_clients_needed_no_pd_gets_a_notice_if_pd_is_stopped() {
+        for (id, is_wrong) in [("what-pd-knows", true), ("majority", false)] {
+            let run = Run::at_task(library::load(id).expect("it is a lesson"));
+            let written = write(&run, run.record());
+            let today = written.strip_prefix(SEPARATOR).expect("the run is at its end");
+            let earlier = today.split_once(" timestamps ").expect("it is the last measure").0;
+            let notice = |text| RecordedOutcome::read(text, run.record())?.notice(&run);
+            assert_eq!(notice(today), None);
+            assert_eq!(notice(earlier).is_some(), is_wrong, "{id}");
+        }
+    }
 }

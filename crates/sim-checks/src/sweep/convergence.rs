@@ -15,9 +15,7 @@ use sim::refusal::PdFault;
 use sim::replication::{ReplicationMode, ReplicationOption};
 use sim::store::{DISCONNECTED_AFTER, DOWN_AFTER, Engine, StoreState};
 use sim::tidb::Table;
-use sim::{
-    Cluster, Command, Halt, PdCommand, RecoveryOptions, ScheduleConfig, Scheduler, Setting, StoreId,
-};
+use sim::{Cluster, Command, Halt, PdCommand, ScheduleConfig, Scheduler, Setting, StoreId};
 
 use super::anomaly::{Anomaly, Found, judge, recovery_counts_on_the_past};
 use super::detection::misled_recovery;
@@ -245,13 +243,7 @@ impl Convergence {
             let cannot_name = named.is_empty() || self.has_forgotten_one();
             let auto_detect = if is_second { cannot_name } else { auto_detect };
             let stores = if auto_detect { Vec::new() } else { named };
-            let options = RecoveryOptions::default();
-            let asked = Command::Pd(PdCommand::RemoveFailedStores {
-                stores,
-                auto_detect,
-                timeout_s: None,
-                options,
-            });
+            let asked = super::script::remove_failed_stores(stores, auto_detect, None);
             if !self.ask(asked) || self.await_recovery() != RecoveryStage::Failed {
                 return;
             }

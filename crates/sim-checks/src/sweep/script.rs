@@ -10,7 +10,9 @@ use sim::sorted::SortedSet;
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreMeta};
-use sim::{AddOperator, Command, PdCommand, RecoveryOptions, RegionId, Release, Setup, StoreId};
+use sim::{
+    AddOperator, Command, PdCommand, PdMemberId, RecoveryOptions, RegionId, Release, Setup, StoreId,
+};
 
 use super::SweepAction;
 
@@ -171,15 +173,28 @@ impl<'a> Script<'a> {
         self.ask(Command::SetMessageFaults { links, message_faults, percent });
     }
 
-    /// PD loses its leader, or is gone for a while.
+    /// PD loses its leader, or some or all of its members for a while. A member may stay away.
     fn trouble_pd(&mut self) {
-        match self.prng.between(1, 3) {
+        match self.prng.between(1, 5) {
             1 => self.ask(Command::Pd(PdCommand::LosePdLeader)),
             2 => self.ask(Command::Pd(PdCommand::ResignPdLeader)),
-            _ => {
+            3 => {
                 self.ask(Command::Pd(PdCommand::StopPd));
                 self.pause(SECOND, 40 * SECOND);
                 self.ask(Command::Pd(PdCommand::StartPd));
+            }
+            _ => {
+                let count = self.prng.between(1, 3) as usize;
+                let members = self.prng.some_of(&PdMemberId::ALL, count);
+                for member in &members {
+                    self.ask(Command::Pd(PdCommand::StopMembers(vec![*member])));
+                    self.pause(SECOND, 20 * SECOND);
+                }
+                let staying_away = usize::from(self.prng.once_in(3));
+                for member in &members[staying_away..] {
+                    self.ask(Command::Pd(PdCommand::StartMembers(vec![*member])));
+                    self.pause(SECOND, 20 * SECOND);
+                }
             }
         }
     }
@@ -230,13 +245,7 @@ impl<'a> Script<'a> {
         let auto_detect = self.prng.once_in(8);
         let stores = if auto_detect { Vec::new() } else { stores };
         let timeout_s = self.prng.one_of(&[None, None, Some(60), Some(120)]);
-        let options = RecoveryOptions::default();
-        self.ask(Command::Pd(PdCommand::RemoveFailedStores {
-            stores,
-            auto_detect,
-            timeout_s,
-            options,
-        }));
+        self.ask(remove_failed_stores(stores, auto_detect, timeout_s));
         if self.prng.once_in(2) {
             let ms = self.prng.between(30 * SECOND, 2 * MINUTE);
             self.actions.push(SweepAction::Wait(ms));
@@ -268,14 +277,7 @@ impl<'a> Script<'a> {
         self.pause(22 * SECOND, 50 * SECOND);
         // A recovery has to be told of every store that is gone, also of those given up before.
         let stores = self.stopped.iter().copied().collect();
-        let (auto_detect, timeout_s) = (false, None);
-        let options = RecoveryOptions::default();
-        self.ask(Command::Pd(PdCommand::RemoveFailedStores {
-            stores,
-            auto_detect,
-            timeout_s,
-            options,
-        }));
+        self.ask(remove_failed_stores(stores, false, None));
         self.pause(50 * SECOND, 3 * MINUTE);
         if self.prng.once_in(2) {
             self.ask(Command::Pd(PdCommand::RemoveTombstone));
@@ -368,4 +370,14 @@ impl<'a> Script<'a> {
             self.setup.tables.iter().map(|table| table.name.clone()).collect();
         self.prng.one_of(&tables)
     }
+}
+
+/// The start of an unsafe recovery, without the flags that only newer releases have.
+pub(super) fn remove_failed_stores(
+    stores: Vec<StoreId>,
+    auto_detect: bool,
+    timeout_s: Option<u64>,
+) -> Command {
+    let options = RecoveryOptions::default();
+    Command::Pd(PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options })
 }

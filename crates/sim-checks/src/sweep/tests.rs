@@ -186,6 +186,8 @@ const DRAWN: &[&str] = &[
     "query",
     "stop pd",
     "start pd",
+    "stop pd 1",
+    "start pd 2",
     "lose pd leader",
     "lose pd disks",
     "pd-recover --cluster-id",

@@ -36,6 +36,25 @@ id! {
     /// An event of one run: its position in [`Cluster::events`](crate::Cluster::events).
     EventId
 }
+id! {
+    /// One of PD's own members, counted from 1.
+    PdMemberId
+}
+
+impl PdMemberId {
+    /// The members of every simulated PD.
+    pub const ALL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
+
+    /// Its name in PD, which is also that of its host.
+    pub fn name(self) -> String {
+        format!("pd-{self}")
+    }
+
+    /// The address for clients, by which TiUP knows it.
+    pub fn address(self) -> String {
+        format!("pd-{self}:2379")
+    }
+}
 
 /// A moment on the simulated clock, in milliseconds since the run began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -10,6 +10,10 @@ use crate::tikv::raftstore::PeerFsm;
 use crate::world::event_queue::Scheduled;
 use crate::world::network::KEEPALIVE;
 
+/// A delay at which a probe of the disk times out in every release. TiKV:
+/// `raftstore.inspect-interval`, which later releases have lowered.
+const SLOW_DISK_MS: u64 = 500;
+
 impl Cluster {
     /// Every fault in force, by kind; each prints as the command that brings it about.
     pub fn faults(&self) -> Vec<Fault> {
@@ -22,6 +26,13 @@ impl Cluster {
     /// Whether the store's process stalls: it runs, but nothing happens there.
     pub fn is_paused(&self, store: StoreId) -> bool {
         self.ctx.machines.is_stalled(store)
+    }
+
+    /// The score from 1 to 100 with which a store reports how slow its disk is. TiKV raises it while
+    /// its probes of the disk time out, and lowers it afterwards; here it changes at once.
+    /// TiKV: `worker/pd.rs:SlowScore`.
+    pub fn slow_score(&self, store: StoreId) -> u64 {
+        if self.ctx.machines.disk_ms(store) < SLOW_DISK_MS { 1 } else { 100 }
     }
 
     /// What the wall clock of a store was off by at a moment, in milliseconds. TiKV measures every

@@ -41,7 +41,7 @@ use crate::proto::event::{Event, EventKind, Subject};
 use crate::proto::file::Document;
 use crate::proto::invariant::Broken;
 use crate::proto::refusal::Refusal;
-use crate::proto::request::QueryError;
+use crate::proto::request::SqlError;
 use crate::proto::setup::{Setup, SetupError};
 use crate::tidb::clients::{Clients, tiflash};
 use crate::tidb::{POLL_MS, Tidb};
@@ -232,7 +232,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Why not, in TiDB's words.
-    pub fn query_tiflash(&self, table: TableId) -> Result<(), QueryError> {
+    pub fn query_tiflash(&self, table: TableId) -> Result<(), SqlError> {
         tiflash::query(table, &self.tidb, &self.pd, &self.stores, &self.ctx)
     }
 

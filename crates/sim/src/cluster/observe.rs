@@ -43,11 +43,13 @@ impl Cluster {
         let (regions, peers) = self.region_facts();
         let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
         tables.sort_by_key(|table| table.id);
+        let members = self.pd.members();
         Snapshot {
             knobs: Some(self.ctx.knobs),
             now_ms: None,
             is_pd_serving: Some(self.pd.is_serving()),
-            pd_members: None,
+            is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
+            pd_members: Some((members.running().count(), members.all().count())),
             is_pd_new: false,
             stores: self
                 .stores
@@ -106,7 +108,7 @@ impl Cluster {
             is_destroyed: record.is_some_and(|record| record.physically_destroyed),
             process: Some(process),
             space: Some(self.space(store)),
-            slow_score: None,
+            slow_score: Some(self.slow_score(id)),
             version: None,
         }
     }

@@ -54,8 +54,8 @@ codes! {
     RegionRefused: "region-refused", Unavailable;
     /// Unsafe recovery has failed, and Regions still have members on the failed stores.
     RecoveryFailed: "recovery-failed", Degraded;
-    /// PD does not answer.
-    PdUnavailable: "pd-unavailable", Degraded;
+    /// PD does not answer, so TiDB gets no timestamps.
+    PdUnavailable: "pd-unavailable", Unavailable;
     /// A member of PD is down, and the others have a majority.
     PdMemberDown: "pd-member-down", Degraded;
     /// A store advertises an address that no other node can connect to.

@@ -25,6 +25,8 @@ pub struct Snapshot<'a> {
     pub now_ms: Option<u64>,
     /// Whether PD answers.
     pub is_pd_serving: Option<bool>,
+    /// Whether PD is silent only because its leader changes in good order, which stops no client.
+    pub is_pd_handing_over: bool,
     /// How many of PD's own members are up, and how many there are.
     pub pd_members: Option<(usize, usize)>,
     /// Whether PD's leader may be so new that its answers lack stores and Regions.

@@ -31,17 +31,27 @@ impl Pd {
     pub(crate) fn check(&self, now: Millis, command: &PdCommand) -> Result<(), Refusal> {
         self.check_presence(command)?;
         match command {
+            PdCommand::StopMembers(members) => {
+                self.members.check(members, true).map_err(Refusal::Pd)
+            }
+            PdCommand::StartMembers(members) => {
+                self.members.check(members, false).map_err(Refusal::Pd)
+            }
+            PdCommand::StartPd if self.members.stopped().next().is_none() => {
+                Err(Refusal::Pd(PdFault::Running))
+            }
+            PdCommand::ForceNewPdCluster if self.presence != PdState::Stopped => {
+                Err(Refusal::Pd(PdFault::Running))
+            }
+            PdCommand::LosePdDisks if self.presence != PdState::Stopped => {
+                Err(Refusal::Pd(PdFault::DisksInUse))
+            }
             PdCommand::StopPd
             | PdCommand::StartPd
             | PdCommand::ForceNewPdCluster
             | PdCommand::LosePdLeader
+            | PdCommand::LosePdDisks
             | PdCommand::ResignPdLeader => Ok(()),
-            PdCommand::LosePdDisks => match self.presence {
-                PdState::Stopped => Ok(()),
-                PdState::Serving | PdState::Electing(_) | PdState::ClusterIdMismatch => {
-                    Err(Refusal::Pd(PdFault::DisksInUse))
-                }
-            },
             PdCommand::RecoverPd => self.check_recover(),
             PdCommand::RebuildPd { alloc_id, .. } => self.check_rebuild(*alloc_id),
             PdCommand::RemoveFailedStores { stores, auto_detect, timeout_s, options } => {
@@ -121,16 +131,27 @@ impl Pd {
         events: &mut EventLog,
     ) {
         match command {
-            PdCommand::StopPd => self.lose_leader(now, PdState::Stopped, cause, events),
-            // The next leader can only begin when the lease of the last one is over. PD:
-            // `server/server.go:campaignLeader`.
-            PdCommand::StartPd | PdCommand::ForceNewPdCluster | PdCommand::LosePdLeader => {
+            PdCommand::StopMembers(members) => self.stop_members(now, members, cause, events),
+            PdCommand::StartMembers(members) => self.start_members(now, members, cause, events),
+            PdCommand::StopPd => {
+                self.stop_members(now, &Vec::from_iter(self.members.running()), cause, events);
+            }
+            PdCommand::StartPd | PdCommand::ForceNewPdCluster => {
+                if *command == PdCommand::ForceNewPdCluster {
+                    self.members.leave_one();
+                }
+                self.start_members(now, &Vec::from_iter(self.members.stopped()), cause, events);
+            }
+            PdCommand::LosePdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(LEASE_MS)), cause, events);
+                self.members.pass_on();
             }
             // A leader that resigns gives up its lease, so the next one need not wait. PD:
             // `server/api/member.go:ResignLeader`.
             PdCommand::ResignPdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(RESIGN_MS)), cause, events);
+                self.is_handover = true;
+                self.members.pass_on();
             }
             PdCommand::RecoverPd => self.recover_from_old_member(cause),
             PdCommand::LosePdDisks => self.lose_disks(cause),

@@ -58,7 +58,7 @@ impl Pd {
     pub fn silence(&self) -> Option<PdFault> {
         match (self.presence, self.disk.identity) {
             (PdState::Serving, _) => None,
-            (PdState::Electing(_), _) => Some(PdFault::NoLeader),
+            (PdState::Electing(_) | PdState::NoMajority, _) => Some(PdFault::NoLeader),
             (PdState::Stopped, _) => Some(PdFault::Stopped),
             (PdState::ClusterIdMismatch, Identity::New) => Some(PdFault::NotBootstrapped),
             (PdState::ClusterIdMismatch, Identity::Own | Identity::Given { .. }) => {
@@ -92,6 +92,7 @@ impl Pd {
     /// All of PD's disks are gone.
     pub(super) fn lose_disks(&mut self, cause: EventId) {
         self.disk = Disk::lost_by(cause);
+        self.members.deploy();
     }
 
     /// A new leader reads the cluster id from its disk. With the id of another cluster PD refuses

@@ -3,7 +3,7 @@
 //! ranges, epochs and members, but no leader of any, no operator and no recovery.
 //! PD: `server/server.go:campaignLeader`, `server/cluster/cluster.go:LoadClusterInfo`.
 //!
-//! Left out: the members one by one, and that a member which is left alone may be behind.
+//! Left out: that a member which is left alone may be behind.
 
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 use super::Pd;
 use super::balance_leader::BalanceLeader;
 use super::balance_region::BalanceRegion;
-use super::identity::Identity;
+use super::identity::{CLUSTER_ID, Identity};
 use super::merge_checker::Merging;
 use super::operator::Operators;
 use super::region_tree::{RegionInfo, RegionTree};
@@ -23,11 +23,14 @@ use crate::base::release::{StoreCounting, StoredRegions};
 use crate::base::store::StoreState;
 use crate::proto::command::PdCommand;
 use crate::proto::event::{EventKind, EventLog, RecoveryStage};
-use crate::proto::refusal::{PdFault, Refusal};
+use crate::proto::refusal::Refusal;
 
-/// How long PD is without a leader after the leader's process is gone, or after a start: until the
-/// old lease is over and another member has it. PD: `leader-lease`.
+/// How long PD is without a leader after the leader stops renewing its lease, or after a start:
+/// until the old lease is over and another member has it. PD: `leader-lease`.
 pub const LEASE_MS: u64 = 5 * SECOND;
+/// How long PD is without a leader after the leader's process is killed: etcd has to elect a leader
+/// before the lease can run out. PD 8.5.5 took 11 to 12 s in five trials.
+pub const FAILOVER_MS: u64 = 11 * SECOND;
 /// How long a leader that resigns leaves PD without one: the others need not wait for a lease.
 pub const RESIGN_MS: u64 = SECOND;
 /// What `pd-recover --from-old-member` adds to the allocator of ids. PD: `allocIDSafeGuard`.
@@ -49,6 +52,8 @@ pub enum PdState {
     Serving,
     /// It will have one at this moment.
     Electing(Millis),
+    /// Some members run, but too few to elect a leader.
+    NoMajority,
     /// None of its processes runs.
     Stopped,
     /// It runs, with the identity of another cluster: after the loss of its disks.
@@ -120,6 +125,12 @@ impl Pd {
         self.presence == PdState::Serving
     }
 
+    /// Whether TiDB gets the timestamps without which no transaction begins or commits. An orderly
+    /// change of the leader does not count as an interruption.
+    pub fn gives_timestamps(&self) -> bool {
+        self.is_serving() || self.is_handover && self.cluster_id == CLUSTER_ID
+    }
+
     /// Whether PD has a leader, even one with the ID of another cluster.
     pub(crate) fn has_leader(&self) -> bool {
         matches!(self.presence, PdState::Serving | PdState::ClusterIdMismatch)
@@ -142,29 +153,21 @@ impl Pd {
         info.leader.or_else(inherited)
     }
 
-    /// Whether PD is there for a command: a start wants it stopped, all else wants its leader.
+    /// Whether PD is there for a command. Those about its processes and disks need no leader.
     pub(super) fn check_presence(&self, command: &PdCommand) -> Result<(), Refusal> {
-        let is_start = matches!(command, PdCommand::StartPd | PdCommand::ForceNewPdCluster);
-        match self.presence {
-            PdState::Stopped if is_start => Ok(()),
-            PdState::Serving | PdState::Electing(_) | PdState::ClusterIdMismatch if is_start => {
-                Err(Refusal::Pd(PdFault::Running))
-            }
-            PdState::Serving => Ok(()),
-            PdState::Electing(_) | PdState::Stopped | PdState::ClusterIdMismatch
-                if *command == PdCommand::LosePdDisks =>
-            {
-                Ok(())
-            }
-            PdState::Electing(_) | PdState::ClusterIdMismatch if *command == PdCommand::StopPd => {
-                Ok(())
-            }
-            PdState::ClusterIdMismatch if command.is_recovery_tool() => Ok(()),
-            PdState::Electing(_) | PdState::Stopped | PdState::ClusterIdMismatch => {
-                let fault = self.silence().expect("it does not serve");
-                Err(Refusal::Pd(fault))
-            }
-        }
+        let Some(fault) = self.silence() else { return Ok(()) };
+        let needs_no_answer = matches!(
+            command,
+            PdCommand::StartPd
+                | PdCommand::StartMembers(_)
+                | PdCommand::StopMembers(_)
+                | PdCommand::ForceNewPdCluster
+                | PdCommand::LosePdDisks
+        );
+        let is_possible = needs_no_answer
+            || *command == PdCommand::StopPd && self.presence != PdState::Stopped
+            || command.is_recovery_tool() && self.has_leader();
+        if is_possible { Ok(()) } else { Err(Refusal::Pd(fault)) }
     }
 
     /// The leader goes; PD has another at `next`.
@@ -177,8 +180,9 @@ impl Pd {
     ) {
         // The next election follows from the loss of the leader, or else from the start of PD.
         self.election_cause = Some(cause);
-        self.inherited_leaders = SortedMap::new();
-        if self.is_serving() && next != PdState::Stopped {
+        if next == PdState::Stopped {
+            self.inherited_leaders = SortedMap::new();
+        } else if self.is_serving() {
             let leaders = self.regions().filter_map(|info| Some((info.region.id, info.leader?)));
             self.inherited_leaders = leaders.collect();
         }
@@ -186,13 +190,14 @@ impl Pd {
             self.election_cause = Some(events.emit(now, EventKind::PdLeaderLost, [cause]));
         }
         self.presence = next;
-        self.is_synced = false;
+        (self.is_synced, self.is_handover) = (false, false);
     }
 
     /// Lets the member that is being elected know the Regions' leaders, as a follower does that is
     /// fully synchronized. PD: `pkg/syncer`.
     pub(crate) fn sync_next_leader(&mut self) {
-        self.is_synced = true;
+        (self.is_synced, self.is_handover) = (true, true);
+        self.members.pass_on();
     }
 
     /// `pd-recover --from-old-member` edits what is on disk; the running leader does not notice.
@@ -207,7 +212,7 @@ impl Pd {
         match self.presence {
             PdState::Serving => self.collecting.map(|collecting| collecting.next_check),
             PdState::Electing(at) => Some(at),
-            PdState::Stopped | PdState::ClusterIdMismatch => None,
+            PdState::NoMajority | PdState::Stopped | PdState::ClusterIdMismatch => None,
         }
     }
 
@@ -218,6 +223,7 @@ impl Pd {
             return;
         }
         (self.presence, self.elected_at) = (PdState::Serving, Some(now));
+        self.is_handover = false;
         let elected = events.emit(now, EventKind::PdLeaderElected, self.election_cause.take());
         self.forget_memory(now, elected, events);
         self.load_stores(now, events);
@@ -328,8 +334,10 @@ impl Pd {
             PdState::Serving => 0,
             PdState::Stopped => 1,
             PdState::Electing(at) => 2 + at.0,
+            PdState::NoMajority => u64::MAX - 1,
             PdState::ClusterIdMismatch => u64::MAX,
         });
+        self.members.digest(fold);
         fold(u64::from(self.disk.stores_deleted_by.is_some()));
         self.digest_identity(fold);
         self.schedulers.digest(fold);

@@ -5,7 +5,7 @@
 //! knows what heartbeats have reported, which may be outdated or wrong. Many of the incidents here
 //! come from that gap.
 //!
-//! Left out: PD's members one by one, and schedulers beside those in `schedulers.rs`.
+//! Left out: schedulers beside those in `schedulers.rs`.
 
 mod balance_leader;
 mod balance_region;
@@ -21,6 +21,7 @@ pub mod leader;
 mod leader_tests;
 mod limits;
 mod lost_stores;
+pub mod members;
 mod merge_checker;
 pub mod operator;
 pub(crate) mod outlook;
@@ -73,6 +74,7 @@ use injected::InjectedPlans;
 use leader::{Collecting, Disk, PdState};
 use limits::StoreLimits;
 use lost_stores::LostStores;
+use members::Members;
 use merge_checker::Merging;
 use operator::{Occasion, Operator, Operators};
 use patrol::Patrol;
@@ -89,10 +91,13 @@ pub struct Pd {
     knobs: Knobs,
     config: ScheduleConfig,
     presence: PdState,
+    members: Members,
     cluster_id: u64,
     disk: Disk,
     /// Whether the next leader takes over what this one has heard of the Regions.
     is_synced: bool,
+    /// Whether the last leader has handed over in good order, which clients hardly notice.
+    is_handover: bool,
     /// When the present leader was elected, unless it is the first.
     elected_at: Option<Millis>,
     /// The Regions' leaders as a running follower knew them when it took over.
@@ -159,9 +164,11 @@ impl Pd {
             knobs,
             config: ScheduleConfig::default(),
             presence: PdState::Serving,
+            members: Members::default(),
             cluster_id: identity::CLUSTER_ID,
             disk,
             is_synced: false,
+            is_handover: false,
             elected_at: None,
             inherited_leaders: SortedMap::new(),
             election_cause: None,

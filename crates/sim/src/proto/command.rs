@@ -5,7 +5,7 @@
 use crate::proto::fault::{Links, MessageFaults};
 use std::fmt;
 
-use crate::base::ids::{RegionId, StoreId};
+use crate::base::ids::{PdMemberId, RegionId, StoreId};
 use crate::base::region::Key;
 use crate::base::release::Knobs;
 use crate::base::store::StoreMeta;
@@ -218,11 +218,16 @@ impl Load {
 pub enum PdCommand {
     /// `stop pd`: ends all of PD's processes. Nobody gets an answer from PD until they start again.
     StopPd,
-    /// `start pd`: starts PD's processes on what their disks hold.
+    /// `start pd`: starts every member that is stopped, on what its disk holds.
     StartPd,
+    /// `stop pd 1,2`: kills the processes of these members.
+    StopMembers(Vec<PdMemberId>),
+    /// `start pd 1,2`: starts these members.
+    StartMembers(Vec<PdMemberId>),
     /// `pd-server --force-new-cluster`: starts one member of a stopped PD, with its disk, alone.
     ForceNewPdCluster,
-    /// `lose pd leader`: the process that leads PD is gone; another leads once its lease is over.
+    /// `lose pd leader`: the leader fails to renew its lease, and another member leads once that is
+    /// over. No process ends.
     LosePdLeader,
     /// `lose pd disks`: a stopped PD's disks are gone, all of them.
     LosePdDisks,

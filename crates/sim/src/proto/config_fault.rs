@@ -59,6 +59,8 @@ pub enum ConfigFault {
 pub enum Unsupported {
     /// The removal of a PD member.
     PdMember,
+    /// Stopping, starting or removing TiDB.
+    TidbProcess,
     /// Voters on TiFlash stores.
     TiflashVoters,
     /// A change of the label `engine`.
@@ -152,6 +154,7 @@ impl fmt::Display for ConfigFault {
             Self::NotSimulated(what) => {
                 let what = match what {
                     Unsupported::PdMember => "the removal of a PD member",
+                    Unsupported::TidbProcess => "stopping or starting TiDB",
                     Unsupported::TiflashVoters => "voters on TiFlash stores",
                     Unsupported::EngineLabel => "a change of the label engine",
                 };

@@ -2,13 +2,14 @@
 
 use std::fmt;
 
-use crate::base::ids::{RegionId, StoreId};
+use crate::base::ids::{PdMemberId, RegionId, StoreId};
 use crate::base::limits::{Limit, MAX_PER_MINUTE};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
 use crate::proto::config_fault::ConfigFault;
 use crate::proto::fault::FaultRefusal;
 use crate::proto::policy::PolicyError;
+use crate::proto::request::SqlError;
 use crate::proto::tiup::TiupFault;
 
 /// Why a command was not carried out. Nothing has changed. The text is what the real tool prints
@@ -491,6 +492,12 @@ pub enum PdFault {
     Stopped,
     /// Its processes run already: their ports and directories are taken.
     Running,
+    /// The member to be started runs already.
+    MemberRunning(PdMemberId),
+    /// The member to be stopped does not run.
+    MemberStopped(PdMemberId),
+    /// `--force-new-cluster` has removed this member.
+    NoSuchMember(PdMemberId),
     /// TiDB's error where it reaches no PD.
     UnreachableFromTidb,
     /// Its disks can only be lost while its processes are stopped.
@@ -525,7 +532,10 @@ impl fmt::Display for PdFault {
             Self::NoLeader => "Failed! [503] no leader",
             Self::Stopped => "Failed! dial tcp: connect: connection refused",
             Self::Running => "PD is running already",
-            Self::UnreachableFromTidb => "ERROR 9001 (HY000): PD server timeout",
+            Self::MemberRunning(id) => return write!(f, "PD member {id} is running already"),
+            Self::MemberStopped(id) => return write!(f, "PD member {id} is stopped already"),
+            Self::NoSuchMember(id) => return write!(f, "PD no longer has member {id}"),
+            Self::UnreachableFromTidb => return SqlError::PdServerTimeout.fmt(f),
         })
     }
 }

@@ -64,6 +64,8 @@ outcomes! {
     StaleCommand,
     /// PD's cache has no region for the key, or PD has no leader.
     RegionUnknown,
+    /// PD gives TiDB no timestamp, so no store is asked.
+    NoTimestamp,
     /// The leader's disk is full, or the disks of too many followers are.
     DiskFull,
 }
@@ -106,6 +108,22 @@ impl RequestError {
             RequestError::TimedOut => RequestOutcome::TimedOut,
         }
     }
+
+    /// The error of a statement whose last try ends so. client-go stops asking a store that refuses
+    /// connections, and then runs out of tries for the Region.
+    pub(crate) fn in_sql(self) -> SqlError {
+        match self {
+            RequestError::RegionNotFound
+            | RequestError::NotLeader(_)
+            | RequestError::NoLeader
+            | RequestError::EpochNotMatch
+            | RequestError::Merging
+            | RequestError::StoreNotReachable => SqlError::RegionUnavailable,
+            RequestError::TimedOut => SqlError::TikvServerTimeout,
+            RequestError::RecoveryInProgress => SqlError::RecoveryInProgress,
+            RequestError::DiskFull => SqlError::DiskFull,
+        }
+    }
 }
 
 /// Where a query reads.
@@ -117,48 +135,59 @@ pub enum ReadFrom {
     TiFlash,
 }
 
-/// Why TiDB does not answer. The text is TiDB's.
+/// The error with which TiDB ends a statement. The text is TiDB's.
+/// TiDB: `pkg/store/driver/error/error.go`; client-go: `error/error.go`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum CountError {
-    /// PD has no leader, so there is no timestamp to read at.
+pub enum SqlError {
+    /// PD gives no timestamp, or does not tell where a key is.
     PdServerTimeout,
-    /// A region is not known to PD, or no leader of it can answer.
-    RegionUnavailable,
     /// A region's leader takes the request and says nothing.
     TikvServerTimeout,
+    /// No leader of a region can answer.
+    RegionUnavailable,
     /// A region's learners cannot answer.
     TiflashServerTimeout,
-}
-
-impl fmt::Display for CountError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            CountError::PdServerTimeout => "ERROR 9001 (HY000): PD server timeout",
-            CountError::RegionUnavailable => "ERROR 9005 (HY000): Region is unavailable",
-            CountError::TikvServerTimeout => "ERROR 9002 (HY000): TiKV server timeout",
-            CountError::TiflashServerTimeout => "ERROR 9012 (HY000): TiFlash server timeout",
-        })
-    }
-}
-
-/// Why TiDB does not answer such a query. The text is TiDB's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum QueryError {
-    /// The table has no replica that is AVAILABLE. TiDB: `planner/core`, ErrInternal.
+    /// Only TiFlash may answer, and the table has no replica that is AVAILABLE.
     NoAccessPath,
-    /// A region's learner cannot serve. TiDB: `ErrTiFlashServerTimeout`, after its backoff.
-    ServerTimeout,
+    /// Too few voters of a region have disk space.
+    DiskFull,
+    /// Unsafe recovery has the region.
+    RecoveryInProgress,
 }
 
-impl fmt::Display for QueryError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            QueryError::NoAccessPath => {
-                "ERROR 1815 (HY000): Internal : No access path for table is found with \
+impl SqlError {
+    /// The number that the application sees. TiDB gives 1105 to errors that have none of their own.
+    pub fn code(self) -> u64 {
+        match self {
+            SqlError::PdServerTimeout => 9001,
+            SqlError::TikvServerTimeout => 9002,
+            SqlError::RegionUnavailable => 9005,
+            SqlError::TiflashServerTimeout => 9012,
+            SqlError::NoAccessPath => 1815,
+            SqlError::DiskFull | SqlError::RecoveryInProgress => 1105,
+        }
+    }
+
+    /// The text after the number.
+    pub fn message(self) -> &'static str {
+        match self {
+            SqlError::PdServerTimeout => "PD server timeout",
+            SqlError::TikvServerTimeout => "TiKV server timeout",
+            SqlError::RegionUnavailable => "Region is unavailable",
+            SqlError::TiflashServerTimeout => "TiFlash server timeout",
+            SqlError::NoAccessPath => {
+                "Internal : No access path for table is found with \
                  'tidb_isolation_read_engines' = 'tiflash', valid values can be 'tikv'. Please \
                  check tiflash replica."
             }
-            QueryError::ServerTimeout => "ERROR 9012 (HY000): TiFlash server timeout",
-        })
+            SqlError::DiskFull => "tikv disk full",
+            SqlError::RecoveryInProgress => "region is being online unsafe recovered",
+        }
+    }
+}
+
+impl fmt::Display for SqlError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "ERROR {} (HY000): {}", self.code(), self.message())
     }
 }

@@ -4,7 +4,7 @@
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::disk::TIB;
-use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
+use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 
@@ -27,6 +27,8 @@ pub struct Setup {
     pub raft_log_gc_count_limit: Option<u64>,
     /// The capacities of disks. Other stores have [`Setup::default_capacity_mib`].
     pub capacities_mib: SortedMap<StoreId, u64>,
+    /// The members of PD that are in a zone, and fail with it. The others are outside every zone.
+    pub pd_zones: SortedMap<PdMemberId, String>,
 }
 
 /// A store at the start of a run.

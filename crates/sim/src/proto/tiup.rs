@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::base::ids::PdMemberId;
 use crate::base::release::Release;
 use crate::base::sorted::SortedMap;
 use crate::base::store::{Engine, TIFLASH_PORT};
@@ -129,6 +130,8 @@ pub struct NewNode {
 pub enum Role {
     /// PD.
     Pd,
+    /// TiDB.
+    Tidb,
     /// TiFlash.
     Tiflash,
     /// TiKV.
@@ -137,7 +140,7 @@ pub enum Role {
 
 impl Role {
     /// All of them.
-    pub const ALL: [Role; 3] = [Role::Pd, Role::Tiflash, Role::Tikv];
+    pub const ALL: [Role; 4] = [Role::Pd, Role::Tidb, Role::Tiflash, Role::Tikv];
 
     /// The role of a store.
     pub fn of(engine: Engine) -> Role {
@@ -151,6 +154,7 @@ impl Role {
     pub fn name(self) -> &'static str {
         match self {
             Role::Pd => "pd",
+            Role::Tidb => "tidb",
             Role::Tiflash => "tiflash",
             Role::Tikv => "tikv",
         }
@@ -188,15 +192,34 @@ impl Nodes {
             && (ids.is_empty() || ids.iter().any(|id| has_id(id)))
     }
 
-    /// Whether PD is selected.
+    /// Whether any member of PD is selected.
     pub fn includes_pd(&self) -> bool {
         self.includes(Role::Pd, is_pd)
     }
+
+    /// Whether this member of the simulated PD is selected.
+    pub fn includes_member(&self, member: PdMemberId) -> bool {
+        self.includes(Role::Pd, |id| id == member.address() || is_whole_pd(id))
+    }
+
+    /// Whether TiDB is asked for by its role or its ID, and not just as a part of the cluster.
+    pub fn names_tidb(&self) -> bool {
+        let (ids, roles) = self.filters();
+        roles.contains(&Role::Tidb) || ids.iter().any(|id| id == TIDB_ID)
+    }
 }
 
-/// Whether a node ID names PD. Its members are not modelled one by one, so any host will do.
+/// The node ID of the one TiDB that all clients connect to.
+pub const TIDB_ID: &str = "tidb-1:4000";
+
+/// Whether a node ID names a member of some PD, going by its port.
 pub fn is_pd(id: &str) -> bool {
     id.ends_with(":2379")
+}
+
+/// Whether a node ID stands for all members of the simulated PD. Saved runs name PD by any host.
+pub fn is_whole_pd(id: &str) -> bool {
+    is_pd(id) && !id.starts_with("pd-")
 }
 
 /// The host and the port of an address.

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use crate::base::ids::{RegionId, TableId};
 use crate::base::region::{Key, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
-use crate::proto::request::{QueryError, RequestKind, RequestOutcome};
+use crate::proto::request::{RequestKind, RequestOutcome, SqlError};
 
 const OUTCOMES: usize = RequestOutcome::ALL.len();
 
@@ -20,8 +20,9 @@ pub struct ClientStats {
     /// The regions that recovery has created empty.
     empty: Vec<Region>,
     given_up: [u64; 2],
+    errors: SortedMap<(RequestKind, SqlError), u64>,
     queries: SortedMap<TableId, u64>,
-    refused_queries: SortedMap<(TableId, QueryError), u64>,
+    refused_queries: SortedMap<(TableId, SqlError), u64>,
 }
 
 /// The acknowledged writes to a table in a region, without those that recovery has lost.
@@ -44,8 +45,13 @@ impl ClientStats {
         self.regions.get(&region).map_or(0, |counts| counts[ask as usize][outcome as usize])
     }
 
-    /// Requests of this kind that failed for good, after all their tries: TiDB's statement ends
-    /// with ERROR 9005, Region is unavailable.
+    /// The statements that TiDB has ended with an error, after all their tries. Queries that only
+    /// TiFlash may answer are in [`ClientStats::queries_refused`].
+    pub fn errors(&self) -> impl Iterator<Item = (RequestKind, SqlError, u64)> {
+        self.errors.iter().map(|((ask, error), count)| (*ask, *error, *count))
+    }
+
+    /// Requests of this kind that had their timestamp, and failed for good at their Region.
     pub fn given_up(&self, ask: RequestKind) -> u64 {
         self.given_up[ask as usize]
     }
@@ -98,7 +104,7 @@ impl ClientStats {
     }
 
     /// TiFlash queries that were not, by table and error.
-    pub fn queries_refused(&self) -> impl Iterator<Item = (TableId, QueryError, u64)> {
+    pub fn queries_refused(&self) -> impl Iterator<Item = (TableId, SqlError, u64)> {
         self.refused_queries.iter().map(|((table, error), count)| (*table, *error, *count))
     }
 
@@ -106,11 +112,16 @@ impl ClientStats {
         self.regions.entry(region).or_default()[ask as usize][outcome as usize] += 1;
     }
 
-    pub(crate) fn give_up(&mut self, ask: RequestKind) {
+    pub(crate) fn give_up(&mut self, ask: RequestKind, error: SqlError) {
         self.given_up[ask as usize] += 1;
+        self.count_error(ask, error);
     }
 
-    pub(crate) fn count_query(&mut self, table: TableId, result: Result<(), QueryError>) {
+    pub(crate) fn count_error(&mut self, ask: RequestKind, error: SqlError) {
+        *self.errors.entry((ask, error)).or_default() += 1;
+    }
+
+    pub(crate) fn count_query(&mut self, table: TableId, result: Result<(), SqlError>) {
         let count = match result {
             Ok(()) => self.queries.entry(table).or_default(),
             Err(error) => self.refused_queries.entry((table, error)).or_default(),

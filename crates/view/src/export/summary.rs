@@ -31,6 +31,8 @@ pub struct WorldSummary {
     pub leaderless: BTreeMap<String, usize>,
     /// The Regions whose keys have had two leaders, after an operator gave up replicas that run.
     pub split_brain: Vec<u64>,
+    /// PD itself.
+    pub pd: PdSummary,
     /// Unsafe recovery.
     pub recovery: RecoverySummary,
     /// The tables with a TiFlash replica.
@@ -51,6 +53,17 @@ pub struct WorldSummary {
     pub log_lines: u64,
     /// Invariants.
     pub invariants: InvariantSummary,
+}
+
+/// The state of PD's own members.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PdSummary {
+    /// The name of the member that leads, if one does.
+    pub leader: Option<String>,
+    /// The names of the members that do not run.
+    pub stopped: Vec<String>,
+    /// Whether TiDB gets timestamps, without which it can neither read nor write.
+    pub gives_timestamps: bool,
 }
 
 /// What one store's process counts; see [`crate::tools::metrics`].
@@ -157,6 +170,11 @@ impl WorldSummary {
             affected_tables: AffectedTable::all(cluster),
             leaderless: leaderless(cluster),
             split_brain: cluster.split_brain().map(|region| region.0).collect(),
+            pd: PdSummary {
+                leader: cluster.pd().leader().map(sim::PdMemberId::name),
+                stopped: cluster.pd().members().stopped().map(sim::PdMemberId::name).collect(),
+                gives_timestamps: cluster.pd().gives_timestamps(),
+            },
             recovery: recovery(cluster),
             tables: tables(cluster),
             ghost_peers: dead_peers.clone(),

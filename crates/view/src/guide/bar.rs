@@ -100,7 +100,8 @@ impl Button {
                 let mut rows = view.matrix.rows.iter();
                 let row = open.and_then(|region| view.matrix.row(region));
                 let row = row.or_else(|| rows.find(|row| row.table.is_some() && !row.is_index));
-                let mut choices = Vec::from_iter(row.map(|row| choice::write(row.region, lang)));
+                let mut choices =
+                    Vec::from_iter(row.and_then(|row| choice::write(view, row.region, lang)));
                 choices.push(choice::add_stores(view, Engine::TiKv, 1, lang));
                 choices.push(choice::add_stores(view, Engine::TiFlash, 1, lang));
                 choices

@@ -11,7 +11,7 @@ use text::text;
 
 use super::allowed::Kind;
 use super::verdict::dead_learners;
-use crate::state::cluster_view::{Lane, Standing};
+use crate::state::cluster_view::{Lane, MemberRole, Standing};
 use crate::state::links::LinkFault;
 use crate::{ClusterView, Lang};
 
@@ -164,7 +164,13 @@ pub(super) fn restart(view: &ClusterView, id: StoreId, lang: Lang) -> Choice {
 pub(super) fn fail_zone(view: &ClusterView, zone: &str, lang: Lang) -> Option<Choice> {
     let ids = stores(view, |lane| !zone.is_empty() && lane.zone == zone && !lane.is_stopped())?;
     let label = text!(lang, "choice-fail-zone", zone);
-    Some(Choice::single(label, Kind::Fail, Command::StopStores(ids)))
+    let mut requests = vec![run(Command::StopStores(ids))];
+    let members = view.pd.running().filter(|member| *member.zone == *zone);
+    let members = Vec::from_iter(members.map(|member| member.id));
+    if !members.is_empty() {
+        requests.push(run(PdCommand::StopMembers(members)));
+    }
+    Some(Choice::new(label, Kind::Fail, requests))
 }
 
 /// Restores the links that are cut. Other slow links stay slow.
@@ -182,10 +188,17 @@ pub(super) fn reconnect(view: &ClusterView, lang: Lang) -> Option<Choice> {
 }
 
 pub(super) fn switch_pd(view: &ClusterView, lang: Lang) -> Choice {
-    match view.pd.is_stopped {
-        true => Choice::single(text!(lang, "choice-start-pd"), Kind::Pd, PdCommand::StartPd),
-        false => Choice::single(text!(lang, "choice-stop-pd"), Kind::Pd, PdCommand::StopPd),
+    match view.pd.is_complete() {
+        true => Choice::single(text!(lang, "choice-stop-pd"), Kind::Pd, PdCommand::StopPd),
+        false => Choice::single(text!(lang, "choice-start-pd"), Kind::Pd, PdCommand::StartPd),
     }
+}
+
+/// Stops PD's leader, or without one, the first member that runs.
+pub(super) fn stop_pd_member(view: &ClusterView, lang: Lang) -> Option<Choice> {
+    let member = view.pd.running().min_by_key(|member| member.role != MemberRole::Leader)?.id;
+    let label = text!(lang, "choice-stop-pd-member", member = member.name());
+    Some(Choice::single(label, Kind::Pd, PdCommand::StopMembers(vec![member])))
 }
 
 /// Unsafe recovery without the stopped stores. PD refuses it until they are Disconnected.
@@ -274,9 +287,13 @@ pub(super) fn remove_dead_learners(
     Some(Choice { label, kind: Kind::Region, requests, only: Some(0) })
 }
 
-pub(super) fn write(region: RegionId, lang: Lang) -> Choice {
+/// Writes one row. An application cannot do that while TiDB gets no timestamps.
+pub(super) fn write(view: &ClusterView, region: RegionId, lang: Lang) -> Option<Choice> {
+    if !view.pd.gives_timestamps {
+        return None;
+    }
     let put = TikvTest::Request { region, request: ClientRequest::Put };
-    Choice::single(text!(lang, "choice-write"), Kind::Write, Command::TikvTest(put))
+    Some(Choice::single(text!(lang, "choice-write"), Kind::Write, Command::TikvTest(put)))
 }
 
 /// The Region that a request writes one row to.

@@ -35,7 +35,7 @@ pub fn fitting(
         }
         Some(EntityRef::Table(table)) => of_table(view, table, lang),
         Some(EntityRef::Region(region)) => {
-            vec![Some(choice::write(region, lang)), Some(split(region, lang))]
+            vec![choice::write(view, region, lang), Some(split(region, lang))]
         }
         Some(EntityRef::Peer(region, store)) => of_peer(view, region, store, lang),
     };
@@ -60,11 +60,10 @@ pub fn fitting_group(
 fn of_pd(view: &ClusterView, lang: Lang) -> Vec<Option<Choice>> {
     let has_failed = stores(view, Lane::can_return).is_some();
     let can_recover = has_failed && view.pd.is_serving && !view.is_recovering();
-    let label = text!(lang, "command-lose-pd-leader");
     vec![
         choice::recover(view, lang).filter(|_| can_recover),
         Some(choice::switch_pd(view, lang)),
-        view.pd.is_serving.then(|| Choice::single(label, Kind::Pd, PdCommand::LosePdLeader)),
+        choice::stop_pd_member(view, lang),
         choice::lose_records(view, lang),
     ]
 }
@@ -111,7 +110,7 @@ fn of_table(view: &ClusterView, id: TableId, lang: Lang) -> Vec<Option<Choice>> 
     let Some(table) = view.tables.iter().find(|table| table.id == id) else { return Vec::new() };
     let row = view.matrix.rows.iter().find(|row| row.table_id == Some(id) && !row.is_index);
     let mut choices = vec![
-        row.map(|row| choice::write(row.region, lang)),
+        row.and_then(|row| choice::write(view, row.region, lang)),
         choice::remove_dead_learners(view, Some(id), lang),
     ];
     choices.extend((0..=usable(view, Engine::TiFlash).min(2)).map(|count| {
@@ -137,7 +136,7 @@ fn of_peer(
 ) -> Vec<Option<Choice>> {
     let Some(row) = view.matrix.row(region) else { return Vec::new() };
     let Some((cell, lane)) = view.matrix.members(row).find(|(_, lane)| lane.store == store) else {
-        return vec![Some(choice::write(region, lang))];
+        return vec![choice::write(view, region, lang)];
     };
     let operator = |key, operator| Choice::single(lang.text(key).into(), Kind::Region, operator);
     let mut remove = operator("choice-remove", AddOperator::RemovePeer { region, store });
@@ -151,6 +150,6 @@ fn of_peer(
         } else {
             None
         },
-        Some(choice::write(region, lang)),
+        choice::write(view, region, lang),
     ]
 }

@@ -46,6 +46,10 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         }
         Command::Pd(PdCommand::StopPd) => text!(lang, "did-stop", stores = "PD"),
         Command::Pd(PdCommand::StartPd) => text!(lang, "did-start", stores = "PD"),
+        Command::Pd(PdCommand::StopMembers(ids)) => text!(lang, "did-stop", stores = members(ids)),
+        Command::Pd(PdCommand::StartMembers(ids)) => {
+            text!(lang, "did-start", stores = members(ids))
+        }
         Command::Pd(PdCommand::LosePdLeader) => text!(lang, "did-lose-pd-leader"),
         Command::Pd(PdCommand::RemoveFailedStores { .. }) => text!(lang, "bar-recovery"),
         Command::Pd(PdCommand::DeleteStore(store)) => text!(lang, "did-scale-in", store),
@@ -58,4 +62,8 @@ pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Op
         }
         _ => text!(lang, "did-command"),
     })
+}
+
+fn members(ids: &[sim::PdMemberId]) -> String {
+    format!("PD {}", commands::words::List(ids))
 }

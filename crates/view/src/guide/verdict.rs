@@ -193,6 +193,7 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
         Code::WritesRefused => Trouble::NoSpace { count },
         Code::NoLeader => Trouble::NoLeader { count, region: row.region? },
         Code::RowsWithoutRegion => Trouble::Gap,
+        Code::PdNoMajority if view.pd.running().next().is_none() => Trouble::PdSilent,
         Code::PdUnavailable => Trouble::PdSilent,
         Code::StoreUnregistered => Trouble::Unregistered(store?),
         Code::DeadLearner => {

@@ -1,5 +1,7 @@
 //! What clients feel, and what the stores' processes count of their resolves.
 
+use std::collections::BTreeMap;
+
 use sim::Cluster;
 use sim::clients::{RequestKind, RequestOutcome};
 
@@ -33,14 +35,18 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
             | RequestOutcome::StoreNotReachable
             | RequestOutcome::TimedOut
             | RequestOutcome::StaleCommand
+            | RequestOutcome::NoTimestamp
             | RequestOutcome::RegionUnknown => (outcome.name(), Tone::Bad),
         };
         let cell = |count| if count == 0 { plain("–") } else { toned(count, tone) };
         block.row(label, counts.map(cell).to_vec());
     }
-    let given_up = RequestKind::ALL.map(|ask| tally.given_up(ask));
-    if given_up != [0, 0] {
-        block.row("ERROR 9005", given_up.map(|count| toned(count, Tone::Bad)).to_vec());
+    let mut errors = BTreeMap::new();
+    for (ask, error, count) in tally.errors() {
+        errors.entry(error.code()).or_insert([0, 0])[ask as usize] += count;
+    }
+    for (code, counts) in errors {
+        block.row(format!("ERROR {code}"), counts.map(|count| toned(count, Tone::Bad)).to_vec());
     }
     if 0 < tally.lost() {
         let cells = vec![toned(tally.lost(), Tone::Bad), plain("–")];

@@ -29,11 +29,19 @@ fn service(cluster: &Cluster, lang: Lang) -> Block {
     let mut block = Block::new(lang.text("inspect-service"));
     let (word, tone) = match pd.presence() {
         PdState::Serving => ("inspect-serving", Tone::Good),
-        PdState::Electing(_) => ("inspect-electing", Tone::Bad),
+        PdState::Electing(_) | PdState::NoMajority => ("inspect-electing", Tone::Bad),
         PdState::Stopped => ("inspect-stopped", Tone::Bad),
         PdState::ClusterIdMismatch => ("inspect-cluster-id-mismatch", Tone::Bad),
     };
     block.fact(lang.text("inspect-state"), toned(lang.text(word), tone)).ask(Question::Pd);
+    for member in pd.members().all() {
+        let state = match pd.members().is_running(member) {
+            true if pd.leader() == Some(member) => toned("leader", Tone::Good),
+            true => plain("follower"),
+            false => toned(lang.text("inspect-stopped"), Tone::Bad),
+        };
+        block.fact(member.name(), state);
+    }
     let (word, tone) = match pd.is_scheduling_halted() {
         true => ("inspect-halted", Tone::Busy),
         false => ("inspect-scheduling", Tone::Plain),

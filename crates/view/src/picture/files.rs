@@ -70,6 +70,8 @@ pub fn of_files(cards: &[FileStores], rows: &[FileTables], width: u32, font: u32
         value: None,
         health: None,
         layout: Layout::all(&grid, &scene, &[&columns], false).remove(0),
+        components: None,
+        has_timestamps: true,
         pd: None,
         columns,
         lookup: None,

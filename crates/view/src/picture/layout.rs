@@ -197,6 +197,8 @@ pub struct Layout {
     pub name_layout: NameLayout,
     /// The release and the large value of a contrast.
     pub head: Band,
+    /// TiDB and PD's members.
+    pub components: Band,
     /// PD's bar.
     pub pd: Band,
     /// The space between PD and the stores, for arcs and PD's remarks.
@@ -250,6 +252,7 @@ impl Layout {
 
         // Every stripe but the body has a fixed height.
         let head = if_needed(grid.is_contrast(), by_height(3.4, 4.9));
+        let components = if_needed(scene.layers.has(Layer::Components), by_height(2.1, 3.1));
         let pd = by_height(1.9, 2.5);
         let lane = if scene.subject == Subject::Lookups && !is_low {
             if grid.is_contrast() { 4.6 } else { 7.0 }
@@ -271,7 +274,8 @@ impl Layout {
         let counts = if_needed(scene.layers.has(Layer::Counts), 2.0 * Layout::LINE + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
         let footer = if_needed(gutter.width < 8.0 * em, 1.35);
-        let free = height - (head + pd + lane + disks + counts + signs + names + zones + footer);
+        let free = height
+            - (head + components + pd + lane + disks + counts + signs + names + zones + footer);
         let caches = if scene.subject == Subject::Lookups {
             free
         } else {
@@ -280,7 +284,8 @@ impl Layout {
         };
 
         let head = Band { top: padding, height: head * em };
-        let pd = head.then(pd * em);
+        let components = head.then(components * em);
+        let pd = components.then(pd * em);
         let lane = pd.then(lane * em);
         let body = lane.then((free - caches).max(0.0) * em);
         let caches = body.then(caches * em);
@@ -297,6 +302,7 @@ impl Layout {
             zone_padding,
             name_layout,
             head,
+            components,
             pd,
             lane,
             body,

@@ -6,6 +6,7 @@
 
 mod caches;
 mod columns;
+mod components;
 pub mod files;
 pub mod filter;
 mod groups;
@@ -32,6 +33,7 @@ use crate::scene::{Distance, Layer, Measure, Scene, Subject, Value, differing_me
 use crate::{ClusterView, EntityRef};
 pub use caches::{CacheEntry, CacheState, Lookup};
 pub use columns::Column;
+pub use components::Components;
 pub use layout::{Band, Grid, Layout, NameLayout, Size, Span};
 pub use mark::{Condition, Mark, condition};
 pub use opened::{Listed, Listing, Opened, ReplicaLog};
@@ -48,7 +50,7 @@ const MOST_REGIONS_WITH_LOGS: usize = 64;
 const LOWEST_BODY: f64 = 2.4;
 
 /// The layers that a low panel leaves out, in this order.
-const SPARE_LAYERS: [Layer; 3] = [Layer::Counts, Layer::Caches, Layer::Disks];
+const SPARE_LAYERS: [Layer; 4] = [Layer::Counts, Layer::Caches, Layer::Disks, Layer::Components];
 
 /// A scene at one moment, laid out.
 #[derive(Clone, Debug, PartialEq)]
@@ -78,6 +80,10 @@ pub struct Panel {
     pub health: Option<Health>,
     /// The places of its parts, relative to the panel's corner.
     pub layout: Layout,
+    /// TiDB and PD's members, if the scene has them.
+    pub components: Option<Components>,
+    /// Whether clients get timestamps. Without them, they cannot write to a healthy Region either.
+    pub has_timestamps: bool,
     /// PD's work, if that is worth a remark.
     pub pd: Option<PdActivity>,
     /// The stores, from left to right.
@@ -179,7 +185,12 @@ impl Panel {
 /// each side.
 pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> Picture {
     let views: Vec<&ClusterView> = sides.iter().map(|side| side.view).collect();
-    let scene = possible(scene, &views);
+    compose_fitting(sides, possible(scene, &views), focus, size)
+}
+
+/// Lays out a scene that the clusters allow, without the layers for which there is no room.
+fn compose_fitting(sides: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) -> Picture {
+    let views: Vec<&ClusterView> = sides.iter().map(|side| side.view).collect();
 
     // The stores decide the size of the text, and that decides how many Regions get a row.
     let (grid, folded) = columns::fit(&views, &scene, focus, size);
@@ -201,7 +212,7 @@ pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> 
         && is_too_low(&layouts)
     {
         let layers = scene.layers.with(layer, false);
-        return compose(sides, &Scene { layers, ..scene }, focus, size);
+        return compose_fitting(sides, Scene { layers, ..scene }, focus, size);
     }
     let plan = groups::plan(&views, &folded, &scene, focus, layouts[0].body.height / grid.em);
 
@@ -221,6 +232,8 @@ pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> 
             value: values.get(at).copied(),
             health: opened.is_none().then_some(view.findings.health),
             layout,
+            components: scene.layers.has(Layer::Components).then(|| Components::of(view)),
+            has_timestamps: view.pd.gives_timestamps,
             pd: PdActivity::of(view, &scene, opened.as_ref()),
             columns: folded[at].list.clone(),
             lookup,
@@ -236,7 +249,8 @@ pub fn compose(sides: &[Side<'_>], scene: &Scene, focus: &Focus, size: Size) -> 
 }
 
 /// The scene as far as the clusters allow it. A Region may have been merged away, and a scene about
-/// PD's Region cache needs a Region that the cache has wrong.
+/// PD's Region cache needs a Region that the cache has wrong. An author's scene also shows trouble
+/// with PD's members, which it may not have foreseen.
 fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
     let mut scene = scene.clone();
     let rows = || views.iter().flat_map(|view| view.matrix.rows.iter());
@@ -247,6 +261,9 @@ fn possible(scene: &Scene, views: &[&ClusterView]) -> Scene {
     if scene.subject == Subject::Routes && scene.region().is_none() {
         let wrong = rows().find(|row| row.cells.iter().any(|cell| cell.is_misbelieved()));
         scene.distance = wrong.map_or(Distance::Cluster, |row| Distance::Region(row.region));
+    }
+    if scene.is_staged && views.iter().any(|view| view.pd.is_troubled()) {
+        scene.layers = scene.layers.with(Layer::Components, true);
     }
     if scene.subject == Subject::Lookups {
         scene.distance = Distance::Cluster;
@@ -268,6 +285,7 @@ pub fn look_alike(a: &ClusterView, b: &ClusterView) -> bool {
     left.lanes == right.lanes
         && a.findings.health == b.findings.health
         && a.pd.recovery.stage == b.pd.recovery.stage
+        && a.pd.is_troubled() == b.pd.is_troubled()
         && tables(a) == tables(b)
         && lookups(a) == lookups(b)
         && left.rows.len() == right.rows.len()

@@ -21,9 +21,9 @@ use crate::{ClusterView, EntityRef};
 pub struct Block {
     /// The tables, each with its `db.name`.
     pub tables: Vec<(TableId, Rc<str>)>,
-    /// Whether all their Regions accept writes, including those without a row here.
+    /// Whether clients can write to all their Regions, including those without a row here.
     pub accepts_writes: bool,
-    /// Whether at least one of them does.
+    /// Whether they can to at least one.
     pub accepts_some_writes: bool,
     /// The lowest TiFlash progress in percent, and whether all replicas are available.
     pub tiflash: Option<(u64, bool)>,
@@ -126,7 +126,8 @@ impl Source<'_> {
         let affected = view.affected.iter().filter(|one| one.lost_writes > 0);
         let affected = affected.filter(|one| tables().any(|table| *table.name == one.name));
         let wanted = tables().filter(|table| table.is_wanted());
-        let accepts_some_writes = own().any(|row| matrix.accepts_writes(row));
+        let accepts_some_writes =
+            view.pd.gives_timestamps && own().any(|row| matrix.accepts_writes(row));
         Block {
             tables: tables().map(|table| (table.id, table.name.clone())).collect(),
             is_tiflash_silent: own().any(|row| is_tiflash_silent(row, matrix)),

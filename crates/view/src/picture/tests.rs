@@ -258,6 +258,35 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
 }
 
 #[test]
+fn a_stopped_member_of_pd_is_shown_and_writes_stop_with_its_majority() {
+    use crate::state::cluster_view::MemberRole::{Follower, Leader, Leaderless, Stopped};
+    // Keys without a Region would make the cluster unavailable by themselves.
+    let mut setup = two_tables();
+    setup.regions[0].region.start = Key::default();
+    setup.regions[2].region.start = Key::table_prefix(TableId(2));
+    setup.regions[2].region.end = Key::default();
+    let mut cluster = started(&setup);
+    let staged = Scene { is_staged: true, ..Scene::default() };
+    assert_eq!(panel(&cluster, &staged, PAGE).components, None);
+    for (member, roles, code, health) in [
+        (3, [Leader, Follower, Stopped], None, Health::Degraded),
+        (1, [Stopped, Leaderless, Stopped], Some(9001), Health::Unavailable),
+    ] {
+        let stop = sim::PdCommand::StopMembers(vec![sim::PdMemberId(member)]);
+        cluster.apply(&stop.into()).expect("the member runs");
+        let view = Projector::default().project(&cluster);
+        assert_eq!(Verdict::of(&view).health, health);
+        for scene in [&staged, &Scene::following(&[&view], Distance::Cluster)] {
+            let picture = panel(&cluster, scene, PAGE);
+            assert_eq!(picture.blocks[0].accepts_writes, code.is_none());
+            let shown = picture.components.expect("it appears by itself");
+            assert_eq!(Vec::from_iter(shown.members.iter().map(|it| it.role)), roles);
+            assert_eq!(shown.error.map(|error| error.code()), code);
+        }
+    }
+}
+
+#[test]
 fn cards_count_their_replicas_and_leaders_even_when_folded() {
     let cluster = started(&large());
     let columns = panel(&cluster, &Scene::default(), FRAME).columns;

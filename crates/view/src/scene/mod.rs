@@ -82,6 +82,7 @@ impl Scene {
             .layers
             .with(Layer::Caches, has_failing_lookup)
             .with(Layer::Disks, has_full_disk)
+            .with(Layer::Components, views.iter().any(|view| view.pd.is_troubled()))
             .with(Layer::Counts, has_groups && distance == Distance::Cluster);
         scene
     }

@@ -16,7 +16,7 @@ use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
 use sim::region::{Peer, PeerRole, RegionEpoch};
 use sim::store::{Engine, StoreStatus};
-use sim::{Millis, PeerId, RegionId, StoreId, TableId};
+use sim::{Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
@@ -371,14 +371,57 @@ pub enum AskState {
 pub struct PdPanel {
     /// Whether PD has a leader and answers.
     pub is_serving: bool,
-    /// Whether none of its processes runs.
-    pub is_stopped: bool,
+    /// Whether TiDB gets timestamps, without which no client reads or writes.
+    pub gives_timestamps: bool,
+    /// Its own members, by ascending ID.
+    pub members: Rc<[PdMember]>,
     /// Unsafe recovery.
     pub recovery: Recovery,
     /// Operators under way.
     pub operators: Rc<[OperatorView]>,
     /// Regions that do not fit their rules, and for which PD finds nothing it may do.
     pub blocked: Rc<[BlockedRepair]>,
+}
+
+impl PdPanel {
+    /// The members whose processes run.
+    pub fn running(&self) -> impl Iterator<Item = &PdMember> {
+        self.members.iter().filter(|member| member.role != MemberRole::Stopped)
+    }
+
+    /// Whether every member runs.
+    pub fn is_complete(&self) -> bool {
+        self.running().count() == self.members.len()
+    }
+
+    /// Whether a member is down, or clients lack timestamps.
+    pub fn is_troubled(&self) -> bool {
+        !self.is_complete() || !self.gives_timestamps
+    }
+}
+
+/// One of PD's own members.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PdMember {
+    /// Which one.
+    pub id: PdMemberId,
+    /// Its part among the members.
+    pub role: MemberRole,
+    /// The zone that it fails with; empty if it is outside every zone.
+    pub zone: Rc<str>,
+}
+
+/// The state of a member of PD.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberRole {
+    /// It answers for PD.
+    Leader,
+    /// It runs, and another one leads.
+    Follower,
+    /// It runs, and none leads.
+    Leaderless,
+    /// Its process does not run.
+    Stopped,
 }
 
 /// Unsafe recovery, as PD sees it.

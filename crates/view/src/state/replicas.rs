@@ -92,6 +92,7 @@ impl Mark {
             | Goal::Writable(_)
             | Goal::SplitBrain
             | Goal::TiupFinished
+            | Goal::PdHasLeader
             | Goal::Within(..)
             | Goal::Disconnected(_)
             | Goal::StoreIs { .. }

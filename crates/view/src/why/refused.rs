@@ -334,7 +334,11 @@ fn of_pd(fault: PdFault) -> Instead {
         PdFault::NoLeader | PdFault::Stopped | PdFault::UnreachableFromTidb => {
             both("instead-pd-leader", "instead-pd-leader-command")
         }
-        PdFault::Running | PdFault::DisksInUse => command("instead-see-processes"),
+        PdFault::Running
+        | PdFault::MemberRunning(_)
+        | PdFault::MemberStopped(_)
+        | PdFault::NoSuchMember(_)
+        | PdFault::DisksInUse => command("instead-see-processes"),
         PdFault::NotBootstrapped | PdFault::OtherCluster => fact("instead-cluster-id"),
         PdFault::AlreadyBootstrapped => fact("instead-empty-pd"),
         PdFault::AllocIdTooSmall { .. } => fact("instead-larger-id"),

@@ -20,8 +20,8 @@ pub const ADDRESS_REFRESH_MS: u64 = 60_000;
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
         AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves, Healthy,
-        NoLearners, OrphanedResolveLoops, RecoveryFailed, RecoveryFinished, Running, SplitBrain,
-        StoreIs, TiupFinished, Within, Writable,
+        NoLearners, OrphanedResolveLoops, PdHasLeader, RecoveryFailed, RecoveryFinished, Running,
+        SplitBrain, StoreIs, TiupFinished, Within, Writable,
     };
     let list =
         |ids: &[sim::StoreId]| lang.list(&Vec::from_iter(ids.iter().map(ToString::to_string)));
@@ -43,6 +43,7 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (Down(ids), true) => text!(lang, "goal-down", stores = list(ids)),
         (Writable(table), true) => text!(lang, "goal-writable", table),
         (SplitBrain, true) => text!(lang, "goal-split-brain"),
+        (PdHasLeader, true) => text!(lang, "goal-pd-leader"),
         (TiupFinished, true) => text!(lang, "goal-tiup"),
         (Within(measure, bound), true) => bounded(measure, *bound, lang),
         (Available(table), true) => text!(lang, "goal-available", table),
@@ -74,6 +75,8 @@ fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
         Measure::Progress(table) => text!(lang, "goal-tiflash-progress", table, bound),
         Measure::Disk(store) => text!(lang, "goal-disk", store, bound),
         Measure::FailedWrites => text!(lang, "goal-failed-writes", bound),
+        Measure::Errors(code) => text!(lang, "goal-errors", code = code.to_string(), bound),
+        Measure::PdMembers => text!(lang, "goal-pd-members", bound),
         Measure::LostWrites => text!(lang, "goal-lost-writes", bound),
         Measure::Replicas(table) => text!(lang, "goal-replicas", table, bound),
         Measure::Zones(table) => text!(lang, "goal-zones", table, bound),
@@ -88,7 +91,7 @@ fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
 pub fn clients(stats: &ClientStats, lang: Lang) -> String {
     let mut parts = Vec::new();
     for kind in RequestKind::ALL {
-        let counts: Vec<String> = RequestOutcome::ALL
+        let mut counts: Vec<String> = RequestOutcome::ALL
             .iter()
             .map(|outcome| (outcome, stats.total(kind, *outcome)))
             .filter(|(_, count)| 0 < *count)
@@ -104,9 +107,13 @@ pub fn clients(stats: &ClientStats, lang: Lang) -> String {
                 | RequestOutcome::StoreNotReachable
                 | RequestOutcome::TimedOut
                 | RequestOutcome::StaleCommand
+                | RequestOutcome::NoTimestamp
                 | RequestOutcome::RegionUnknown => format!("{count} {}", outcome.name()),
             })
             .collect();
+        for (_, error, count) in stats.errors().filter(|(of, ..)| *of == kind) {
+            counts.push(text!(lang, "clients-failed", count, code = error.code().to_string()));
+        }
         if !counts.is_empty() {
             let counts = counts.join(", ");
             parts.push(match kind {

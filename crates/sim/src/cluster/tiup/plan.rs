@@ -3,14 +3,14 @@
 
 use super::has_id;
 use super::steps::Step;
-use crate::base::ids::{SECOND, StoreId};
+use crate::base::ids::{PdMemberId, SECOND, StoreId};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 use crate::cluster::Cluster;
 use crate::proto::command::{Command, PdCommand};
 use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::refusal::Refusal;
 use crate::proto::tiup::{
-    NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, TiupFault, is_pd,
+    NewNode, Nodes, Role, Rolling, TiupAction, TiupCommand, TiupFault, is_whole_pd,
 };
 
 /// Each running job holds steps for every store, so their number is limited.
@@ -30,16 +30,18 @@ fn in_start_order(nodes: &[&StoreMeta]) -> Vec<StoreId> {
     [ids(nodes, Engine::TiKv), ids(nodes, Engine::TiFlash)].concat()
 }
 
-fn stop(nodes: &[&StoreMeta], with_pd: bool) -> Vec<Step> {
+fn stop(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
     let stores = [Engine::TiFlash, Engine::TiKv].map(|engine| Step::Stop(ids(nodes, engine)));
-    stores.into_iter().chain(with_pd.then_some(Step::StopPd)).collect()
+    stores.into_iter().chain([Step::StopPd(pd.to_vec())]).collect()
 }
 
-fn start(nodes: &[&StoreMeta], with_pd: bool) -> Vec<Step> {
+fn start(nodes: &[&StoreMeta], pd: &[PdMemberId]) -> Vec<Step> {
     let stores = [Engine::TiKv, Engine::TiFlash].map(|engine| ids(nodes, engine));
     let stores = stores.into_iter().flat_map(|ids| [Step::Start(ids.clone()), Step::AwaitUp(ids)]);
-    let pd = [Step::StartPd, Step::AwaitPd].into_iter().filter(|_| with_pd);
-    pd.chain(stores).collect()
+    if pd.is_empty() {
+        return stores.collect();
+    }
+    [Step::StartPd(pd.to_vec()), Step::AwaitPd].into_iter().chain(stores).collect()
 }
 
 fn restart(id: StoreId) -> [Step; 4] {
@@ -51,8 +53,16 @@ impl Cluster {
         if MAX_JOBS <= self.tiup.running() {
             return Err(TiupFault::Busy.into());
         }
+        if command.nodes.names_tidb() {
+            return Err(ConfigFault::NotSimulated(Unsupported::TidbProcess).into());
+        }
         let all = self.tiup_nodes(&Nodes::All);
-        let is_unknown = |id: &&String| !is_pd(id) && !all.iter().any(|node| has_id(node, id));
+        let members = || self.pd.members().all();
+        let is_unknown = |id: &&String| {
+            !is_whole_pd(id)
+                && !members().any(|member| member.address() == **id)
+                && !all.iter().any(|node| has_id(node, id))
+        };
         if let Some(id) = command.nodes.filters().0.iter().find(is_unknown) {
             return Err(match matches!(command.action, TiupAction::ScaleIn { .. }) {
                 true => TiupFault::NotInTopology(id.clone()).into(),
@@ -60,18 +70,19 @@ impl Cluster {
                 false => Refusal::UnknownAddress(id.clone()),
             });
         }
-        let (mut nodes, with_pd) = (self.tiup_nodes(&command.nodes), command.nodes.includes_pd());
+        let mut nodes = self.tiup_nodes(&command.nodes);
+        let pd = Vec::from_iter(members().filter(|member| command.nodes.includes_member(*member)));
         let mut skipped = Vec::new();
         let steps = match &command.action {
-            TiupAction::Stop => stop(&nodes, with_pd),
-            TiupAction::Start => start(&nodes, with_pd),
-            TiupAction::Restart => [stop(&nodes, with_pd), start(&nodes, with_pd)].concat(),
+            TiupAction::Stop => stop(&nodes, &pd),
+            TiupAction::Start => start(&nodes, &pd),
+            TiupAction::Restart => [stop(&nodes, &pd), start(&nodes, &pd)].concat(),
             // The configuration of all nodes is refreshed, whichever are selected.
             TiupAction::Reload(rolling) => {
                 if !rolling.force {
                     self.reach(&in_start_order(&all))?;
                 }
-                self.plan_rolling(&nodes, with_pd, *rolling)?
+                self.plan_rolling(&nodes, &pd, *rolling)?
             }
             // `--force` does not cover the monitoring agents, which every machine gets anew.
             // TiUP: `manager/upgrade.go:Upgrade`.
@@ -85,9 +96,9 @@ impl Cluster {
                     let lost = nodes.extract_if(.., |node| !self.can_restart(node));
                     skipped = lost.map(|node| node.id).collect();
                 }
-                [vec![Step::Install(*release)], self.plan_rolling(&nodes, true, *rolling)?].concat()
+                [vec![Step::Install(*release)], self.plan_rolling(&nodes, &pd, *rolling)?].concat()
             }
-            TiupAction::ScaleIn { .. } if with_pd => {
+            TiupAction::ScaleIn { .. } if !pd.is_empty() => {
                 return Err(ConfigFault::NotSimulated(Unsupported::PdMember).into());
             }
             TiupAction::ScaleIn { force } => self.plan_scale_in(&nodes, &all, *force)?,
@@ -106,7 +117,7 @@ impl Cluster {
     fn plan_rolling(
         &self,
         nodes: &[&StoreMeta],
-        with_pd: bool,
+        pd: &[PdMemberId],
         rolling: Rolling,
     ) -> Result<Vec<Step>, Refusal> {
         if rolling.skip_restart {
@@ -117,9 +128,7 @@ impl Cluster {
         }
         let mut steps: Vec<Step> =
             ids(nodes, Engine::TiFlash).into_iter().flat_map(restart).collect();
-        if with_pd {
-            steps.extend([Step::StopPd, Step::StartPd, Step::SyncPd, Step::AwaitPd]);
-        }
+        steps.extend(self.roll_pd(pd));
         let tikv = ids(nodes, Engine::TiKv);
         steps.extend((!tikv.is_empty()).then_some(Step::RaiseLimits));
         let evicts = !rolling.force && 1 < self.tiup_nodes(&Nodes::Roles(vec![Role::Tikv])).len();
@@ -137,6 +146,20 @@ impl Cluster {
             }
         }
         Ok(steps)
+    }
+
+    /// Restarts members one after the other. If that is all of a healthy PD, it never loses its
+    /// majority, and only the change of its leader is simulated.
+    fn roll_pd(&self, pd: &[PdMemberId]) -> Vec<Step> {
+        let members = self.pd.members();
+        if members.all().all(|member| pd.contains(&member) && members.is_running(member)) {
+            let (stop, start) = (Step::StopPd(pd.to_vec()), Step::StartPd(pd.to_vec()));
+            return vec![stop, start, Step::SyncPd, Step::AwaitPd];
+        }
+        let restart = |&member: &PdMemberId| {
+            [Step::StopPd(vec![member]), Step::Pause, Step::StartPd(vec![member]), Step::AwaitPd]
+        };
+        pd.iter().flat_map(restart).collect()
     }
 
     /// TiUP: `operation/scale_in.go:ScaleInCluster`, `manager/scale_in.go:ScaleIn`.

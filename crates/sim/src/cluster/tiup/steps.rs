@@ -1,11 +1,10 @@
 //! The steps of TiUP's jobs. Each acts through the commands that an operator has, too.
 
 use super::TiupJob;
-use crate::base::ids::{EventId, Millis, SECOND, StoreId};
+use crate::base::ids::{EventId, Millis, PdMemberId, SECOND, StoreId};
 use crate::base::release::Release;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::cluster::Cluster;
-use crate::pd::leader::PdState;
 use crate::proto::command::{Command, PdCommand, Scheduler};
 use crate::proto::fault::Node;
 use crate::proto::refusal::{Refusal, StartFault};
@@ -23,10 +22,11 @@ pub(super) enum Step {
     AwaitUp(Vec<StoreId>),
     /// The time that a process needs to restart.
     Pause,
-    StopPd,
-    StartPd,
+    StopPd(Vec<PdMemberId>),
+    StartPd(Vec<PdMemberId>),
     /// In a rolling restart, a follower takes over.
     SyncPd,
+    /// Waits for an election, if one is under way.
     AwaitPd,
     Install(Release),
     RaiseLimits,
@@ -79,7 +79,6 @@ impl Cluster {
             Some(_) if waited < START_TIMEOUT_MS => Ok(Progress::Waiting),
             Some(node) => Err(TiupFault::StartTimeout(node).into()),
         };
-        let is_pd_stopped = self.pd.presence() == PdState::Stopped;
         match step {
             Step::Stop(ids) => in_parallel(ids, |id| self.stop_node(*id, job))?,
             Step::Start(ids) => in_parallel(ids, |id| self.start_node(*id, job))?,
@@ -87,19 +86,13 @@ impl Cluster {
                 let late = ids.iter().find(|id| !self.node(**id).is_running());
                 return await_start(late.map(|id| self.node_id(*id)));
             }
-            Step::AwaitPd => {
-                return await_start((!self.pd.has_leader()).then(|| "pd:2379".to_owned()));
+            Step::AwaitPd if self.pd.members().has_majority() && !self.pd.has_leader() => {
+                return await_start(self.pd.members().running().next().map(PdMemberId::address));
             }
             Step::Pause if waited == 0 => return Ok(Progress::Waiting),
-            Step::StopPd if !is_pd_stopped => {
-                job.output.push("Stopping component pd".to_owned());
-                self.attempt(PdCommand::StopPd, cause)?;
-            }
-            Step::StartPd if is_pd_stopped => {
-                job.output.push("Starting component pd".to_owned());
-                self.attempt(PdCommand::StartPd, cause)?;
-            }
-            Step::Pause | Step::StopPd | Step::StartPd => {}
+            Step::AwaitPd | Step::Pause => {}
+            Step::StopPd(members) => self.stop_pd(members, job)?,
+            Step::StartPd(members) => self.start_pd(members, job)?,
             Step::SyncPd => self.pd.sync_next_leader(),
             Step::Install(release) => self.attempt(Command::SetKnobs(release.knobs()), cause)?,
             Step::RaiseLimits => self.raise_limits(job),
@@ -198,6 +191,31 @@ impl Cluster {
         }
         job.output.push(format!("Starting instance {}", self.node_id(id)));
         self.attempt(Command::StartStores(vec![self.node(id).id()]), job.cause)
+    }
+
+    /// A leader that is told to stop gives up its lease first, so that another takes over at once.
+    /// PD: `server/server.go:campaignLeader`.
+    fn stop_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
+        let (leaving, staying): (Vec<_>, Vec<_>) =
+            self.pd.members().running().partition(|member| members.contains(member));
+        if leaving.is_empty() {
+            return Ok(());
+        }
+        let has_leader = self.pd.leader().is_some_and(|leader| leaving.contains(&leader));
+        if has_leader && self.pd.is_serving() && !staying.is_empty() {
+            self.attempt(PdCommand::ResignPdLeader, job.cause)?;
+        }
+        job.output.extend(leaving.iter().map(|it| format!("Stopping instance {}", it.address())));
+        self.attempt(PdCommand::StopMembers(leaving), job.cause)
+    }
+
+    fn start_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
+        let stopped = Vec::from_iter(self.pd.members().stopped().filter(|it| members.contains(it)));
+        if stopped.is_empty() {
+            return Ok(());
+        }
+        job.output.extend(stopped.iter().map(|it| format!("Starting instance {}", it.address())));
+        self.attempt(PdCommand::StartMembers(stopped), job.cause)
     }
 
     pub(super) fn new_store(&self, node: &NewNode) -> StoreMeta {

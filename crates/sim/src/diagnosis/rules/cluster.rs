@@ -17,7 +17,7 @@ const SLOW_SCORE: u64 = 80;
 
 /// Reports PD's absence, its recovery, and the settings that hold it back.
 pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
-    if snapshot.is_pd_serving == Some(false) {
+    if snapshot.is_pd_serving == Some(false) && !snapshot.is_pd_handing_over {
         sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
     }
     match snapshot.pd_members {

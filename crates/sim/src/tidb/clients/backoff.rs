@@ -7,6 +7,9 @@
 use super::RequestKind;
 use crate::base::ids::SECOND;
 
+/// client-go: `TsoMaxBackoff`, doubled by `tidb_backoff_weight`.
+const TIMESTAMP_PATIENCE_MS: u64 = 2 * 15 * SECOND;
+
 /// What a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Cause {
@@ -50,7 +53,16 @@ impl Backoff {
     /// How long to wait this time, in milliseconds: twice as long as the last time for the same
     /// cause. `None` where the request has waited too long in all, and fails.
     pub(super) fn wait(&mut self, ask: RequestKind, cause: Cause) -> Option<u64> {
-        if patience(ask) <= self.slept_ms {
+        self.wait_at_most(patience(ask), cause)
+    }
+
+    /// The same for a timestamp, for which TiDB has a budget of its own.
+    pub(super) fn wait_for_timestamp(&mut self) -> Option<u64> {
+        self.wait_at_most(TIMESTAMP_PATIENCE_MS, Cause::PdRpc)
+    }
+
+    fn wait_at_most(&mut self, patience_ms: u64, cause: Cause) -> Option<u64> {
+        if patience_ms <= self.slept_ms {
             return None;
         }
         let (first, longest, is_drawn) = cause.bounds();

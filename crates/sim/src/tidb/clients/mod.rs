@@ -1,6 +1,8 @@
 //! Clients: TiDB's reads and writes of tables at a steady rate, and queries that only TiFlash may
 //! answer. Each region of a table is asked for the key that it began with when the rate was set.
 //!
+//! Each try needs a timestamp from PD first. TiDB reaches PD whenever PD has a leader.
+//!
 //! Requests are routed as TiDB's client does it (client-go: `region_cache.go`): by a cached region
 //! and leader, else by PD. An answer that names another leader is followed at once; any other error
 //! corrects the route and makes the client wait before it tries again, as client-go backs off. Each
@@ -14,8 +16,8 @@ pub(crate) mod tiflash;
 use crate::base::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
-pub use crate::proto::request::{CountError, QueryError, ReadFrom, RequestKind, RequestOutcome};
 use crate::proto::request::{PATIENCE_MS, RequestError};
+pub use crate::proto::request::{ReadFrom, RequestKind, RequestOutcome, SqlError};
 use backoff::{Backoff, Cause};
 
 use crate::base::ids::{MINUTE, RegionId, StoreId, TableId};
@@ -49,6 +51,8 @@ struct ClientRegion {
     route: Option<Route>,
     /// The waits of the read and of the write under way.
     backoffs: [Backoff; 2],
+    /// Their waits for a timestamp.
+    timestamp_backoffs: [Backoff; 2],
 }
 
 /// A region as a client's cache has it.
@@ -198,13 +202,16 @@ impl Clients {
                 |route: &Route| route.region.0 << 20 ^ route.version << 8 ^ route.leader as u64;
             [region.0, target.route.as_ref().map_or(0, way)].into_iter().for_each(&mut *fold);
             target.backoffs.iter().for_each(|backoff| fold(backoff.digest()));
+            let waits = target.timestamp_backoffs.iter().map(Backoff::digest);
+            waits.filter(|waits| 0 < *waits).for_each(&mut *fold);
         }
     }
 }
 
 impl ClientRegion {
     fn new(table: TableId, key: Key) -> ClientRegion {
-        ClientRegion { table, key, route: None, backoffs: [Backoff::default(), Backoff::default()] }
+        let (backoffs, timestamp_backoffs) = Default::default();
+        ClientRegion { table, key, route: None, backoffs, timestamp_backoffs }
     }
 
     /// Tries the request that is due. Returns after how many milliseconds to try it again; `None`
@@ -217,13 +224,18 @@ impl ClientRegion {
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) -> Option<u64> {
+        if !pd.gives_timestamps() {
+            ctx.client_stats.count(region, ask, RequestOutcome::NoTimestamp);
+            return self.wait_for_timestamp(ask, ctx);
+        }
+        self.timestamp_backoffs[ask as usize] = Backoff::default();
         for _ in 0..ATTEMPTS {
             if self.route.is_none() {
                 self.route = locate(&self.key, pd);
             }
             let Some(route) = &mut self.route else {
                 ctx.client_stats.count(region, ask, RequestOutcome::RegionUnknown);
-                return self.wait(ask, Cause::PdRpc, ctx);
+                return self.wait(ask, Cause::PdRpc, SqlError::PdServerTimeout, ctx);
             };
             let Err(error) = route.send(ask, self.table, stores, ctx) else {
                 self.backoffs[ask as usize] = Backoff::default();
@@ -251,18 +263,35 @@ impl ClientRegion {
             if let Some(cause) = cause {
                 // A stalled store costs the client its whole timeout, a refused connection nothing.
                 let silent_ms = if error == RequestError::TimedOut { PATIENCE_MS } else { 0 };
-                return self.wait(ask, cause, ctx).map(|wait| silent_ms + wait);
+                return self.wait(ask, cause, error.in_sql(), ctx).map(|wait| silent_ms + wait);
             }
         }
-        self.wait(ask, Cause::RegionMiss, ctx)
+        self.wait(ask, Cause::RegionMiss, SqlError::RegionUnavailable, ctx)
     }
 
-    fn wait(&mut self, ask: RequestKind, cause: Cause, ctx: &mut Context) -> Option<u64> {
+    fn wait_for_timestamp(&mut self, ask: RequestKind, ctx: &mut Context) -> Option<u64> {
+        let wait = self.timestamp_backoffs[ask as usize].wait_for_timestamp();
+        if wait.is_none() {
+            self.timestamp_backoffs[ask as usize] = Backoff::default();
+            self.backoffs[ask as usize] = Backoff::default();
+            ctx.client_stats.count_error(ask, SqlError::PdServerTimeout);
+        }
+        wait
+    }
+
+    /// The time until the next try. If there is none, the statement fails with `error`.
+    fn wait(
+        &mut self,
+        ask: RequestKind,
+        cause: Cause,
+        error: SqlError,
+        ctx: &mut Context,
+    ) -> Option<u64> {
         let backoff = &mut self.backoffs[ask as usize];
         let wait = backoff.wait(ask, cause);
         if wait.is_none() {
             *backoff = Backoff::default();
-            ctx.client_stats.give_up(ask);
+            ctx.client_stats.give_up(ask, error);
         }
         wait
     }

@@ -5,7 +5,7 @@ use crate::base::sorted::SortedMap;
 use crate::base::ids::{StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::pd::Pd;
-use crate::proto::request::QueryError;
+use crate::proto::request::SqlError;
 use crate::tidb::Tidb;
 use crate::tikv::raftstore::{PeerFsm, ProgressState, Store};
 use crate::world::context::Context;
@@ -19,10 +19,13 @@ pub(crate) fn query(
     pd: &Pd,
     stores: &SortedMap<StoreId, Store>,
     ctx: &Context,
-) -> Result<(), QueryError> {
+) -> Result<(), SqlError> {
     let is_available = tidb.tables().any(|known| known.id == table && known.available);
     if !is_available {
-        return Err(QueryError::NoAccessPath);
+        return Err(SqlError::NoAccessPath);
+    }
+    if !pd.gives_timestamps() {
+        return Err(SqlError::PdServerTimeout);
     }
     let (start, end) = (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
     let mut regions = pd.regions_in(&start, &end).peekable();
@@ -30,7 +33,7 @@ pub(crate) fn query(
     if is_known && regions.all(|info| is_served(&info.region, stores, ctx)) {
         Ok(())
     } else {
-        Err(QueryError::ServerTimeout)
+        Err(SqlError::TiflashServerTimeout)
     }
 }
 

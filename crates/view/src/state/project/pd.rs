@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use sim::Cluster;
-use sim::pd::leader::PdState;
+use sim::{Cluster, PdMemberId};
 
 use super::{EventCounts, kept, kept_one};
-use crate::state::cluster_view::{BlockedRepair, OperatorView, PdPanel, Recovery, StoreProgress};
+use crate::state::cluster_view::{
+    BlockedRepair, MemberRole, OperatorView, PdMember, PdPanel, Recovery, StoreProgress,
+};
 
 pub(super) fn panel(
     cluster: &Cluster,
@@ -30,14 +31,27 @@ pub(super) fn panel(
             pd.blocked(region).map(|(peer, why)| BlockedRepair { region, peer, why })
         })
         .collect();
+    let members = Vec::from_iter(pd.members().all().map(|id| member(cluster, id)));
     let new = PdPanel {
         is_serving: pd.is_serving(),
-        is_stopped: pd.presence() == PdState::Stopped,
+        gives_timestamps: pd.gives_timestamps(),
+        members: kept(last.map(|panel| &panel.members), &members),
         recovery: recovery(cluster, tally, last),
         operators: kept(last.map(|panel| &panel.operators), &operators),
         blocked: kept(last.map(|panel| &panel.blocked), &blocked),
     };
     kept_one(last, new)
+}
+
+fn member(cluster: &Cluster, id: PdMemberId) -> PdMember {
+    let role = match cluster.pd().leader() {
+        _ if !cluster.pd().members().is_running(id) => MemberRole::Stopped,
+        Some(leader) if leader == id => MemberRole::Leader,
+        Some(_) => MemberRole::Follower,
+        None => MemberRole::Leaderless,
+    };
+    let zone = cluster.setup().pd_zones.get(&id).map_or("", String::as_str);
+    PdMember { id, role, zone: zone.into() }
 }
 
 fn recovery(cluster: &Cluster, tally: &EventCounts, last: Option<&Rc<PdPanel>>) -> Recovery {

@@ -7,6 +7,7 @@
 mod advice;
 mod config;
 mod faults;
+mod members;
 mod pd;
 mod precheck;
 mod refused;
@@ -134,6 +135,7 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
             table_regions(cluster, &qualified(table)?, *vertical)?
         }
         Query::Nodes(nodes) => tiup::display(cluster, nodes),
+        Query::Members(asked) => members::answer(cluster, *asked)?,
         Query::TiupOutput => tiup::output(cluster, lang),
         Query::Config(asked) => config::answer(cluster, asked)?,
         Query::Grep(of, grep) => grep.filter(&query(cluster, of, lang)?),

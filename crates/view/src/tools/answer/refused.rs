@@ -66,6 +66,7 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         }
         R::Config(ConfigFault::NotSimulated(what)) => match what {
             Unsupported::PdMember => lang.text("refused-pd-member").to_owned(),
+            Unsupported::TidbProcess => lang.text("refused-tidb-process").to_owned(),
             Unsupported::TiflashVoters => lang.text("refused-tiflash-voters").to_owned(),
             Unsupported::EngineLabel => lang.text("refused-engine-label").to_owned(),
         },
@@ -75,6 +76,9 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Fault(fault) => of_fault(fault, lang),
         R::Start(fault) => return of_start(fault, lang),
         R::Pd(PdFault::Running) => lang.text("refused-pd-running").to_owned(),
+        R::Pd(PdFault::MemberRunning(member)) => text!(lang, "refused-member-running", member),
+        R::Pd(PdFault::MemberStopped(member)) => text!(lang, "refused-member-stopped", member),
+        R::Pd(PdFault::NoSuchMember(member)) => text!(lang, "refused-no-member", member),
         R::Pd(PdFault::DisksInUse) => lang.text("refused-pd-disks").to_owned(),
         R::Pd(PdFault::OtherCluster) => lang.text("refused-other-cluster").to_owned(),
         R::Pd(PdFault::AllocIdTooSmall { least }) => text!(lang, "refused-alloc-id", least),
@@ -192,6 +196,9 @@ mod tests {
             StartFault::NoVoter { store, region: sim::RegionId(7) }.into(),
             StartFault::Replaced { store, by }.into(),
             Refusal::Pd(PdFault::Running),
+            Refusal::Pd(PdFault::MemberRunning(sim::PdMemberId(2))),
+            Refusal::Pd(PdFault::MemberStopped(sim::PdMemberId(2))),
+            Refusal::Pd(PdFault::NoSuchMember(sim::PdMemberId(2))),
             Refusal::Pd(PdFault::DisksInUse),
             Refusal::Pd(PdFault::OtherCluster),
             Refusal::Pd(PdFault::AllocIdTooSmall { least: 7 }),

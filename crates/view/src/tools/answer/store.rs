@@ -103,6 +103,7 @@ pub(super) struct Load {
     pub(super) region_score: u64,
     pub(super) learners: u64,
     pub(super) pending: u64,
+    slow_score: u64,
 }
 
 /// What is counted over the whole cluster once for all stores.
@@ -130,6 +131,7 @@ impl Figures {
             let load = loads.entry(*id).or_default();
             load.counts = cluster.pd().store_counts(*id);
             load.region_score = cluster.pd().region_score(*id);
+            load.slow_score = cluster.slow_score(*id);
         }
         let starts = cluster.events().iter().filter_map(|event| {
             let EventKind::StoreStarted(store) = event.kind else { return None };
@@ -243,7 +245,7 @@ fn status(record: &StoreRecord, figures: &Figures) -> Value {
     for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
         fields[name] = json!(count);
     }
-    fields["slow_score"] = json!(1);
+    fields["slow_score"] = json!(load.slow_score);
     let started = WallClock::at(figures.started(record.meta.id)).in_json();
     fields["start_ts"] = json!(started);
     if let Some(at) = record.last_heartbeat {

@@ -1,12 +1,12 @@
 //! What TiUP prints: the table of `display`, and the main lines of its other commands.
 
 use commands::words::List;
-use sim::pd::leader::PdState;
 use sim::store::{Engine, StoreMeta, StoreStatus};
-use sim::tiup::{Nodes, Role, TiupAction, host_and_port, node_id};
-use sim::{Cluster, Refusal};
+use sim::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
+use sim::{Cluster, PdMemberId, Refusal};
 use text::text;
 
+use super::members::deploy_dir;
 use super::refused;
 use super::store::status_address;
 use crate::Lang;
@@ -39,14 +39,11 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
 pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
     let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
     let mut rows = vec![heading.map(str::to_owned)];
-    if selected.includes_pd() {
-        let status = match cluster.pd().presence() {
-            PdState::Serving | PdState::ClusterIdMismatch => "Up|L",
-            PdState::Electing(_) | PdState::Stopped => "Down",
-        };
-        rows.push(
-            ["pd:2379", "pd", "pd", "2379/2380", status, "/pd/data", "/pd"].map(str::to_owned),
-        );
+    let members = cluster.pd().members().all().filter(|member| selected.includes_member(*member));
+    rows.extend(members.map(|member| member_row(cluster, member)));
+    if selected.includes(Role::Tidb, |id| id == TIDB_ID) {
+        let host = host_and_port(TIDB_ID).0;
+        rows.push([TIDB_ID, "tidb", host, "4000/10080", "Up", "-", "/tidb/1"].map(str::to_owned));
     }
     let mut nodes = cluster.tiup_nodes(selected);
     nodes.sort_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
@@ -62,6 +59,19 @@ pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
         );
     }
     text
+}
+
+/// Without a leader, a running member fails TiUP's check of its health like a stopped one.
+/// TiUP: `pkg/cluster/spec/pd.go:Status`.
+fn member_row(cluster: &Cluster, member: PdMemberId) -> [String; 7] {
+    let status = match cluster.pd().leader() {
+        Some(leader) if leader == member => "Up|L",
+        Some(_) if cluster.pd().members().is_running(member) => "Up",
+        Some(_) | None => "Down",
+    };
+    let (id, host, deploy) = (member.address(), member.name(), deploy_dir(member));
+    [id.as_str(), "pd", &host, "2379/2380", status, &format!("{deploy}/data"), &deploy]
+        .map(str::to_owned)
 }
 
 fn row(cluster: &Cluster, node: &StoreMeta) -> [String; 7] {

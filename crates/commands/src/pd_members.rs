@@ -1,0 +1,87 @@
+//! PD's own members: stopping and starting them, and what pd-ctl tells of them.
+
+use sim::{PdCommand, PdMemberId};
+
+use crate::error::ParseError;
+use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
+use crate::pd::no_more;
+use crate::request::{Query, Request, command};
+use crate::syntax::{Syntax, other, pd_ctl};
+use crate::words::Words;
+
+#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+pub(crate) const SYNTAX: &[Syntax] = &[
+    other("stop pd", "", "command-stop-pd", stop),
+    other("stop pd", "MEMBER,…", "command-stop-pd-member", stop),
+    other("start pd", "", "command-start-pd", start),
+    other("start pd", "MEMBER,…", "command-start-pd-member", start),
+    pd_ctl("member", "", "command-member", |words| {
+        MemberQuery::All.read(words, "member [leader|delete|leader_priority] [flags]")
+    }),
+    pd_ctl("member leader show", "", "command-member-leader",
+        |words| MemberQuery::Leader.read(words, "member leader show [flags]")),
+    pd_ctl("health", "", "command-health",
+        |words| MemberQuery::Health.read(words, "health [flags]")),
+];
+
+#[rustfmt::skip]
+pub(crate) const OFFERS: &[Offer] = &[
+    offer(&[Menu::Pd], Group::Process, "command-stop-pd", when::always,
+        |_| ask(PdCommand::StopPd)),
+    offer(&[Menu::Pd], Group::Process, "command-start-pd", when::always,
+        |_| ask(PdCommand::StartPd)),
+    offer(&[Menu::Pd], Group::Process, "command-stop-pd-member", when::always,
+        |_| ask(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(2),
+    offer(&[Menu::Pd], Group::Process, "command-start-pd-member", when::always,
+        |_| ask(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(2),
+    offer(&[Menu::Pd], Group::Look, "command-health", when::always,
+        |_| look(Query::Members(MemberQuery::Health))),
+    offer(&[Menu::Pd], Group::Look, "command-member", when::always,
+        |_| look(Query::Members(MemberQuery::All))),
+    offer(&[Menu::Pd], Group::Look, "command-member-leader", when::always,
+        |_| look(Query::Members(MemberQuery::Leader))),
+];
+
+/// A question to PD about its own members.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberQuery {
+    /// `pd-ctl member`: lists a dead member like a living one.
+    All,
+    /// `pd-ctl member leader show`.
+    Leader,
+    /// `pd-ctl health`: tells which members answer.
+    Health,
+}
+
+impl MemberQuery {
+    pub(crate) fn line(self) -> &'static str {
+        match self {
+            MemberQuery::All => "pd-ctl member",
+            MemberQuery::Leader => "pd-ctl member leader show",
+            MemberQuery::Health => "pd-ctl health",
+        }
+    }
+
+    fn read(self, words: &Words<'_>, usage: &'static str) -> Result<Request, ParseError> {
+        no_more(words, usage)?;
+        Ok(Request::Query(Query::Members(self)))
+    }
+}
+
+fn stop(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    command(named(words)?.map_or(PdCommand::StopPd, PdCommand::StopMembers))
+}
+
+fn start(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    command(named(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
+}
+
+/// The members that end the line, if it names any.
+fn named(words: &mut Words<'_>) -> Result<Option<Vec<PdMemberId>>, ParseError> {
+    if words.is_empty() {
+        return Ok(None);
+    }
+    let members = words.pd_members()?;
+    words.finish()?;
+    Ok(Some(members))
+}

@@ -1,0 +1,56 @@
+//! What pd-ctl prints of PD's own members. PD: `server/api/member.go`, `server/api/health.go`.
+
+use commands::MemberQuery;
+use serde_json::{Value, json};
+use sim::{Cluster, PdMemberId, Release};
+
+use super::{pretty, without_pd};
+
+/// Unlike other questions, these are also answered by a PD with the ID of another cluster.
+pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, String> {
+    let (pd, members) = (cluster.pd(), cluster.pd().members());
+    let Some(leader) = pd.leader() else { return Err(without_pd(cluster).unwrap_or_default()) };
+    let deployed = |member: PdMemberId| {
+        let mut fields = member_json(member);
+        fields["deploy_path"] = json!(format!("{}/bin", deploy_dir(member)));
+        fields["binary_version"] = json!(format!("v{}", Release::like(&cluster.knobs()).name()));
+        fields
+    };
+    let health = |member: PdMemberId| {
+        json!({
+            "name": member.name(),
+            "member_id": etcd_id(member),
+            "client_urls": [format!("http://{}", member.address())],
+            "health": members.is_running(member),
+        })
+    };
+    Ok(pretty(&match query {
+        MemberQuery::All => json!({
+            "header": {"cluster_id": pd.cluster_id()},
+            "members": Vec::from_iter(members.all().map(deployed)),
+            "leader": deployed(leader),
+            "etcd_leader": deployed(leader),
+        }),
+        MemberQuery::Leader => member_json(leader),
+        MemberQuery::Health => members.all().map(health).collect(),
+    }))
+}
+
+/// The folder in which TiUP has deployed a member.
+pub(super) fn deploy_dir(member: PdMemberId) -> String {
+    format!("/pd/{member}")
+}
+
+fn member_json(member: PdMemberId) -> Value {
+    json!({
+        "name": member.name(),
+        "member_id": etcd_id(member),
+        "peer_urls": [format!("http://{}:2380", member.name())],
+        "client_urls": [format!("http://{}", member.address())],
+    })
+}
+
+/// etcd derives a member's ID from a hash of its URLs, and PD lists the members by that ID.
+fn etcd_id(member: PdMemberId) -> u64 {
+    member.0 * 2_718_281_828_459_045_235
+}
