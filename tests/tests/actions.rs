@@ -83,6 +83,8 @@ fn every_verb_of_the_grammar_is_offered_somewhere() {
     let pointless = [
         // Refused by every release that is modelled, since placement rules are on.
         "operator add transfer-region",
+        // The same as `ssh`, for several hosts.
+        "tiup cluster exec",
         // One word off what is offered.
         "region topkeys",
         "region topconfver",
@@ -90,6 +92,7 @@ fn every_verb_of_the_grammar_is_offered_somewhere() {
         "config placement-rules rule-bundle get",
         // They need a file, or only shorten what is typed next.
         "echo",
+        "cat",
         "USE",
         "config placement-rules save",
         "config placement-rules rule-bundle set",

@@ -18,11 +18,13 @@ fn the_console_page_lists_the_grammar() {
     for (tool, heading) in [
         (Tool::PdCtl, "pd-ctl"),
         (Tool::Sql, "SQL"),
-        (Tool::Other, "Machines, faults, other tools and waits"),
+        (Tool::Tiup, "tiup cluster"),
+        (Tool::Shell, "Other real tools"),
+        (Tool::Simulator, "Only in the simulator"),
     ] {
         // Only test builds have the `tikv-test` commands.
         let released = commands::syntaxes().filter(|syntax| !syntax.words.starts_with("tikv-test"));
-        let of_tool = released.filter(|syntax| syntax.tool == tool);
+        let of_tool = released.filter(|syntax| syntax.tool() == tool);
         page +=
             &table(heading, of_tool.map(|syntax| row(&syntax.usage(), Lang::En.text(syntax.help))));
     }

@@ -51,7 +51,10 @@ pub struct Candidate {
 const MOST: usize = 50;
 
 /// Words in sketches that stand for something.
-const SLOTS: [&str; 32] = [
+const SLOTS: [&str; 35] = [
+    "DIR",
+    "HOST",
+    "UNIT",
     "FILE",
     "ID",
     "JSON",
@@ -107,10 +110,10 @@ pub fn complete(line: &str, names: &Names) -> Completion {
     let for_pd = skip_tool(&mut typed);
     let mut completion = Completion { from, ..Completion::default() };
     let mut possible: Vec<&'static Syntax> = Vec::new();
-    for syntax in syntaxes_for(line).filter(|syntax| !for_pd || syntax.tool == Tool::PdCtl) {
+    for syntax in syntaxes_for(line).filter(|syntax| !for_pd || syntax.tool() == Tool::PdCtl) {
         let fixed = syntax.words.split_whitespace().count();
         let mut next = Vec::new();
-        ahead(&parts_of(syntax), &typed, syntax.tool, &mut next);
+        ahead(&parts_of(syntax), &typed, syntax.tool(), &mut next);
         let is_last = typed.len() + 1 == fixed;
         let of = is_last.then_some(syntax);
         let before = completion.words.len();
@@ -120,7 +123,7 @@ pub fn complete(line: &str, names: &Names) -> Completion {
             });
         }
         let fits =
-            partial.is_empty() || next.iter().any(|part| accepts(part, partial, syntax.tool));
+            partial.is_empty() || next.iter().any(|part| accepts(part, partial, syntax.tool()));
         if before < completion.words.len() || (fits && !next.is_empty()) {
             possible.push(syntax);
             completion.next.extend(next.iter().map(|part| part.text()));
@@ -210,14 +213,14 @@ impl Part {
 fn is_whole(syntax: &Syntax, typed: &[&str]) -> bool {
     let mut fixed = syntax.words.split_whitespace();
     let mut words = typed.iter();
-    fixed.all(|fixed| words.next().is_some_and(|word| is_keyword(fixed, word, syntax.tool)))
+    fixed.all(|fixed| words.next().is_some_and(|word| is_keyword(fixed, word, syntax.tool())))
 }
 
 fn is_keyword(fixed: &str, word: &str, tool: Tool) -> bool {
     let (fixed, word) = (fixed.trim_end_matches(';'), word.trim_end_matches(';'));
     match tool {
         Tool::Sql => fixed.eq_ignore_ascii_case(word),
-        Tool::PdCtl | Tool::Other => fixed == word,
+        Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => fixed == word,
     }
 }
 
@@ -338,6 +341,7 @@ fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
         "ROLE" => some(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
         "SCHEDULER" => some(&SchedulerKind::ALL.map(SchedulerKind::name)),
         "RATIO" => some(&["0.7", "0.8", "0.9"]),
+        "UNIT" => some(&["tikv-20160", "tiflash-9000"]),
         "SIZE" => some(&["100GiB", "2TiB"]),
         "GROUP" => some(&["pd", "tiflash"]),
         "OPTION" => some(&[

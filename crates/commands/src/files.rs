@@ -12,9 +12,12 @@ use crate::request::{Request, command};
 use crate::rule_json::{bundle_json, read_bundle, read_rule, rule_json};
 use crate::syntax::{Syntax, other};
 use crate::words::{Word, Words};
-use crate::{shell, topology, yaml};
+use crate::{host, shell, topology, yaml};
 
-pub(crate) const SYNTAX: &[Syntax] = &[other("echo", "TEXT… > FILE", "command-write-file", write)];
+pub(crate) const SYNTAX: &[Syntax] = &[
+    other("echo", "TEXT… > FILE", "command-write-file", write),
+    other("cat", "FILE", "command-cat", host::cat),
+];
 
 /// Begins a file that is given in place.
 pub(crate) const INLINE: &str = "<(echo";
@@ -35,7 +38,7 @@ fn write(words: &mut Words<'_>) -> Result<Request, ParseError> {
 }
 
 /// There are no directories.
-fn file_name(path: Word<'_>) -> Result<String, ParseError> {
+pub(crate) fn file_name(path: Word<'_>) -> Result<String, ParseError> {
     plain(Word { text: path.text.rsplit('/').next().unwrap_or_default(), ..path })
 }
 
@@ -71,12 +74,17 @@ fn document(at: Word<'_>) -> Result<Document, ParseError> {
 }
 
 fn content(document: &Document) -> String {
-    shell::quoted(&match document {
+    shell::quoted(&file_text(document))
+}
+
+/// The content of a simulated file: the parts that count, on one line.
+pub fn file_text(document: &Document) -> String {
+    match document {
         Document::Topology(nodes) => topology::text(nodes),
         Document::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
         Document::Bundle(bundle) => bundle_json(bundle).to_string(),
         Document::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),
-    })
+    }
 }
 
 /// The text of a command with its file in place.

@@ -14,6 +14,7 @@ mod config_queries;
 mod curl;
 mod files;
 mod grep;
+mod host;
 mod jq;
 mod measure;
 mod network;
@@ -61,7 +62,9 @@ use words::{Word, Words};
 pub use complete::{Candidate, Completion, Names, complete};
 pub use config_queries::ConfigQuery;
 pub use error::{Expected, ParseError, Problem};
+pub use files::file_text;
 pub use grep::Grep;
+pub use host::HostQuery;
 pub use measure::{Bound, Measure};
 pub use pasted::pasted;
 pub use pd_members::MemberQuery;
@@ -79,6 +82,7 @@ pub use waits::condition;
 const SYNTAX: &[&[Syntax]] = &[
     stores::SYNTAX,
     tiup::SYNTAX,
+    host::SYNTAX,
     files::SYNTAX,
     tikv_ctl::SYNTAX,
     network::SYNTAX,
@@ -119,6 +123,7 @@ const OFFERS: &[&[Offer]] = &[
     rules::OFFERS,
     tikv_ctl::OFFERS,
     tiup::OFFERS,
+    host::OFFERS,
     tables::OFFERS,
     policies::OFFERS,
     select::OFFERS,
@@ -211,7 +216,10 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
         words.finish()?;
         return Ok(Request::Query(Query::Help));
     }
-    let known = syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool == Tool::PdCtl);
+    if !is_for_pd_ctl && let Some(request) = host::read(&mut words) {
+        return request;
+    }
+    let known = syntaxes_for(line).filter(|syntax| !is_for_pd_ctl || syntax.tool() == Tool::PdCtl);
     let known: Vec<&Syntax> = known.collect();
     let length = syntax::longest(&words, known.iter().copied()).map_or(0, |(length, _)| length);
     not_modelled::check(&words, length)?;

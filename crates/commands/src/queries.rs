@@ -3,6 +3,7 @@
 
 use sim::clients::ReadFrom;
 use sim::command::Load;
+use sim::host::Hosts;
 use sim::pd::region_check::RegionCheck;
 use sim::region::Key;
 use sim::store::StoreState;
@@ -19,7 +20,7 @@ use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, Place};
 use crate::words::{Word, Words, hex, number, table_name};
-use crate::{ConfigQuery, Grep, MemberQuery, jq, tables, tiup};
+use crate::{ConfigQuery, Grep, HostQuery, MemberQuery, host, jq, tables, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -217,6 +218,10 @@ pub enum Query {
     TiupOutput,
     /// PD's own members.
     Members(MemberQuery),
+    /// `ssh tikv-3 df -h`: a look at a host.
+    Host(Hosts, HostQuery),
+    /// `cat scale-out.yml`: a simulated file.
+    File(String),
     /// PD's configuration.
     Config(ConfigQuery),
     /// `… | grep`: some lines of an answer.
@@ -252,6 +257,14 @@ pub enum Query {
 }
 
 impl Query {
+    /// The question whose answer is filtered, or else this one.
+    pub(crate) fn source_mut(&mut self) -> &mut Query {
+        if let Query::Jq { query, .. } | Query::Grep(query, _) = self {
+            return query.source_mut();
+        }
+        self
+    }
+
     /// Whether it is PD that answers, and not TiDB or nobody.
     pub fn asks_pd(&self) -> bool {
         match self {
@@ -284,6 +297,8 @@ impl Query {
             | Query::Nodes(_)
             | Query::Members(_)
             | Query::TiupOutput
+            | Query::Host(..)
+            | Query::File(_)
             | Query::RaftRegion { .. }
             | Query::CountRows { .. }
             | Query::Precheck(_)
@@ -335,6 +350,8 @@ pub(crate) fn line(query: &Query) -> String {
         }
         Query::Nodes(nodes) => format!("tiup cluster display{}", tiup::filters(nodes)),
         Query::TiupOutput => "tiup cluster audit".to_owned(),
+        Query::Host(hosts, query) => host::line(hosts, &query.text()),
+        Query::File(name) => format!("cat {name}"),
         Query::Config(query) => query.line(),
         Query::Members(query) => query.line().to_owned(),
         Query::Grep(query, grep) => format!("{} | {grep}", line(query)),

@@ -11,8 +11,8 @@ use crate::error::ParseError;
 use crate::menu::{Group::Process, Menu, MenuContext, Offer, ask, offer, when};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other};
-use crate::tikv_ctl;
 use crate::words::{List, Size, Span, Words, number_up_to};
+use crate::{host, tikv_ctl};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -26,6 +26,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         |words| command(Command::AddStores(add_stores(words)?))),
     other("lose disk of", "STORE", "command-lose-disk",
         |words| command(Command::LoseDisk(store(words)?))),
+    other("unmount disk of", "STORE", "command-unmount-disk",
+        |words| machine(MachineCommand::UnmountDisk(store(words)?))),
+    other("mount disk of", "STORE,…", "command-mount-disk",
+        |words| machine(MachineCommand::MountDisks(stores(words)?))),
     other("fill disk of", "STORE [to RATE%]", "command-fill-disk", |words| {
         let store = words.store()?;
         let percent = if words.skip("to") { percent(words)? } else { 100 };
@@ -95,6 +99,10 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Store], Process, "command-resize-disk", when::always,
         |at| ask(Command::Machine(MachineCommand::ResizeDisk { store: at.store()?, mib: 2 << 20 })))
         .edit(5),
+    offer(&[Menu::Store], Process, "command-unmount-disk", when::stopped,
+        |at| ask(Command::Machine(MachineCommand::UnmountDisk(at.store()?)))),
+    offer(&[Menu::Store], Process, "command-mount-disk", when::stopped,
+        |at| ask(Command::Machine(MachineCommand::MountDisks(vec![at.store()?])))),
     offer(&[Menu::Store], Process, "command-lose-disk", when::stopped,
         |at| ask(Command::LoseDisk(at.store()?))).dangerous(),
     offer(&[Menu::Cluster], Process, "menu-add-tikv-in-zone", when::always, |at| {
@@ -225,6 +233,9 @@ pub(crate) fn line(command: &MachineCommand) -> String {
         MachineCommand::ResizeDisk { store, mib } => {
             format!("resize disk of {store} to {}", Size(*mib))
         }
+        MachineCommand::UnmountDisk(store) => format!("unmount disk of {store}"),
+        MachineCommand::MountDisks(stores) => format!("mount disk of {}", List(stores)),
+        MachineCommand::OnHost(hosts, action) => host::action_line(hosts, action),
         MachineCommand::RecreateRegion { store, region } => {
             format!("tikv-ctl --data-dir /tikv/{store}/data recreate-region -p pd:2379 -r {region}")
         }
@@ -262,7 +273,10 @@ pub(crate) fn sentence(command: &MachineCommand, lang: Lang) -> String {
         MachineCommand::ResizeDisk { store, mib } => {
             text!(lang, "disk-resized", store, size = Size(*mib))
         }
-        MachineCommand::RemoveFailStores(_)
+        MachineCommand::UnmountDisk(store) => text!(lang, "disk-unmounted", store),
+        MachineCommand::MountDisks(stores) => text!(lang, "disk-mounted", stores = List(stores)),
+        MachineCommand::OnHost(..)
+        | MachineCommand::RemoveFailStores(_)
         | MachineCommand::RecreateRegion { .. }
         | MachineCommand::Tombstone { .. } => {
             text!(lang, "command-ran", command = line(command))

@@ -13,8 +13,40 @@ pub enum Tool {
     PdCtl,
     /// A SQL client.
     Sql,
-    /// A shell, or the simulation itself: faults, clients, waiting.
-    Other,
+    /// TiUP.
+    Tiup,
+    /// Another real program: a host's shell, curl, tikv-ctl or PD's recovery tools.
+    Shell,
+    /// The simulation itself: faults, clients, waiting.
+    Simulator,
+}
+
+/// The programs of [`Tool::Shell`].
+const PROGRAMS: [&str; 11] = [
+    "cat",
+    "curl",
+    "df",
+    "echo",
+    "lsblk",
+    "pd-recover",
+    "pd-server",
+    "ssh",
+    "sudo",
+    "systemctl",
+    "tikv-ctl",
+];
+
+impl Tool {
+    /// Whose command a line is, as [`Request`] prints it.
+    pub(crate) fn of(line: &str) -> Tool {
+        match line.split(' ').next().unwrap_or_default() {
+            "pd-ctl" => Tool::PdCtl,
+            "tiup" => Tool::Tiup,
+            program if PROGRAMS.contains(&program) => Tool::Shell,
+            keyword if keyword.starts_with(char::is_uppercase) => Tool::Sql,
+            _ => Tool::Simulator,
+        }
+    }
 }
 
 /// Reads what follows a command's fixed words. For SQL it reads the whole statement.
@@ -23,8 +55,8 @@ pub(crate) type Read = fn(&mut Words<'_>) -> Result<Request, ParseError>;
 /// How a command is typed, and what it does.
 #[derive(Clone, Copy, Debug)]
 pub struct Syntax {
-    /// Whose command it is.
-    pub tool: Tool,
+    /// Whose command it is, unless its first word tells: see [`Syntax::tool`].
+    tool: Option<Tool>,
     /// Its fixed words, without `pd-ctl`: `store delete`.
     pub words: &'static str,
     /// What follows: `[…]` may be left out, `A|B` is a choice, `…` goes on, and words such as
@@ -53,7 +85,7 @@ pub(crate) const fn pd_ctl(
     help: &'static str,
     read: Read,
 ) -> Syntax {
-    Syntax { tool: Tool::PdCtl, words, arguments, help, reply: "Success!", read }
+    Syntax { tool: Some(Tool::PdCtl), words, arguments, help, reply: "Success!", read }
 }
 
 /// A SQL statement.
@@ -62,7 +94,7 @@ pub(crate) const fn sql(
     arguments: &'static str,
     help: &'static str,
 ) -> Syntax {
-    Syntax { tool: Tool::Sql, words, arguments, help, reply: "", read: crate::tables::read }
+    Syntax { tool: Some(Tool::Sql), words, arguments, help, reply: "", read: crate::tables::read }
 }
 
 /// A command of neither.
@@ -72,10 +104,15 @@ pub(crate) const fn other(
     help: &'static str,
     read: Read,
 ) -> Syntax {
-    Syntax { tool: Tool::Other, words, arguments, help, reply: "ok", read }
+    Syntax { tool: None, words, arguments, help, reply: "ok", read }
 }
 
 impl Syntax {
+    /// Whose command it is.
+    pub fn tool(&self) -> Tool {
+        self.tool.unwrap_or_else(|| Tool::of(self.words))
+    }
+
     /// The tool prints this when it has accepted the command.
     pub(crate) const fn replies(self, reply: &'static str) -> Syntax {
         Syntax { reply, ..self }
@@ -83,7 +120,7 @@ impl Syntax {
 
     /// The whole command as `help` shows it: `pd-ctl store delete STORE`.
     pub fn usage(&self) -> String {
-        let tool = if self.tool == Tool::PdCtl { "pd-ctl " } else { "" };
+        let tool = if self.tool() == Tool::PdCtl { "pd-ctl " } else { "" };
         format!("{tool}{} {}", self.words, self.arguments).trim_end().to_owned()
     }
 
@@ -147,9 +184,9 @@ fn unknown(words: &mut Words<'_>, known: &[&Syntax]) -> ParseError {
 fn next_words(known: &[&Syntax], at: usize) -> Vec<String> {
     let mut next: Vec<String> = Vec::new();
     for syntax in known {
-        let word = syntax.words.split(' ').nth(at).map(|word| match syntax.tool {
+        let word = syntax.words.split(' ').nth(at).map(|word| match syntax.tool() {
             Tool::Sql => word.to_ascii_lowercase(),
-            Tool::PdCtl | Tool::Other => word.to_owned(),
+            Tool::PdCtl | Tool::Tiup | Tool::Shell | Tool::Simulator => word.to_owned(),
         });
         next.extend(word.filter(|word| !next.contains(word)));
     }
@@ -159,7 +196,7 @@ fn next_words(known: &[&Syntax], at: usize) -> Vec<String> {
 /// The answer to what follows `group`, the beginning of the commands `inside`, where only the words
 /// `next` can stand.
 fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<'_>) -> ParseError {
-    let is_pd_ctl = inside.iter().all(|syntax| syntax.tool == Tool::PdCtl);
+    let is_pd_ctl = inside.iter().all(|syntax| syntax.tool() == Tool::PdCtl);
     match words.peek() {
         Some(word) if group.is_empty() => {
             // Most commands of the simulation's own are faults: nobody who means another thing
@@ -172,7 +209,7 @@ fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<
                 ["drop", "lose"].contains(&first.to_ascii_lowercase().as_str())
             };
             let is_likely = |syntax: &&Syntax| {
-                syntax.tool == Tool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
+                syntax.tool() == Tool::PdCtl || (begins_alike(syntax) && !destroys(syntax))
             };
             let likely: Vec<&Syntax> = inside.iter().copied().filter(is_likely).collect();
             let mut next = next_words(&likely, 0);

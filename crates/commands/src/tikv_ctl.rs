@@ -2,12 +2,14 @@
 //!
 //! The real tool is given the store's directory, on the machine itself. Here the directory of store
 //! 5 is `/tikv/5/data`, as `tiup cluster display` shows; any path that has the id in it will do.
+//! For another path, the cluster finds the store.
 
 use sim::command::{MachineCommand, RemoveFailStores};
+use sim::host::{ANY_STORE, HostAction, Hosts, data_dir};
 use sim::{Command, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
-use crate::flags::{self, Flags};
+use crate::flags::{self, Flags, plain};
 use crate::menu::{
     Group::{Look, Replicas},
     Menu, Offer, ask, look, offer, when,
@@ -15,6 +17,7 @@ use crate::menu::{
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
+use crate::{host, stores};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -48,6 +51,8 @@ pub(crate) const OFFERS: &[Offer] = &[
 pub enum Place {
     /// `--data-dir`: a store's, whether it runs or not.
     Store(StoreId),
+    /// `--data-dir` with a path that has no store ID.
+    Directory(Hosts, String),
     /// `--host`: that of the store which listens there.
     Host(String),
 }
@@ -59,7 +64,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         words.next();
         let (flag, value) = value(word, words)?;
         match flag {
-            "--data-dir" | "--db" => place = Some(Place::Store(store_in(value)?)),
+            "--data-dir" | "--db" => place = Some(directory(value)?),
             "--host" => place = Some(Place::Host(value.text.to_owned())),
             "--config" | "--pd" | "--log-level" | "--ca-path" | "--cert-path" | "--key-path" => {}
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
@@ -78,7 +83,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         let [region] = regions(&flags, words)?[..] else {
             return Err(words.expected("expect-region-flag"));
         };
-        return command(Command::Machine(MachineCommand::RecreateRegion { store, region }));
+        return edit(place, MachineCommand::RecreateRegion { store, region });
     }
     if words.skip("tombstone") {
         let (store, flags) = (local(&place, words)?, Flags::read(words, "-p= -r= --force")?);
@@ -87,7 +92,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         if force && !flags.has("--force") {
             return Err(words.expected("expect-pd-flag"));
         }
-        return command(Command::Machine(MachineCommand::Tombstone { store, regions, force }));
+        return edit(place, MachineCommand::Tombstone { store, regions, force });
     }
     let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
     match words.peek() {
@@ -100,6 +105,7 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
 fn local(at: &Place, words: &Words<'_>) -> Result<StoreId, ParseError> {
     match at {
         Place::Store(store) => Ok(*store),
+        Place::Directory(..) => Ok(ANY_STORE),
         Place::Host(_) => Err(words.expected("expect-data-dir")),
     }
 }
@@ -161,7 +167,17 @@ fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, Parse
         return Err(words.expected("expect-all-regions"));
     }
     let asked = RemoveFailStores { store, failed, regions, promote_learner };
-    command(Command::Machine(MachineCommand::RemoveFailStores(asked)))
+    edit(at, MachineCommand::RemoveFailStores(asked))
+}
+
+/// The request for a change of the disk at a place.
+fn edit(at: Place, change: MachineCommand) -> Result<Request, ParseError> {
+    match at {
+        Place::Directory(hosts, path) => {
+            command(HostAction::TikvCtl(path, change.into()).on(hosts))
+        }
+        Place::Store(_) | Place::Host(_) => command(Command::Machine(change)),
+    }
 }
 
 /// A flag with its value, in one word or two.
@@ -175,25 +191,29 @@ fn value<'a>(word: Word<'a>, words: &mut Words<'a>) -> Result<(&'a str, Word<'a>
     }
 }
 
-/// The id in a store's directory.
-fn store_in(path: Word<'_>) -> Result<StoreId, ParseError> {
+/// The store whose ID is in a path, or else the path itself.
+fn directory(path: Word<'_>) -> Result<Place, ParseError> {
     let ids = path.text.split('/').filter(|part| part.bytes().all(|byte| byte.is_ascii_digit()));
     match ids.rev().find(|part| !part.is_empty()) {
-        Some(text) => id(path, text, "expect-data-dir").map(StoreId),
-        None => Err(path.expected("expect-data-dir")),
+        Some(text) => Ok(Place::Store(StoreId(id(path, text, "expect-data-dir")?))),
+        None => Ok(Place::Directory(Hosts::Unnamed, plain(path)?)),
     }
 }
 
 /// The text of a question about a store's disk.
 pub(crate) fn raft_region_line(at: &Place, region: Option<RegionId>) -> String {
-    let place = match at {
-        Place::Store(store) => format!("--data-dir /tikv/{store}/data"),
-        Place::Host(address) => format!("--host {address}"),
-    };
-    match region {
-        Some(region) => format!("tikv-ctl {place} raft region -r {region}"),
-        None => format!("tikv-ctl {place} raft region --all-regions"),
+    let regions = region.map_or("--all-regions".to_owned(), |region| format!("-r {region}"));
+    let line = |place: String| format!("tikv-ctl {place} raft region {regions}");
+    match at {
+        Place::Store(store) => line(format!("--data-dir {}", data_dir(*store))),
+        Place::Directory(hosts, path) => host::line(hosts, &line(format!("--data-dir {path}"))),
+        Place::Host(address) => line(format!("--host {address}")),
     }
+}
+
+/// The text of a change of the disk at a path that has no store ID.
+pub(crate) fn line_in(path: &str, change: &MachineCommand) -> String {
+    stores::line(change).replacen(&data_dir(ANY_STORE), path, 1)
 }
 
 /// The text of `unsafe-recover remove-fail-stores`.

@@ -97,7 +97,7 @@ fn on_store(action: TiupAction, at: &MenuContext<'_>) -> Option<Request> {
     ask(action.on(Nodes::At(vec![node_id(at.store?.engine, at.store?.address)])))
 }
 
-const FILTERS: &str = "--node|-N= --role|-R=";
+pub(crate) const FILTERS: &str = "--node|-N= --role|-R=";
 const ROLLING: &str = "--force --transfer-timeout= --ignore-config-check";
 /// Flags of every subcommand, which have no effect here.
 const GLOBAL: &str = "--yes|-y --ssh= --ssh-timeout= --wait-timeout= --concurrency|-c=";
@@ -116,7 +116,7 @@ fn flags(words: &mut Words<'_>, own: &str) -> Result<Flags, ParseError> {
 }
 
 /// The flags of a command with `count` arguments, of which the cluster's name is the first.
-fn named(words: &mut Words<'_>, own: &str, count: usize) -> Result<Flags, ParseError> {
+pub(crate) fn named(words: &mut Words<'_>, own: &str, count: usize) -> Result<Flags, ParseError> {
     let flags = flags(words, own)?;
     flags.at_most(count)?;
     // Saved scenarios may leave the name out where they select nodes.
@@ -126,7 +126,7 @@ fn named(words: &mut Words<'_>, own: &str, count: usize) -> Result<Flags, ParseE
     }
 }
 
-fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
+pub(crate) fn nodes(flags: &Flags) -> Result<Nodes, ParseError> {
     let role = |word: Word<'_>| {
         let known = Role::ALL.into_iter().find(|role| role.name() == word.text);
         known.ok_or_else(|| word.expected("expect-role"))
@@ -208,8 +208,8 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
 }
 
 /// The subcommands that are printed with the simulated cluster's name.
-const NAMED: [&str; 8] =
-    ["start", "stop", "restart", "reload", "upgrade", "scale-in", "scale-out", "prune"];
+const NAMED: [&str; 9] =
+    ["exec", "start", "stop", "restart", "reload", "upgrade", "scale-in", "scale-out", "prune"];
 
 /// The name by which a typed line calls the cluster, unless that is the simulation's own.
 pub fn cluster_name(line: &str) -> Option<&str> {

@@ -149,7 +149,7 @@ mod cluster;
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::invariants;
 pub use proto::{
-    command, config_fault, event, fault, file, health, message, placement, policy, refusal,
+    command, config_fault, event, fault, file, health, host, message, placement, policy, refusal,
     replication, setting, setup, tiup,
 };
 pub use tidb::clients;
@@ -157,7 +157,7 @@ pub use tikv::{raft_client, raftstore};
 
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 pub use base::release::{Knobs, Release};
-pub use cluster::{Cluster, DeadReason, Replay, Tiup, TiupJob};
+pub use cluster::{Cluster, DeadReason, Host, Replay, Tiup, TiupJob};
 pub use proto::command::{
     AddOperator, Command, Halt, PdCommand, RecoveryOptions, Scheduler, SplitPoints, TableCommand,
 };

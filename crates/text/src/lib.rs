@@ -78,6 +78,7 @@ impl Lang {
                 concat!(
                     include_str!(concat!("../", $folder, "/classroom.ftl")),
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
+                    include_str!(concat!("../", $folder, "/console.ftl")),
                     include_str!(concat!("../", $folder, "/course.ftl")),
                     include_str!(concat!("../", $folder, "/diagnosis.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),

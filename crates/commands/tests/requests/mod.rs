@@ -1,8 +1,8 @@
 //! One of every request there is.
 
 use commands::{
-    Bound, Comparison, Condition, DEFAULT_LIMIT_MS, Measure, Place, Query, Request, Select, Top,
-    Wait,
+    Bound, Comparison, Condition, DEFAULT_LIMIT_MS, HostQuery, Measure, Place, Query, Request,
+    Select, Top, Wait,
 };
 use sim::clients::ReadFrom;
 use sim::command::{
@@ -10,6 +10,7 @@ use sim::command::{
     TiupAction, TiupCommand,
 };
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
+use sim::host::{ANY_STORE, HostAction, Hosts, ServiceVerb};
 use sim::message::{DemotePlan, ForceLeaderPlan, PeerChange, RecoveryPlan};
 use sim::pd::operator::OperatorKind;
 use sim::pd::region_check::RegionCheck;
@@ -57,6 +58,16 @@ fn faults() -> Vec<Command> {
         Command::Machine(MachineCommand::Resume(stores(&[5]))),
         Command::Machine(MachineCommand::PauseApply(store)),
         Command::Machine(MachineCommand::ResumeApply(store)),
+        Command::Machine(MachineCommand::UnmountDisk(store)),
+        Command::Machine(MachineCommand::MountDisks(stores(&[5, 6]))),
+        HostAction::Mount(Vec::new()).on(Hosts::Exec(Nodes::All)),
+        HostAction::Mount(vec!["/dev/nvme0n1".into(), "/tikv/5/data".into()]).on(Hosts::Unnamed),
+        HostAction::Systemctl(ServiceVerb::Stop, "tikv-20160".into()).on(Hosts::Ssh("a".into())),
+        HostAction::TikvCtl(
+            "/data/tikv-20160".into(),
+            MachineCommand::RecreateRegion { store: ANY_STORE, region }.into(),
+        )
+        .on(Hosts::Ssh("a".into())),
         Command::Machine(MachineCommand::SlowDisk { store, by_ms: 200 }),
         Command::Machine(MachineCommand::SkewClock { store, by_ms: 30_000 }),
         Command::Machine(MachineCommand::SkewClock { store, by_ms: -1_500 }),
@@ -396,6 +407,12 @@ fn queries() -> Vec<Query> {
         Query::TopRegions(Top::Size, 10),
         Query::TopRegions(Top::Version, 16),
         Query::Nodes(Nodes::All),
+        Query::Host(Hosts::Ssh("10.0.2.5".into()), HostQuery::Df(Some("/tikv/5".into()))),
+        Query::Host(Hosts::Exec(Nodes::At(vec!["tikv-5".into()])), HostQuery::Lsblk),
+        Query::Host(Hosts::Unnamed, HostQuery::Fstab),
+        Query::Host(Hosts::Unnamed, HostQuery::Status("tikv-20160".into())),
+        Query::File("scale-out.yml".into()),
+        Query::RaftRegion { at: Place::Directory(Hosts::Unnamed, "/data".into()), region: None },
         Query::RaftRegion { at: Place::Store(StoreId(5)), region: None },
         Query::RaftRegion { at: Place::Host("10.0.2.5:20160".into()), region: Some(RegionId(7)) },
         Query::Jq { query: Box::new(Query::Regions), filter: ".regions[].id".into() },

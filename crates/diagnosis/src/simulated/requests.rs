@@ -47,7 +47,10 @@ impl Player<'_> {
             if stores.is_empty() { None } else { Some(stores) }
         };
         if let Some(Task::Start(stores)) = step.task() {
-            return self.typed(&Task::Start(returning(stores)?).on(self.input));
+            let stores = returning(stores)?;
+            let mut requests = self.mount(&stores);
+            requests.extend(self.typed(&Task::Start(stores).on(self.input))?);
+            return Some(requests);
         }
         if let PlannedCommand::Await(Wait::Up(stores)) = step {
             return self.typed(&Wait::Up(returning(stores)?).into());
@@ -82,6 +85,14 @@ impl Player<'_> {
             && self.cluster.replaced().all(|replaced| replaced != id)
     }
 
+    /// Mounts those disks of these stores that are not mounted.
+    fn mount(&self, stores: &[StoreId]) -> Vec<Request> {
+        let stores = stores.iter().filter_map(|id| self.cluster.store(*id));
+        let unmounted = stores.filter(|store| store.is_unmounted());
+        let commands = unmounted.map(|store| MachineCommand::MountDisks(vec![store.id()]));
+        commands.map(|command| Request::Command(Command::Machine(command))).collect()
+    }
+
     /// Ends the cuts at these stores, or without any, their delays and message faults.
     fn heal(&self, stores: &[StoreId]) -> Vec<Request> {
         let (mut cuts, mut others) = (Vec::new(), Vec::new());
@@ -93,6 +104,7 @@ impl Player<'_> {
                 | Fault::HeldApplier(_)
                 | Fault::SlowDisk(..)
                 | Fault::FilledDisk(..)
+                | Fault::Unmounted(_)
                 | Fault::Clock(..) => {}
             }
         }

@@ -265,6 +265,9 @@ pub(super) fn sign(sign: Sign, lang: Lang) -> Vec<String> {
             let short = texts(&["store-mark-slow-disk", "picture-slow-disk-short"], lang);
             [vec![store_mark(mark, lang)], short].concat()
         }
+        Sign::Machine(StoreMark::Unmounted) => {
+            texts(&["store-mark-unmounted", "picture-unmounted-short"], lang)
+        }
         Sign::Machine(mark) => vec![store_mark(mark, lang)],
         Sign::Unreliable => link(LinkFault::Unreliable, lang),
         Sign::SlowLink(ms) => link(LinkFault::Slow(ms), lang),

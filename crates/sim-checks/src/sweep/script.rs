@@ -7,6 +7,7 @@ mod scheduling;
 use sim::prng::Prng;
 use sim::sorted::SortedSet;
 
+use sim::command::MachineCommand;
 use sim::fault::{Links, MessageFault, MessageFaults, MessageKind, Node};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreMeta};
@@ -221,7 +222,11 @@ impl<'a> Script<'a> {
             true => self.store(),
             false => self.prng.one_of(&stopped),
         };
-        self.ask(Command::LoseDisk(store));
+        // A start on the empty directory is tried before the disk is mounted again.
+        if self.empty_directory(store) {
+            self.ask(Command::StartStores(vec![store]));
+            self.ask(Command::Machine(MachineCommand::MountDisks(vec![store])));
+        }
     }
 
     fn load(&mut self) {

@@ -169,6 +169,8 @@ const DRAWN: &[&str] = &[
     "start store",
     "add store",
     "lose disk of",
+    "unmount disk of",
+    "mount disk of",
     "pause store",
     "resume store",
     "pause apply of",

@@ -20,6 +20,8 @@ impl Cluster {
         let mut faults = self.ctx.network.faults();
         faults.extend(self.ctx.machines.faults());
         faults.extend(self.ctx.disks.faults());
+        let unmounted = self.stores().filter(|store| store.is_unmounted());
+        faults.extend(unmounted.map(|store| Fault::Unmounted(store.id())));
         faults
     }
 
@@ -76,6 +78,13 @@ impl Cluster {
             MachineCommand::ResumeApply(store) => self.check_applier(*store, false),
             MachineCommand::FillDisk { store, percent } => self.check_fill_disk(*store, *percent),
             MachineCommand::ResizeDisk { store, mib } => self.check_resize_disk(*store, *mib),
+            MachineCommand::UnmountDisk(store) => self.check_unmount(*store),
+            MachineCommand::MountDisks(stores) => {
+                stores.iter().try_for_each(|store| self.known(*store).map(drop))
+            }
+            MachineCommand::OnHost(hosts, action) => {
+                self.check_command(&self.resolve_on_hosts(hosts, action)?)
+            }
             MachineCommand::SlowDisk { store, .. } | MachineCommand::SkewClock { store, .. } => {
                 self.known(*store).map(drop)
             }
@@ -129,6 +138,11 @@ impl Cluster {
             MachineCommand::ResumeApply(store) => self.resume_apply(*store),
             MachineCommand::FillDisk { store, percent } => self.fill_disk(*store, *percent, cause),
             MachineCommand::ResizeDisk { store, mib } => self.resize_disk(*store, *mib, cause),
+            MachineCommand::UnmountDisk(store) => self.set_mounted(*store, false),
+            MachineCommand::MountDisks(stores) => {
+                stores.iter().for_each(|store| self.set_mounted(*store, true));
+            }
+            MachineCommand::OnHost(..) => panic!("the command was resolved"),
             MachineCommand::SlowDisk { store, by_ms } => {
                 self.ctx.machines.slow_disk(*store, *by_ms);
             }
@@ -149,6 +163,7 @@ impl Cluster {
     pub(super) fn heal_all(&mut self, cause: EventId) {
         self.ctx.network.heal(None);
         self.ctx.machines.restore(self.ctx.now);
+        self.stores.values_mut().for_each(|store| store.unmounted = false);
         for store in self.ctx.machines.stalled() {
             self.resume_store(store, cause);
         }

@@ -187,7 +187,7 @@ impl Cluster {
             // A store that starts on an empty disk is a new store.
             Command::StartStores(stores) => {
                 let stores = stores.iter().filter_map(|id| self.stores.get(id));
-                let empty = stores.filter(|store| store.has_lost_disk());
+                let empty = stores.filter(|store| store.finds_no_data());
                 empty.for_each(|store| demand.add_store(store.meta().engine));
             }
             Command::SetTiflashReplica { table, count } => {

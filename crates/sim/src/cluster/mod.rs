@@ -8,6 +8,7 @@ mod exchange;
 mod faults;
 mod growth;
 mod history;
+mod hosts;
 pub mod invariants;
 mod leaderless;
 mod names;
@@ -20,6 +21,7 @@ mod tikv_ctl;
 mod tikv_test;
 mod tiup;
 
+pub use hosts::Host;
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
@@ -234,6 +236,11 @@ impl Cluster {
     /// Why not, in TiDB's words.
     pub fn query_tiflash(&self, table: TableId) -> Result<(), SqlError> {
         tiflash::query(table, &self.tidb, &self.pd, &self.stores, &self.ctx)
+    }
+
+    /// What `echo` has written to a simulated file.
+    pub fn file(&self, name: &str) -> Option<&Document> {
+        self.files.get(name)
     }
 
     /// Raft messages under way.

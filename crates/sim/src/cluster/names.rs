@@ -1,22 +1,27 @@
-//! Resolves the names in a command that depend on earlier ones: files, and tables after `USE`.
+//! Resolves the names in a command that depend on earlier ones: files, hosts, and tables after
+//! `USE`.
 
 use std::borrow::Cow;
 
 use super::Cluster;
-use crate::proto::command::{Command, TableCommand};
+use crate::proto::command::{Command, MachineCommand, TableCommand};
 use crate::proto::file::FileCommand;
 use crate::proto::refusal::Refusal;
 
 impl Cluster {
-    /// The command with the content of its file, and with the database of its table.
+    /// The command with the content of its file, the stores of its hosts, and the database of its
+    /// table.
     ///
     /// # Errors
-    /// There is no such file, or no database is selected.
+    /// There is no such file or host, or no database is selected.
     pub fn resolve<'a>(&self, command: &'a Command) -> Result<Cow<'a, Command>, Refusal> {
         if let Command::File(FileCommand::Read(name, reader)) = command {
             let document = self.files.get(name).ok_or_else(|| Refusal::NoFile(name.clone()))?;
             let resolved = reader.command(document.clone());
             return resolved.map(Cow::Owned).ok_or_else(|| Refusal::WrongFile(name.clone()));
+        }
+        if let Command::Machine(MachineCommand::OnHost(hosts, action)) = command {
+            return self.resolve_on_hosts(hosts, action).map(Cow::Owned);
         }
         if !matches!(command, Command::Table(_) | Command::SetTiflashReplica { .. }) {
             return Ok(Cow::Borrowed(command));

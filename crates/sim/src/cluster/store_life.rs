@@ -20,7 +20,7 @@ impl Cluster {
                 return Err(StartFault::Replaced { store: *id, by }.into());
             }
             let mut meta = store.meta().clone();
-            if store.has_lost_disk() {
+            if store.finds_no_data() {
                 meta.id = self.pd.next_store_id();
             }
             if self.reaches_pd(*id) {
@@ -140,7 +140,7 @@ impl Cluster {
             store.waiting_for_pd = Some(self.ctx.emit(EventKind::StoreWaitsForPd(id), [cause]));
             return;
         }
-        if store.has_lost_disk() {
+        if store.finds_no_data() {
             return self.start_on_empty_disk(id, cause);
         }
         if self.ctx.checker.given_up().contains(&id) || self.pd.once_tombstone().contains(&id) {
@@ -154,6 +154,11 @@ impl Cluster {
     fn start_on_empty_disk(&mut self, old: StoreId, cause: EventId) {
         let by = self.pd.next_store_id();
         let store = self.stores.get_mut(&old).expect("the command was checked");
+        // The old store can never run again, so the data on an unmounted disk counts as lost.
+        if store.is_unmounted() {
+            store.lose_disk();
+            self.ctx.checker.on_disk_lost(old);
+        }
         store.replace_by(by);
         self.ctx.disks.replace(old, by);
         let meta = StoreMeta { id: by, ..store.meta().clone() };

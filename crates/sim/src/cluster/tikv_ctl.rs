@@ -124,7 +124,7 @@ impl Cluster {
             Err(StartFault::Replaced { store: id, by }.into())
         } else if store.is_running() {
             Err(Refusal::Disk { store: id, fault: DiskFault::InUse })
-        } else if store.has_lost_disk() {
+        } else if store.finds_no_data() {
             Err(Refusal::Disk { store: id, fault: DiskFault::NoData })
         } else {
             Ok(store)

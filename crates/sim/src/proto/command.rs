@@ -10,6 +10,7 @@ use crate::base::region::Key;
 use crate::base::release::Knobs;
 use crate::base::store::StoreMeta;
 use crate::proto::file::FileCommand;
+use crate::proto::host::{HostAction, Hosts};
 use crate::proto::message::{PeerChange, RecoveryPlan};
 use crate::proto::placement::RuleChange;
 use crate::proto::policy::PlacementPolicy;
@@ -564,6 +565,13 @@ pub enum MachineCommand {
         /// The capacity in MiB.
         mib: u64,
     },
+    /// `unmount disk of …`: a stopped store's data directory looks empty, as after a reboot at
+    /// which its disk was not mounted. The data is intact.
+    UnmountDisk(StoreId),
+    /// `mount disk of …`: the stores find their data again.
+    MountDisks(Vec<StoreId>),
+    /// A shell command, which stands for one of the other commands once it is resolved.
+    OnHost(Hosts, HostAction),
     /// `skew clock of … by 30s`: the store's wall clock is off.
     SkewClock {
         /// Whose clock.

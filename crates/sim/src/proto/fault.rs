@@ -192,6 +192,8 @@ pub enum Fault {
     SlowDisk(StoreId, u64),
     /// Other files have filled a store's disk to this percentage.
     FilledDisk(StoreId, u64),
+    /// A store's disk is not mounted on its data directory.
+    Unmounted(StoreId),
     /// A store's clock is off by so many milliseconds.
     Clock(StoreId, i64),
 }
@@ -207,6 +209,7 @@ impl Fault {
             | Fault::HeldApplier(store)
             | Fault::SlowDisk(store, _)
             | Fault::FilledDisk(store, _)
+            | Fault::Unmounted(store)
             | Fault::Clock(store, _) => *store == id,
         }
     }
@@ -224,6 +227,7 @@ impl fmt::Display for Fault {
             Fault::HeldApplier(store) => write!(f, "pause apply of {store}"),
             Fault::SlowDisk(store, ms) => write!(f, "slow disk of {store} by {ms}ms"),
             Fault::FilledDisk(store, percent) => write!(f, "fill disk of {store} to {percent}%"),
+            Fault::Unmounted(store) => write!(f, "unmount disk of {store}"),
             Fault::Clock(store, ms) => write!(f, "skew clock of {store} by {ms}ms"),
         }
     }

@@ -14,6 +14,7 @@ pub mod setting;
 pub mod config_fault;
 pub(crate) mod request;
 pub mod file;
+pub mod host;
 pub mod health;
 pub(crate) mod invariant;
 pub mod tiup;

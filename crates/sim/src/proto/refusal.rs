@@ -8,6 +8,7 @@ use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
 use crate::proto::config_fault::ConfigFault;
 use crate::proto::fault::FaultRefusal;
+use crate::proto::host::HostFault;
 use crate::proto::policy::PolicyError;
 use crate::proto::request::SqlError;
 use crate::proto::tiup::TiupFault;
@@ -164,6 +165,8 @@ pub enum Refusal {
     },
     /// An error of TiUP.
     Tiup(TiupFault),
+    /// A shell command fails on a host.
+    Host(HostFault),
     /// No file of this name was written.
     NoFile(String),
     /// The file has another kind of content than the command needs.
@@ -343,6 +346,7 @@ impl fmt::Display for Refusal {
             }
             Self::Limit(limit) => write!(f, "RegionScope does not simulate {limit}"),
             Self::Tiup(fault) => fault.fmt(f),
+            Self::Host(fault) => fault.fmt(f),
             Self::NoFile(name) => write!(f, "open {name}: no such file or directory"),
             Self::WrongFile(name) => write!(f, "{name} is a file for another command"),
             Self::Fault(refusal) => refusal.fmt(f),

@@ -2,6 +2,7 @@
 
 use commands::Request;
 use sim::command::MachineCommand;
+use sim::host::HostAction;
 use sim::{Command, PdCommand};
 
 /// A kind of action.
@@ -62,7 +63,9 @@ impl Kind {
         Some(match command {
             Command::StopStores(_)
             | Command::StartStores(_)
-            | Command::Machine(MachineCommand::Restart(_)) => Kind::Switch,
+            | Command::Machine(
+                MachineCommand::Restart(_) | MachineCommand::OnHost(_, HostAction::Systemctl(..)),
+            ) => Kind::Switch,
             Command::Machine(MachineCommand::RemoveFailStores(_))
             | Command::Pd(PdCommand::RemoveFailedStores { .. } | PdCommand::AbortRecovery) => {
                 Kind::Recovery

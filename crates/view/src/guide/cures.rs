@@ -109,6 +109,9 @@ fn label(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> (String, Kind) 
         Command::Machine(MachineCommand::Resume(_) | MachineCommand::ResumeApply(_)) => {
             (text!(lang, "choice-resume", stores = name(&cure.stores)), Kind::Fail)
         }
+        Command::Machine(MachineCommand::MountDisks(_)) => {
+            (text!(lang, "choice-mount-disk"), Kind::Fail)
+        }
         Command::Machine(MachineCommand::FillDisk { .. }) => {
             (text!(lang, "choice-free-disk"), Kind::Fail)
         }

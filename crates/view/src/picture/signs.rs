@@ -49,7 +49,7 @@ impl Sign {
             Sign::DiskLost
             | Sign::CutOff
             | Sign::DiskFull
-            | Sign::Machine(StoreMark::Paused | StoreMark::WaitsForPd)
+            | Sign::Machine(StoreMark::Paused | StoreMark::WaitsForPd | StoreMark::Unmounted)
             | Sign::NoLink(_)
             | Sign::NoPd
             | Sign::Record(Standing::Unknown)

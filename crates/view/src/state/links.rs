@@ -38,6 +38,7 @@ impl FaultyLink {
                 | Fault::HeldApplier(_)
                 | Fault::SlowDisk(..)
                 | Fault::FilledDisk(..)
+                | Fault::Unmounted(_)
                 | Fault::Clock(..) => {
                     continue;
                 }

@@ -8,6 +8,8 @@ use sim::fault::{Fault, Links, Node};
 pub enum StoreMark {
     /// The process was started, and serves nothing until it reaches PD.
     WaitsForPd,
+    /// Its disk is not mounted.
+    Unmounted,
     /// The process stalls.
     Paused,
     /// No message passes on some link of it.
@@ -42,6 +44,7 @@ fn mark(store: StoreId, fault: &Fault) -> Option<StoreMark> {
         Fault::Stall(whose) => (whose, StoreMark::Paused),
         Fault::HeldApplier(whose) => (whose, StoreMark::HeldApplier),
         Fault::SlowDisk(whose, ms) => (whose, StoreMark::SlowDisk(*ms)),
+        Fault::Unmounted(whose) => (whose, StoreMark::Unmounted),
         Fault::FilledDisk(..) => return None,
         Fault::Clock(whose, ms) => (whose, StoreMark::ClockOff(*ms)),
     };

@@ -4,6 +4,7 @@
 use sim::config_fault::ConfigFault;
 use sim::fault::FaultRefusal;
 use sim::health::Scope;
+use sim::host::HostFault;
 use sim::refusal::TableFault;
 use sim::refusal::{BuildFault, DiskFault, PdFault, StartFault, StoreFault};
 use sim::tiup::TiupFault;
@@ -103,6 +104,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
         | R::TooManyTiflashReplicas { .. }
         | R::Disk { .. }
         | R::Tiup(_)
+        | R::Host(_)
         | R::NoFile(_)
         | R::WrongFile(_)
         | R::Config(_)
@@ -172,6 +174,7 @@ pub fn right(refusal: &Refusal) -> Instead {
         | R::StoreNotInPd(_)
         | R::NoStoreToLimit(_) => command("instead-list-stores"),
         R::Tiup(fault) => of_tiup(fault),
+        R::Host(fault) => of_host(fault),
         R::NoFile(_) | R::WrongFile(_) => command("instead-write-file"),
         R::Config(fault) => of_config(fault),
         R::UnknownAddress(_) => command("instead-list-addresses"),
@@ -261,6 +264,20 @@ fn of_tiup(fault: &TiupFault) -> Instead {
     }
 }
 
+fn of_host(fault: &HostFault) -> Instead {
+    match fault {
+        HostFault::Unknown(_) | HostFault::Ambiguous(_) | HostFault::AmbiguousDirectory(_) => {
+            command("instead-list-addresses")
+        }
+        HostFault::Unreachable(_) => {
+            both("instead-tiup-unreachable", "instead-tiup-unreachable-command")
+        }
+        HostFault::NoUnit(_) => fact("instead-unit-names"),
+        HostFault::NotInFstab(_) | HostFault::Mounted(..) => command("instead-list-disks"),
+        HostFault::Busy(_) => command("instead-see-processes"),
+    }
+}
+
 fn of_config(fault: &ConfigFault) -> Instead {
     use ConfigFault as F;
     match fault {
@@ -318,7 +335,8 @@ fn of_fault(fault: &FaultRefusal) -> Instead {
 fn of_start(fault: &StartFault) -> Instead {
     match fault {
         StartFault::NoVoter { .. } => fact("instead-voter-needed"),
-        StartFault::DuplicatedAddress { .. } | StartFault::AddressInUse { .. } => {
+        StartFault::DuplicatedAddress { .. } => both("instead-empty-dir", "instead-list-disks"),
+        StartFault::AddressInUse { .. } => {
             both("instead-other-address", "instead-other-address-command")
         }
         StartFault::Exists(_) => both("instead-other-id", "instead-other-id-command"),

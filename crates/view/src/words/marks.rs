@@ -8,6 +8,7 @@ use crate::words::clock::roughly;
 pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
     let word = match mark {
         StoreMark::WaitsForPd => "store-mark-waits",
+        StoreMark::Unmounted => "store-mark-unmounted",
         StoreMark::Paused => "store-mark-paused",
         StoreMark::Cut => "store-mark-cut",
         StoreMark::HeldApplier => "store-mark-apply-paused",
@@ -21,6 +22,7 @@ pub fn store_mark(mark: StoreMark, lang: Lang) -> String {
         StoreMark::ClockOff(ms) if ms < 0 => format!("{word} (−{})", roughly(ms.unsigned_abs())),
         StoreMark::ClockOff(ms) => format!("{word} (+{})", roughly(ms.unsigned_abs())),
         StoreMark::WaitsForPd
+        | StoreMark::Unmounted
         | StoreMark::Paused
         | StoreMark::Cut
         | StoreMark::HeldApplier

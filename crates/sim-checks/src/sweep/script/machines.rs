@@ -3,6 +3,7 @@
 
 use sim::sorted::SortedMap;
 
+use sim::command::MachineCommand;
 use sim::command::MachineCommand::{Pause, PauseApply, Resume, ResumeApply, SkewClock, SlowDisk};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::{Engine, StoreMeta};
@@ -54,11 +55,23 @@ impl Script<'_> {
         match old.filter(|_| self.prng.once_in(2)) {
             Some(old) => self.add(old.engine, old.address, old.labels),
             None => {
-                self.ask(Command::LoseDisk(store));
+                self.empty_directory(store);
                 self.pause(SECOND, MINUTE);
                 self.ask(Command::StartStores(vec![store]));
             }
         }
+    }
+
+    /// A store's disk is lost, or one time in three only unmounted. Returns whether it is intact.
+    /// The plan's length decides, so that the other draws of a seed do not depend on it.
+    pub(super) fn empty_directory(&mut self, store: StoreId) -> bool {
+        let is_intact = self.actions.len().is_multiple_of(3);
+        if is_intact {
+            self.ask(Command::Machine(MachineCommand::UnmountDisk(store)));
+        } else {
+            self.ask(Command::LoseDisk(store));
+        }
+        is_intact
     }
 
     pub(super) fn add_store(&mut self) {

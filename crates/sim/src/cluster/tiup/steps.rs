@@ -165,7 +165,7 @@ impl Cluster {
         Ok(self.record_of_node(self.node(id).meta())?.map(|record| record.meta.id))
     }
 
-    pub(super) fn reach(&self, ids: &[StoreId]) -> Result<(), Refusal> {
+    pub(in crate::cluster) fn reach(&self, ids: &[StoreId]) -> Result<(), Refusal> {
         let cut_off = ids.iter().find(|id| !self.ctx.network.carries(**id, Node::Pd));
         cut_off.map_or(Ok(()), |id| Err(TiupFault::Unreachable(self.host(*id)).into()))
     }

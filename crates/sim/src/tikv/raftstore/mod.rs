@@ -75,6 +75,8 @@ pub struct Store {
     /// The event since which its process waits for PD, before it counts as running.
     pub(crate) waiting_for_pd: Option<EventId>,
     disk_lost: bool,
+    /// Its disk is not mounted, so that its data directory is an empty one on the root disk.
+    pub(crate) unmounted: bool,
     /// The id its machine got when it started on an empty disk.
     replaced_by: Option<StoreId>,
     /// Boxed, so that a search touches the ids alone.
@@ -134,6 +136,7 @@ impl Store {
             running: false,
             waiting_for_pd: None,
             disk_lost: false,
+            unmounted: false,
             replaced_by: None,
             peers: SortedMap::new(),
             disk: SortedMap::new(),
@@ -330,6 +333,7 @@ impl Store {
         self.hard_states.clear();
         self.tombstones.clear();
         self.disk_lost = true;
+        self.unmounted = false;
     }
 
     /// Its machine has started on an empty disk, as another store.
@@ -346,6 +350,16 @@ impl Store {
     /// Whether its disk is gone: nothing can start on it under this id again.
     pub fn has_lost_disk(&self) -> bool {
         self.disk_lost
+    }
+
+    /// Whether its disk is intact, but not mounted.
+    pub fn is_unmounted(&self) -> bool {
+        self.unmounted
+    }
+
+    /// Whether a process would find its data directory empty, and take itself for a new store.
+    pub fn finds_no_data(&self) -> bool {
+        self.disk_lost || self.unmounted
     }
 
     /// The regions a stopped store has peers of.
@@ -641,7 +655,8 @@ impl Store {
         fold(self.id().0);
         let process = u64::from(self.waits_for_pd()) << 1 | u64::from(self.running);
         fold(process << 32 | self.incarnation);
-        fold(u64::from(self.disk_lost) << 63 | self.replaced_by.map_or(0, |store| store.0));
+        let disk = u64::from(self.disk_lost) << 63 | u64::from(self.unmounted) << 62;
+        fold(disk | self.replaced_by.map_or(0, |store| store.0));
         for peer in self.peers() {
             fold(peer.region_id().0);
             peer.digest().into_iter().for_each(&mut *fold);

@@ -8,6 +8,7 @@ mod advice;
 mod config;
 mod faults;
 mod members;
+mod host;
 mod pd;
 mod precheck;
 mod refused;
@@ -21,6 +22,8 @@ mod tiup;
 pub(crate) mod test_clusters;
 
 use commands::Query;
+use sim::command::MachineCommand;
+use sim::host::HostAction;
 use sim::release::AnswerWords;
 use sim::setting::LabelChange;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
@@ -51,6 +54,15 @@ pub use tikv_ctl::raft_region;
 /// # Errors
 /// PD's refusal, where it carries out a part and then refuses the rest.
 pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<String, Refusal> {
+    // A shell command cannot be resolved again, since it has changed what it would find.
+    if let Command::Machine(MachineCommand::OnHost(_, action)) = command {
+        return match action {
+            HostAction::TikvCtl(_, edit) => {
+                accepted(cluster, &Command::Machine(*edit.clone()), lang)
+            }
+            HostAction::Mount(_) | HostAction::Systemctl(..) => Ok("ok".to_owned()),
+        };
+    }
     let command = &*cluster.resolve(command)?;
     if let Command::Tiup(_) = command {
         return tiup::accepted(cluster, lang);
@@ -137,6 +149,13 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::Nodes(nodes) => tiup::display(cluster, nodes),
         Query::Members(asked) => members::answer(cluster, *asked)?,
         Query::TiupOutput => tiup::output(cluster, lang),
+        Query::Host(hosts, asked) => {
+            host::answer(cluster, hosts, asked).map_err(|error| refused(cluster, &error, lang))?
+        }
+        Query::File(name) => match cluster.file(name) {
+            Some(document) => commands::file_text(document),
+            None => return Err(format!("cat: {name}: No such file or directory")),
+        },
         Query::Config(asked) => config::answer(cluster, asked)?,
         Query::Grep(of, grep) => grep.filter(&query(cluster, of, lang)?),
         Query::RaftRegion { at, region } => raft_region(cluster, at, *region, lang)?,

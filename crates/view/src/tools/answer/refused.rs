@@ -4,6 +4,7 @@
 use commands::Problem;
 use sim::config_fault::{ConfigFault, Unsupported};
 use sim::fault::{FaultRefusal, Node};
+use sim::host::HostFault;
 use sim::refusal::{PdFault, StartFault};
 use sim::tiup::TiupFault;
 use sim::{Cluster, Refusal};
@@ -60,6 +61,11 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
             text!(lang, "refused-limit", excess = Problem::ClusterLimit(*limit).text(lang))
         }
         R::Tiup(TiupFault::Busy) => lang.text("refused-tiup-busy").to_owned(),
+        R::Host(HostFault::Unknown(host)) => text!(lang, "refused-unknown-host", host),
+        R::Host(HostFault::Ambiguous(hosts)) => {
+            text!(lang, "refused-which-host", hosts = lang.list(hosts))
+        }
+        R::Host(HostFault::AmbiguousDirectory(path)) => text!(lang, "refused-which-store", path),
         R::WrongFile(file) => text!(lang, "refused-wrong-file", file),
         R::Config(ConfigFault::NotInRelease { what, since }) => {
             text!(lang, "refused-not-in-release", what, since)
@@ -91,6 +97,7 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         )
         | R::UnknownTable(_)
         | R::Tiup(_)
+        | R::Host(_)
         | R::NoFile(_)
         | R::Config(_)
         | R::Table(_)
@@ -180,6 +187,9 @@ mod tests {
             Refusal::StoreRunning(store),
             Refusal::StoreBuried(store),
             Refusal::DiskInUse(store),
+            HostFault::Unknown("tikv-9".to_owned()).into(),
+            HostFault::Ambiguous(vec!["tikv-1".to_owned(), "tikv-2".to_owned()]).into(),
+            HostFault::AmbiguousDirectory("/data".to_owned()).into(),
             Refusal::RecoveryNotModelled,
             Refusal::VoterOnTiflash(store),
             FaultRefusal::SameNodeOnBothSides(store.into()).into(),

@@ -38,13 +38,16 @@ pub fn raft_region(
 ) -> Result<String, String> {
     let store = match at {
         Place::Store(id) => cluster.store(*id).ok_or(Refusal::UnknownStore(*id)),
+        Place::Directory(hosts, path) => cluster
+            .store_in_directory(hosts, path)
+            .and_then(|id| cluster.store(id).ok_or(Refusal::UnknownStore(id))),
         Place::Host(address) => {
             let found = cluster.stores().find(|store| store.meta().listens_at(address));
             found.ok_or_else(|| Refusal::UnknownAddress(address.clone()))
         }
     };
     let store = store.map_err(|refusal| refused(cluster, &refusal, lang))?;
-    let peers = store.peers_on_disk();
+    let peers = if store.is_unmounted() { SortedMap::new() } else { store.peers_on_disk() };
     let asked = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
     let infos: SortedMap<String, Value> =
         asked.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();

@@ -1,0 +1,225 @@
+//! Shell commands on the hosts of the cluster: after `ssh HOST`, in `tiup cluster exec`, or alone
+//! where only one host fits.
+
+use sim::Command;
+use sim::command::MachineCommand;
+use sim::host::{HostAction, Hosts, ServiceVerb};
+use sim::tiup::host_and_port;
+
+use crate::error::{Expected, ParseError, Problem};
+use crate::flags::{Flags, plain};
+use crate::menu::{Group::Look, Menu, MenuContext, Offer, look, offer, when};
+use crate::request::{Query, Request, command};
+use crate::syntax::{Syntax, other};
+use crate::tikv_ctl::{self, Place};
+use crate::words::{Word, Words};
+use crate::{files, shell, tiup};
+
+#[rustfmt::skip] // A table; broken over lines it cannot be read as one.
+pub(crate) const SYNTAX: &[Syntax] = &[
+    other("ssh", "HOST df -h [DIR]", "command-df", ssh),
+    other("ssh", "HOST lsblk", "command-lsblk", ssh),
+    other("ssh", "HOST cat /etc/fstab", "command-fstab", ssh),
+    other("ssh", "HOST sudo mount -a|DIR", "command-mount", ssh),
+    other("ssh", "HOST sudo systemctl start|stop|restart|status UNIT", "command-systemctl", ssh),
+    other("tiup cluster exec", "NAME [-N HOST,…] [-R ROLE,…] --command TEXT…", "command-tiup-exec",
+        exec),
+];
+
+#[rustfmt::skip]
+pub(crate) const OFFERS: &[Offer] = &[
+    offer(&[Menu::Store], Look, "command-df", when::always, |at| on_store(HostQuery::Df(None), at)),
+    offer(&[Menu::Store], Look, "command-lsblk", when::always, |at| on_store(HostQuery::Lsblk, at)),
+];
+
+fn on_store(query: HostQuery, at: &MenuContext<'_>) -> Option<Request> {
+    let host = host_and_port(at.store?.address).0;
+    look(Query::Host(Hosts::Ssh(host.to_owned()), query))
+}
+
+/// A shell command that only looks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HostQuery {
+    /// `df -h`: the mounted file systems, or the one that holds a directory.
+    Df(Option<String>),
+    /// `lsblk`: the disks, mounted or not.
+    Lsblk,
+    /// `cat /etc/fstab`: where each disk belongs.
+    Fstab,
+    /// `systemctl status UNIT`.
+    Status(String),
+}
+
+impl HostQuery {
+    /// The command as the host's shell gets it.
+    pub fn text(&self) -> String {
+        match self {
+            HostQuery::Df(None) => "df -h".to_owned(),
+            HostQuery::Df(Some(directory)) => format!("df -h {directory}"),
+            HostQuery::Lsblk => "lsblk".to_owned(),
+            HostQuery::Fstab => "cat /etc/fstab".to_owned(),
+            HostQuery::Status(unit) => format!("systemctl status {unit}"),
+        }
+    }
+}
+
+/// Reads a command of a host's shell that is typed alone. `None` for any other program.
+pub(crate) fn read(words: &mut Words<'_>) -> Option<Result<Request, ParseError>> {
+    let program = match words.peek()?.text {
+        "df" => df,
+        "lsblk" => lsblk,
+        "mount" if words.rest().nth(1).is_none_or(|word| word.text != "disk") => mount,
+        "systemctl" => systemctl,
+        _ => return None,
+    };
+    words.next();
+    Some(program(words))
+}
+
+fn ask(query: HostQuery) -> Result<Request, ParseError> {
+    Ok(Request::Query(Query::Host(Hosts::Unnamed, query)))
+}
+
+/// These programs have far more flags than are simulated, so none is called unknown.
+fn flags(words: &mut Words<'_>, known: &str, nearest: &str) -> Result<Flags, ParseError> {
+    Flags::read(words, known).map_err(|mut error| {
+        if let Problem::UnknownFlag(_) = error.problem {
+            error.problem = Problem::NotModelled(nearest.to_owned());
+        }
+        error
+    })
+}
+
+fn path(word: Word<'_>) -> Result<String, ParseError> {
+    let path = plain(word)?;
+    let trimmed = path.trim_end_matches('/');
+    Ok(if trimmed.is_empty() { "/" } else { trimmed }.to_owned())
+}
+
+fn df(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = flags(words, "--human-readable|-h", "ssh HOST df -h")?;
+    flags.at_most(1)?;
+    ask(HostQuery::Df(flags.positional.first().map(|it| path(it.word())).transpose()?))
+}
+
+fn lsblk(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    match words.peek() {
+        Some(word) => Err(word.error(Problem::NotModelled("ssh HOST lsblk".to_owned()))),
+        None => ask(HostQuery::Lsblk),
+    }
+}
+
+fn mount(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = flags(words, "--all|-a --types|-t= --options|-o=", "ssh HOST sudo mount -a")?;
+    flags.at_most(if flags.has("--all") { 0 } else { 2 })?;
+    // Without arguments, `mount` lists what is mounted.
+    if flags.positional.is_empty() && !flags.has("--all") {
+        return Err(words.error_at_end(Problem::NotModelled("ssh HOST df -h".to_owned())));
+    }
+    let names = flags.positional.iter().map(|name| path(name.word()));
+    command(HostAction::Mount(names.collect::<Result<_, _>>()?).on(Hosts::Unnamed))
+}
+
+fn systemctl(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let nearest = "ssh HOST systemctl status tikv-20160";
+    let flags = flags(words, "--no-pager --full|-l", nearest)?;
+    let verb = flags.positional.first().map_or("", |verb| verb.text.as_str());
+    let change = ServiceVerb::ALL.into_iter().find(|known| known.name() == verb);
+    if change.is_none() && verb != "status" {
+        return Err(words.error_at_end(Problem::NotModelled(nearest.to_owned())));
+    }
+    flags.at_most(2)?;
+    let unit = flags.positional.get(1).ok_or_else(|| words.expected("expect-unit"))?.word();
+    let unit = plain(Word { text: unit.text.trim_end_matches(".service"), ..unit })?;
+    match change {
+        Some(verb) => command(HostAction::Systemctl(verb, unit).on(Hosts::Unnamed)),
+        None => ask(HostQuery::Status(unit)),
+    }
+}
+
+/// `cat`, of a host's `/etc/fstab` or of a simulated file.
+pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let file = words.word("expect-file-name")?;
+    if file.text == ">" || !words.is_empty() {
+        return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
+    }
+    if file.text.ends_with(".log") {
+        return Err(file.error(Problem::NotModelled("metrics store …".to_owned())));
+    }
+    if file.text == "/etc/fstab" {
+        return ask(HostQuery::Fstab);
+    }
+    Ok(Request::Query(Query::File(files::file_name(file)?)))
+}
+
+fn ssh(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    // ssh's own flags stand before the host.
+    while let Some(flag) = words.peek().filter(|word| word.text.starts_with('-')) {
+        words.next();
+        if ["-i", "-l", "-o", "-p"].contains(&flag.text) {
+            words.word("expect-flag-value")?;
+        }
+    }
+    let login = words.word("expect-host")?;
+    let host = plain(Word { text: login.text.rsplit('@').next().unwrap_or_default(), ..login })?;
+    let first = words.peek().ok_or_else(|| words.expected("expect-remote-command"))?;
+    let arguments: Vec<String> = words.arguments().into_iter().map(|it| it.text).collect();
+    remote(Hosts::Ssh(host), Word { text: &arguments.join(" "), ..first })
+}
+
+fn exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let flags = tiup::named(words, &format!("{} --command= --sudo", tiup::FILTERS), 1)?;
+    let example = "tiup cluster exec prod -N tikv-1 --command 'df -h'".to_owned();
+    let missing = || words.expected(Expected::OneOf(vec!["--command".to_owned()], example));
+    remote(Hosts::Exec(tiup::nodes(&flags)?), flags.value("--command").ok_or_else(missing)?)
+}
+
+/// Reads the command that is handed to the shell of these hosts.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few queries of many are about a host")]
+fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
+    let not_modelled = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
+    let mut words = Words::of(1, line.text);
+    words.strip_path();
+    let programs = ["cat", "df", "lsblk", "mount", "systemctl", "tikv-ctl"];
+    if !words.peek().is_some_and(|word| programs.contains(&word.text)) {
+        return Err(not_modelled());
+    }
+    let mut request = crate::parse(line.text).map_err(|error| line.error(error.problem))?;
+    let place = match &mut request {
+        Request::Command(Command::Machine(MachineCommand::OnHost(place, _))) => place,
+        Request::Query(query) => match query.source_mut() {
+            Query::Host(place, _) | Query::RaftRegion { at: Place::Directory(place, _), .. } => {
+                place
+            }
+            Query::File(_) => return Err(not_modelled()),
+            // The path that was given to tikv-ctl names its store.
+            _ => return Ok(request),
+        },
+        Request::Command(_) | Request::Wait(_) => return Ok(request),
+    };
+    *place = hosts;
+    Ok(request)
+}
+
+/// The text of a command for the shell of these hosts.
+pub(crate) fn line(hosts: &Hosts, command: &str) -> String {
+    match hosts {
+        Hosts::Unnamed => command.to_owned(),
+        Hosts::Ssh(host) => format!("ssh {host} {command}"),
+        Hosts::Exec(nodes) => {
+            let (filters, command) = (tiup::filters(nodes), shell::quoted(command));
+            format!("tiup cluster exec regionscope{filters} --command {command}")
+        }
+    }
+}
+
+/// The text of a shell command that changes something.
+pub(crate) fn action_line(hosts: &Hosts, action: &HostAction) -> String {
+    let command = match action {
+        HostAction::Mount(names) if names.is_empty() => "sudo mount -a".to_owned(),
+        HostAction::Mount(names) => format!("sudo mount {}", names.join(" ")),
+        HostAction::Systemctl(verb, unit) => format!("sudo systemctl {} {unit}", verb.name()),
+        HostAction::TikvCtl(path, command) => tikv_ctl::line_in(path, command),
+    };
+    line(hosts, &command)
+}

@@ -1,0 +1,118 @@
+//! What the shell of a host answers about its disks and services. A lost disk has been replaced by
+//! an empty one, which is mounted; an unmounted one is listed only by `lsblk`.
+
+use commands::HostQuery;
+use sim::disk::{DiskSpace, GIB, TIB};
+use sim::host::{HostFault, Hosts, data_dir};
+use sim::{Cluster, Host, Refusal};
+
+/// The root disk, which is the same on all hosts.
+const ROOT: DiskSpace = DiskSpace { capacity_mib: 40 * GIB, used_mib: 0, available_mib: 34 * GIB };
+
+/// The answer of each selected host, in TiUP's frame for `tiup cluster exec`.
+/// TiUP: `pkg/cluster/manager/exec.go`.
+pub(super) fn answer(
+    cluster: &Cluster,
+    selected: &Hosts,
+    query: &HostQuery,
+) -> Result<String, Refusal> {
+    let mut hosts = cluster.hosts(selected)?;
+    if let HostQuery::Status(unit) = query {
+        hosts.retain(|host| host.service(unit).is_some());
+        if hosts.is_empty() {
+            return Err(HostFault::NoUnit(unit.clone()).into());
+        }
+    }
+    if let Hosts::Exec(_) = selected {
+        let framed = hosts.iter().map(|host| {
+            let output = output(cluster, host, query);
+            format!("Outputs of {} on {}:\nstdout:\n{output}", query.text(), host.name)
+        });
+        return Ok(framed.collect::<Vec<_>>().join("\n\n"));
+    }
+    match hosts.as_slice() {
+        [host] => Ok(output(cluster, host, query)),
+        all => Err(HostFault::Ambiguous(all.iter().map(|it| it.name.to_owned()).collect()).into()),
+    }
+}
+
+fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
+    let lines = match query {
+        HostQuery::Df(path) => df(cluster, host, path.as_deref()),
+        HostQuery::Lsblk => lsblk(cluster, host),
+        HostQuery::Fstab => fstab(host),
+        HostQuery::Status(unit) => status(host, unit),
+    };
+    lines.join("\n")
+}
+
+fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
+    let mut mounted = vec![("sda".to_owned(), ROOT, "/".to_owned())];
+    for (disk, store) in host.disks().filter(|(_, store)| !store.is_unmounted()) {
+        let space = cluster.disk(store.id()).expect("the store is the cluster's");
+        mounted.push((disk, space, data_dir(store.id())));
+    }
+    // A path is on the file system that is mounted nearest above it.
+    if let Some(path) = path {
+        let is_above = |directory: &str| format!("{path}/").starts_with(&format!("{directory}/"));
+        let nearest = mounted.iter().rposition(|(.., directory)| is_above(directory));
+        mounted = vec![mounted.swap_remove(nearest.unwrap_or(0))];
+    }
+    let mut lines = vec!["Filesystem      Size  Used Avail Use% Mounted on".to_owned()];
+    for (disk, DiskSpace { capacity_mib, available_mib, .. }, directory) in mounted {
+        let used_mib = capacity_mib - available_mib;
+        let [size, used, free] = [capacity_mib, used_mib, available_mib].map(human);
+        let percent = (used_mib * 100).div_ceil(capacity_mib.max(1));
+        lines.push(format!(
+            "/dev/{disk:<9} {size:>5} {used:>5} {free:>5} {percent:>3}% {directory}"
+        ));
+    }
+    lines
+}
+
+fn lsblk(cluster: &Cluster, host: &Host<'_>) -> Vec<String> {
+    let row = |name: &str, numbers: &str, mib: u64, directory: &str| {
+        let size = human(mib).replace(".0", "");
+        format!("{name:<7} {numbers:<7}  0 {size:>5}  0 disk {directory}").trim_end().to_owned()
+    };
+    let heading = "NAME    MAJ:MIN RM  SIZE RO TYPE MOUNTPOINT".to_owned();
+    let mut lines = vec![heading, row("sda", "  8:0", ROOT.capacity_mib, "/")];
+    for (nth, (disk, store)) in host.disks().enumerate() {
+        let space = cluster.disk(store.id()).expect("the store is the cluster's");
+        let directory = if store.is_unmounted() { String::new() } else { data_dir(store.id()) };
+        lines.push(row(&disk, &format!("259:{nth}"), space.capacity_mib, &directory));
+    }
+    lines
+}
+
+/// The options are those that TiDB's documentation asks for. With `nofail`, a host boots even if
+/// its data disk is not ready.
+fn fstab(host: &Host<'_>) -> Vec<String> {
+    let mut lines = vec!["/dev/sda / ext4 defaults 0 1".to_owned()];
+    for (disk, store) in host.disks() {
+        let directory = data_dir(store.id());
+        lines.push(format!("/dev/{disk} {directory} ext4 defaults,nodelalloc,noatime,nofail 0 2"));
+    }
+    lines
+}
+
+fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
+    let is_running = host.service(unit).is_some_and(|store| store.has_process());
+    let state = if is_running { "active (running)" } else { "inactive (dead)" };
+    let component = unit.split('-').next().unwrap_or_default();
+    vec![format!("● {unit}.service - {component} service"), format!("   Active: {state}")]
+}
+
+/// A size as `df -h` prints it: rounded up, with a decimal place below 10.
+fn human(mib: u64) -> String {
+    let units = [("T", TIB), ("G", GIB), ("M", 1)];
+    let Some((name, unit)) = units.into_iter().find(|(_, unit)| *unit <= mib) else {
+        return "0".to_owned();
+    };
+    let tenths = (mib * 10).div_ceil(unit);
+    if tenths < 100 {
+        format!("{}.{}{name}", tenths / 10, tenths % 10)
+    } else {
+        format!("{}{name}", mib.div_ceil(unit))
+    }
+}
