@@ -14,10 +14,13 @@ impl Request {
             return statement(&line);
         }
         words.skip("pd-ctl");
-        // Resources of PD's HTTP interface have the same fixed words, and each its path.
-        let is_meant = |syntax: &&Syntax| match syntax.arguments.strip_prefix("http://…") {
-            Some(path) => path.split(char::is_uppercase).take(1).all(|fixed| line.contains(fixed)),
-            None => true,
+        // Rows with the same fixed words differ in the path of PD's resource, or in the program or
+        // subcommand that follows the place.
+        let is_meant = |syntax: &&Syntax| {
+            let places = ["http://…", "HOST sudo ", "HOST ", "--data-dir /tikv/STORE/data "];
+            let rest = places.iter().find_map(|place| syntax.arguments.strip_prefix(place));
+            let mut fixed = rest.unwrap_or_default().split(|c: char| c.is_uppercase() || c == ' ');
+            fixed.next().is_some_and(|fixed| line.contains(fixed))
         };
         syntax::longest(&words, all_syntaxes().filter(is_meant)).map(|(_, syntax)| syntax)
     }
@@ -32,7 +35,7 @@ fn statement(line: &str) -> Option<&'static Syntax> {
         let usage = syntax.usage().to_uppercase();
         (usage.split(' ').filter(|word| words.contains(word)).count(), Reverse(usage.len()))
     };
-    let statements = all_syntaxes().filter(|syntax| syntax.tool == Tool::Sql);
+    let statements = all_syntaxes().filter(|syntax| syntax.tool() == Tool::Sql);
     statements.filter(|syntax| syntax.words.starts_with(words[0])).max_by_key(in_common)
 }
 
@@ -45,6 +48,9 @@ mod tests {
             ("select store_id from information_schema.tikv_region_peers;", "command-info-peers"),
             ("SELECT * FROM information_schema.tiflash_replica;", "command-info-tiflash"),
             ("SELECT COUNT(*) FROM a.b;", "command-count-tikv"),
+            ("ssh tikv-1 df -h", "command-df"),
+            ("ssh tikv-1 mount -a", "command-mount"),
+            ("tikv-ctl --data-dir /tikv/1/data raft region", "command-raft-region"),
         ] {
             let request = crate::parse(line).expect("it is a command");
             assert_eq!(request.syntax().map(|syntax| syntax.help), Some(help), "{line}");

@@ -9,7 +9,6 @@ pub use crate::queries::Query;
 pub use crate::waits::{Condition, DEFAULT_LIMIT_MS, Wait};
 
 use crate::error::ParseError;
-use crate::syntax::Tool;
 use crate::words::List;
 use crate::{clients, network, pd, queries, stores, tables, tiup};
 
@@ -27,8 +26,7 @@ pub enum Request {
 impl Request {
     /// Whether it is typed like this on a real cluster. The simulator's own commands are not.
     pub fn is_real(&self) -> bool {
-        let line = self.to_string();
-        Tool::of(&line) != Tool::Simulator
+        crate::is_real(&self.to_string())
     }
 }
 

@@ -43,10 +43,15 @@ impl Tool {
             "pd-ctl" => Tool::PdCtl,
             "tiup" => Tool::Tiup,
             program if PROGRAMS.contains(&program) => Tool::Shell,
-            keyword if keyword.starts_with(char::is_uppercase) => Tool::Sql,
+            _ if line.ends_with(';') || line.ends_with("\\G") => Tool::Sql,
             _ => Tool::Simulator,
         }
     }
+}
+
+/// Whether a line can be typed in the shell or the SQL client of a real cluster.
+pub fn is_real(line: &str) -> bool {
+    Tool::of(line) != Tool::Simulator
 }
 
 /// Reads what follows a command's fixed words. For SQL it reads the whole statement.

@@ -22,7 +22,7 @@ mod link;
 
 pub use commands::{
     Candidate, Completion, Condition, DEFAULT_LIMIT_MS, Names, ParseError, Problem, Query, Request,
-    Wait, complete, parse, pasted,
+    Wait, complete, is_real, parse, pasted,
 };
 pub use divergence::{Comparison, Divergence};
 pub mod story {
@@ -41,7 +41,6 @@ pub use link::{
     LinkError, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, MOST_WORLDS, Opened, QueryError,
     RecordedOutcome, Saved, moment,
 };
-pub use real::is_real;
 pub use release_note::{is_unknown_release, release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};

@@ -3,16 +3,7 @@
 use sim::command::{Nodes, TiupAction, TiupCommand};
 use sim::{Command, StoreId};
 
-use crate::{Request, Scenario, Step, parse};
-
-/// The first words of a real cluster's commands, other than SQL.
-const REAL_PROGRAMS: [&str; 7] =
-    ["curl", "echo", "pd-ctl", "pd-recover", "pd-server", "tikv-ctl", "tiup"];
-
-/// Whether a line can be typed in the shell or the SQL client of a real cluster.
-pub fn is_real(line: &str) -> bool {
-    REAL_PROGRAMS.contains(&line.split(' ').next().unwrap_or_default()) || line.ends_with(';')
-}
+use crate::{Request, Scenario, Step, is_real, parse};
 
 impl Scenario {
     /// The request as an operator gives it: a store's switch becomes a TiUP command.
@@ -51,7 +42,7 @@ impl Scenario {
     fn real_ones(&self, requests: Vec<Request>) -> Vec<Request> {
         let mut real = Vec::new();
         for request in requests.iter().map(|request| self.as_operator(request)) {
-            if is_real(&request.to_string()) && !real.contains(&request) {
+            if request.is_real() && !real.contains(&request) {
                 real.push(request);
             }
         }
