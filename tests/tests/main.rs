@@ -27,6 +27,7 @@ mod manual;
 mod manual_pictures;
 mod revisions;
 mod merges;
+mod monitoring;
 mod no_panic;
 mod pd_control_jq;
 mod pd_ctl;

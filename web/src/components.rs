@@ -4,7 +4,6 @@
 mod above;
 mod beliefs;
 mod build;
-mod charts;
 mod classroom;
 mod console;
 mod deferred;
@@ -22,6 +21,7 @@ mod lab_history;
 pub(crate) mod live_picture;
 mod log;
 mod menu;
+mod monitoring;
 mod notices;
 pub(crate) mod page;
 mod palette;

@@ -37,11 +37,13 @@ pub enum Layer {
     Counts,
     /// TiDB, and the members of PD.
     Components,
+    /// The alerts and charts. A live page shows them in place of the picture.
+    Monitoring,
 }
 
 impl Layer {
     /// All layers, in the order of their menu.
-    pub const ALL: [Layer; 7] = [
+    pub const ALL: [Layer; 8] = [
         Layer::Messages,
         Layer::Logs,
         Layer::Raft,
@@ -49,6 +51,7 @@ impl Layer {
         Layer::Disks,
         Layer::Counts,
         Layer::Components,
+        Layer::Monitoring,
     ];
 
     /// Its name after `with`.
@@ -61,6 +64,7 @@ impl Layer {
             Layer::Disks => "disks",
             Layer::Counts => "counts",
             Layer::Components => "components",
+            Layer::Monitoring => "monitoring",
         }
     }
 }

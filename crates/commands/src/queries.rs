@@ -77,6 +77,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         no_more(words, "config show replication [flags]")?;
         ask(Query::Replication)
     }),
+    other("alerts", "", "command-alerts", |words| {
+        words.finish()?;
+        ask(Query::Alerts)
+    }),
     other("metrics pd", "", "command-metrics-pd", |words| {
         words.finish()?;
         ask(Query::PdMetrics)
@@ -147,6 +151,7 @@ pub(crate) const OFFERS: &[Offer] = &[
     offer(&[Menu::Pd], Look, "command-replication-status", when::always,
         |_| look(Query::ReplicationStatus)),
     offer(&[Menu::Pd], Look, "command-metrics-pd", when::always, |_| look(Query::PdMetrics)),
+    offer(&[Menu::Cluster], Look, "command-alerts", when::always, |_| look(Query::Alerts)),
     offer(&[Menu::Cluster], Look, "command-metrics", when::always, |_| look(Query::Metrics(None))),
     offer(&[Menu::Cluster], Look, "command-help", when::always, |_| look(Query::Help)),
 ];
@@ -242,6 +247,8 @@ pub enum Query {
     },
     /// `precheck tpcc.stock`: what speaks against changing a table's replicas now.
     Precheck(String),
+    /// `alerts`: the alerts that fire, and those that are pending.
+    Alerts,
     /// `metrics pd`: the gauges that PD exports about regions and stores.
     PdMetrics,
     /// `faults`: what people have done to networks and machines and not undone.
@@ -303,6 +310,7 @@ impl Query {
             | Query::CountRows { .. }
             | Query::Precheck(_)
             | Query::Faults
+            | Query::Alerts
             | Query::Metrics(_)
             | Query::Help => false,
         }
@@ -359,6 +367,7 @@ pub(crate) fn line(query: &Query) -> String {
         Query::CountRows { table, from } => tables::count_rows(table, *from),
         Query::Precheck(table) => format!("precheck {table}"),
         Query::Faults => "faults".to_owned(),
+        Query::Alerts => "alerts".to_owned(),
         Query::PdMetrics => "metrics pd".to_owned(),
         Query::Metrics(None) => "metrics".to_owned(),
         Query::Metrics(Some(store)) => format!("metrics store {store}"),

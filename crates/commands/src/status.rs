@@ -53,6 +53,12 @@ fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
         }
         Condition::Writable(table) => writable(cluster, table),
         Condition::PdHasLeader => ConditionStatus::of(cluster.pd().is_serving()),
+        Condition::PdMembersRun(members) => {
+            ConditionStatus::of(members.iter().all(|id| cluster.pd().members().is_running(*id)))
+        }
+        Condition::Alert(rule) => {
+            ConditionStatus::of(cluster.monitor().alerts().any(|alert| alert.rule == *rule))
+        }
         Condition::SplitBrain => ConditionStatus::of(cluster.split_brain().next().is_some()),
         Condition::TiupFinished if cluster.tiup().has_failed() => ConditionStatus::Never,
         Condition::TiupFinished => ConditionStatus::of(!cluster.tiup().is_busy()),

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
-use sim::StoreId;
 use sim::ids::MINUTE;
+use sim::monitor::AlertRule;
 use sim::store::StoreState;
+use sim::{PdMemberId, StoreId};
 
 use crate::error::ParseError;
 use crate::measure::{Bound, Measure};
@@ -34,6 +35,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "until split brain [for at most SPAN]", "wait-split-brain", read),
     other("wait", "until tiup finished [for at most SPAN]", "wait-tiup", read),
     other("wait", "until pd has leader [for at most SPAN]", "wait-pd-leader", read),
+    other("wait", "until alert NAME [for at most SPAN]", "wait-alert", read),
+    other("wait", "until pd member MEMBER,… runs [for at most SPAN]", "wait-pd-member", read),
     other("wait", "until pd members at least|most N [for at most SPAN]", "wait-pd-members", read),
     other("wait", "until errors 9001|9002|9005|1105 at least|most N [for at most SPAN]",
         "wait-errors", read),
@@ -162,6 +165,10 @@ pub enum Condition {
     TiupFinished,
     /// One of PD's members leads, and answers this cluster.
     PdHasLeader,
+    /// The processes of these members of PD run.
+    PdMembersRun(Vec<PdMemberId>),
+    /// The alert of this rule fires, for the cluster or for some node.
+    Alert(AlertRule),
     /// A number of the cluster is within a bound.
     Within(Measure, Bound),
 }
@@ -229,7 +236,12 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
         "split" => words.keyword("brain", "split brain").map(|()| Condition::SplitBrain),
         "tiup" => words.keyword("finished", "tiup finished").map(|()| Condition::TiupFinished),
         "pd" if words.skip("members") => within(Measure::PdMembers, words),
+        "pd" if words.skip("member") => {
+            let members = words.pd_members()?;
+            words.keyword("runs", "pd member 2 runs").map(|()| Condition::PdMembersRun(members))
+        }
         "pd" => words.keyword("has leader", "pd has leader").map(|()| Condition::PdHasLeader),
+        "alert" => alert(words),
         "errors" => within(Measure::Errors(error_code(words)?), words),
         "replicas" => within(Measure::Replicas(table_name(words.word(TABLE)?)?), words),
         "zones" => within(Measure::Zones(table_name(words.word(TABLE)?)?), words),
@@ -274,6 +286,12 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
 
 fn within(measure: Measure, words: &mut Words<'_>) -> Result<Condition, ParseError> {
     Ok(Condition::Within(measure, Bound::read(words)?))
+}
+
+fn alert(words: &mut Words<'_>) -> Result<Condition, ParseError> {
+    let word = words.word("expect-alert")?;
+    let rule = AlertRule::ALL.iter().find(|rule| rule.name() == word.text);
+    Ok(Condition::Alert(*rule.ok_or_else(|| word.expected("expect-alert"))?))
 }
 
 /// The code of an error that clients can get from TiDB.
@@ -353,6 +371,8 @@ impl fmt::Display for Condition {
             Condition::Writable(table) => write!(f, "writable {table}"),
             Condition::SplitBrain => f.write_str("split brain"),
             Condition::PdHasLeader => f.write_str("pd has leader"),
+            Condition::PdMembersRun(members) => write!(f, "pd member {} runs", List(members)),
+            Condition::Alert(rule) => write!(f, "alert {}", rule.name()),
             Condition::TiupFinished => f.write_str("tiup finished"),
             Condition::Within(measure, bound) => write!(f, "{measure} {bound}"),
             Condition::Healthy(table) => write!(f, "healthy {table}"),

@@ -37,6 +37,8 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
             | Condition::SplitBrain
             | Condition::TiupFinished
             | Condition::PdHasLeader
+            | Condition::PdMembersRun(_)
+            | Condition::Alert(_)
             | Condition::Within(..)
             | Condition::RecoveryFinished
             | Condition::RecoveryFailed => {}

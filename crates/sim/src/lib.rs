@@ -147,7 +147,7 @@ pub mod diagnosis;
 mod cluster;
 
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
-pub use cluster::invariants;
+pub use cluster::{invariants, monitor};
 pub use proto::{
     command, config_fault, event, fault, file, health, host, message, placement, policy, refusal,
     replication, setting, setup, tiup,

@@ -118,19 +118,15 @@ tab-store = Store
 tab-pd = PD
 tab-recovery = Recovery
 tab-tables = Tables
-tab-metrics = Metrics
+tab-metrics = Monitoring
 tab-invariants = Invariants
 tab-log = Log
 
 ## What is counted
 
-count-tables-unavailable = tables without a TiFlash replica
 count-dead-peers = dead peers
 count-leaderless = Regions without a leader
-count-operators = running operators
 count-failed-resolves = failed address lookups
-count-answered = successful client requests
-count-refused = failed client requests
 count-lost = lost writes
 
 ## Events
@@ -478,6 +474,7 @@ wait-down = Wait until the stores have been silent for `max-store-down-time`
 wait-writable = Wait until all rows of the table can be written
 wait-split-brain = Wait until a Region has had two leaders
 wait-tiup = Wait until the TiUP command has ended
+wait-pd-member = Wait until a member of PD runs
 wait-pd-leader = Wait until PD has a leader
 wait-pd-members = Wait for a number of running PD members
 wait-errors = Wait for a number of statements that failed with this error

@@ -282,6 +282,7 @@ goal-tiflash-progress = TiFlash progress of { $table }: { $bound }%
 goal-disk = Disk usage of store { $store }: { $bound }%
 goal-failed-writes = Failed writes: { $bound }
 goal-errors = Statements that failed with error { $code }: { $bound }
+goal-pd-member = PD member { $members } runs
 goal-pd-leader = PD has a leader
 goal-pd-members = Running PD members: { $bound }
 goal-lost-writes = Lost writes: { $bound }

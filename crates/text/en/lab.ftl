@@ -274,7 +274,6 @@ inspect-resolver = Address cache and connections
 inspect-age = cached for
 inspect-connection = connection
 inspect-queued = queued messages
-inspect-resolves = tikv_server_resolve_store_total
 inspect-connected = connected
 inspect-no-connection = no connection
 inspect-nothing = none

@@ -88,6 +88,7 @@ impl Lang {
                     include_str!(concat!("../", $folder, "/input.ftl")),
                     include_str!(concat!("../", $folder, "/lab.ftl")),
                     include_str!(concat!("../", $folder, "/links.ftl")),
+                    include_str!(concat!("../", $folder, "/monitoring.ftl")),
                     include_str!(concat!("../", $folder, "/picture.ftl")),
                     include_str!(concat!("../", $folder, "/plan.ftl")),
                     include_str!(concat!("../", $folder, "/site.ftl")),

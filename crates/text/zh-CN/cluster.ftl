@@ -119,19 +119,15 @@ tab-store = Store
 tab-pd = PD
 tab-recovery = 恢复
 tab-tables = 表
-tab-metrics = 指标
+tab-metrics = 监控
 tab-invariants = 不变量
 tab-log = 日志
 
 ## What is counted
 
-count-tables-unavailable = 缺少 TiFlash 副本的表
 count-dead-peers = 失效 peer
 count-leaderless = 无 leader 的 Region
-count-operators = 正在运行的 operator
 count-failed-resolves = 地址解析失败
-count-answered = 成功的客户端请求
-count-refused = 失败的客户端请求
 count-lost = 丢失的写入
 
 ## 事件
@@ -467,6 +463,7 @@ wait-down = 等待 store 的失联时间超过 `max-store-down-time`
 wait-writable = 等待表的所有行都可以写入
 wait-split-brain = 等待某个 Region 出现两个 leader
 wait-tiup = 等待 TiUP 命令结束
+wait-pd-member = 等待 PD 的某个成员运行
 wait-pd-leader = 等待 PD 选出 leader
 wait-pd-members = 等待运行中的 PD 成员达到指定数量
 wait-errors = 等待因该错误而失败的语句达到指定数量

@@ -221,6 +221,7 @@ goal-tiflash-progress = { $table } 的 TiFlash 同步进度：{ $bound }%
 goal-disk = store { $store } 的磁盘使用率：{ $bound }%
 goal-failed-writes = 失败的写入：{ $bound }
 goal-errors = 因错误 { $code } 失败的语句：{ $bound }
+goal-pd-member = PD 成员 { $members } 正在运行
 goal-pd-leader = PD 有 leader
 goal-pd-members = 运行中的 PD 成员：{ $bound }
 goal-lost-writes = 丢失的写入：{ $bound }

@@ -271,7 +271,6 @@ inspect-resolver = 地址缓存与连接
 inspect-age = 缓存时长
 inspect-connection = 连接
 inspect-queued = 排队消息
-inspect-resolves = tikv_server_resolve_store_total
 inspect-connected = 已连接
 inspect-no-connection = 无连接
 inspect-nothing = 无

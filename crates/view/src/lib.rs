@@ -13,6 +13,7 @@ pub mod words;
 pub mod state;
 pub mod guide;
 pub mod inspect;
+pub mod monitoring;
 pub mod scene;
 pub mod picture;
 pub mod why;

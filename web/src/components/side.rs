@@ -7,11 +7,11 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::beliefs::Beliefs;
-use super::charts::Charts;
 use super::deferred::Deferred;
 use super::inspect::Sheets;
 use super::just_happened::JustHappened;
 use super::log::LogPanel;
+use super::monitoring::monitoring;
 use super::sends;
 use super::when;
 use crate::effects;
@@ -75,9 +75,7 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
         }
         Tab::Log => return log_panel(model, send),
         Tab::Region => who_believes(model),
-        Tab::Metrics => html! {
-            <Charts {lang} charts={model.side.charts.clone()} at={model.side.charted_at} />
-        },
+        Tab::Metrics => monitoring(model),
         Tab::Store | Tab::Pd | Tab::Recovery | Tab::Tables | Tab::Invariants => Html::default(),
     };
     html! { <>{ before }{ sheets(model, send) }</> }

@@ -7,7 +7,6 @@ use sim::Millis;
 use sim::ids::SECOND;
 use view::Lang;
 use view::guide::Health;
-use view::state::gauges::Series;
 use view::state::timeline::{Mark, MarkKind, Timeline};
 use view::words::clock::{Elapsed, roughly};
 use yew::{Callback, Html, html};
@@ -75,14 +74,11 @@ fn writes(timeline: &Timeline, world: usize, row: usize, rows: usize) -> Html {
         // A bar covers at least a second, or it could fall between two writes.
         let before = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
         let start = frame_at(bar).min(before.saturating_sub(1));
-        let has_grown = |series| {
-            frames[start].worlds[world].gauges.get(series)
-                < frames[end].worlds[world].gauges.get(series)
-        };
+        let [first, last] = [start, end].map(|at| frames[at].worlds[world].requests);
         // A write that waits for a leader has not been counted as refused yet.
         let is_out = frames[end].worlds[world].findings.health == Health::Unavailable;
-        let has_succeeded = has_grown(Series::Answered);
-        match (has_succeeded, has_grown(Series::Refused) || is_out && !has_succeeded) {
+        let has_succeeded = first.answered < last.answered;
+        match (has_succeeded, first.refused < last.refused || is_out && !has_succeeded) {
             (true, true) => {
                 add(1, bar, top, height / 2);
                 add(0, bar, top + height / 2, height - height / 2);

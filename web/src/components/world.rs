@@ -11,6 +11,7 @@ use yew::{Callback, Html, html};
 
 use super::heat::{self, Heat};
 use super::live_picture::{LivePicture, SceneFeed};
+use super::monitoring::monitoring;
 use super::region_table::RegionTable;
 use super::{sends, when};
 use crate::effects;
@@ -21,9 +22,12 @@ use crate::model::{Model, Msg, ViewForm};
 /// The room that the heading and legend of a heatmap take, in pixels.
 const HEAT_MARGIN: f64 = 76.0;
 
-/// The Regions in the chosen form, once their box is measured.
+/// The Regions in the chosen form, or the monitoring in their place, once their box is measured.
 pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let Some(room) = model.screen.room else { return Html::default() };
+    if model.viewing.scene.layers.has(Layer::Monitoring) {
+        return monitoring(model);
+    }
     if model.view_form() == ViewForm::Picture {
         return html! { <LivePicture feed={feed.clone()} send={send.clone()} /> };
     }
@@ -81,6 +85,7 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Disks => "layer-disks",
             Layer::Counts => "layer-counts",
             Layer::Components => "layer-components",
+            Layer::Monitoring => "tab-metrics",
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
     };
@@ -100,6 +105,15 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             if model.has_switch() {
                 <div class="view-switch" role="group" aria-label={lang.text("cluster")}>
                     { for (0..model.frame.worlds.len()).map(side) }
+                </div>
+            }
+            if model.is_in_course() {
+                <div class="view-switch">
+                    <button type="button" data-testid="to-monitoring"
+                        aria-pressed={viewing.scene.layers.has(Layer::Monitoring).to_string()}
+                        onclick={sends(send, ViewMsg::Layer(Layer::Monitoring).into())}>
+                        { lang.text("tab-metrics") }
+                    </button>
                 </div>
             }
             <details class="layers">

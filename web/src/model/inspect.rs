@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use sim::{EventId, Millis};
 use view::inspect::{self, Focus, SharedBlock, Tab};
-use view::state::gauges::{self, Chart};
 use view::why::{Path, Question, Summary};
 use view::words::narration::Names;
 use view::{EntityRef, Lang};
@@ -74,10 +73,6 @@ pub(crate) struct Side {
     pub(crate) shows_tools: bool,
     /// What it says of all worlds.
     pub(crate) blocks: Rc<Vec<SharedBlock>>,
-    /// The time series, while they are open.
-    pub(crate) charts: Rc<Vec<Chart>>,
-    /// Where the moment looked at lies across them.
-    pub(crate) charted_at: u64,
     /// The moment of which it speaks.
     pub(crate) of: Millis,
     /// The causes that are shown.
@@ -87,14 +82,13 @@ pub(crate) struct Side {
     /// The inspector that was open before a thing was held.
     before: Option<Tab>,
     made_from: Option<(Tab, Focus, Lang, Vec<u64>)>,
-    charted: Option<(Millis, Millis)>,
     waited_ms: f64,
 }
 
 impl Side {
     /// Forgets what was said of another run.
     pub(super) fn renew(&mut self) {
-        (self.answer, self.made_from, self.charted) = (None, None, None);
+        (self.answer, self.made_from) = (None, None);
         self.history = None;
     }
 
@@ -215,9 +209,6 @@ impl Model {
             return;
         }
         self.side.waited_ms = 0.0;
-        if self.side.tab == Tab::Metrics {
-            self.chart();
-        }
         let (tab, focus, lang) = (self.side.tab, self.inspected(), self.lang);
         let run = match &self.side.history {
             None => self.runs.on_screen().run(),
@@ -237,17 +228,6 @@ impl Model {
             worlds.iter().map(|world| inspect::inspect(tab, &world.cluster, focus, lang)).collect();
         self.side.blocks = Rc::new(inspect::share(&blocks));
         (self.side.of, self.side.made_from) = (of, from);
-    }
-
-    /// Draws the time series, if the run or the moment looked at is another one than before.
-    fn chart(&mut self) {
-        let from = Some((self.runs.on_screen().run().now(), self.frame.at));
-        if self.side.charted != from {
-            let frames = self.runs.on_screen().timeline().frames();
-            let (charts, at) = gauges::charts(frames, &self.frame);
-            (self.side.charts, self.side.charted_at) = (Rc::new(charts), at);
-            self.side.charted = from;
-        }
     }
 
     fn answer(&mut self, asked: Asked, opener: String) {

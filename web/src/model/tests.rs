@@ -338,16 +338,6 @@ fn an_inspector_shows_the_past_as_it_was() {
     assert_eq!(model.side.of, model.run().now());
 }
 
-#[test]
-fn time_series_are_drawn_while_they_are_open() {
-    let mut model = played(4);
-    assert!(model.side.charts.is_empty());
-    send(&mut model, Msg::Side(SideMsg::Open(Tab::Metrics)));
-    let drawn = model.side.charts.clone();
-    assert!(!drawn.is_empty());
-    assert!(drawn.iter().all(|chart| chart.lines.len() == 2 && chart.now.len() == 2));
-}
-
 mod classroom;
 mod compat;
 mod course_tab;

@@ -14,7 +14,7 @@ use view::scene::{
 use view::state::timeline::{Frame, Timeline};
 use view::{ClusterView, EntityRef};
 
-use super::classroom::lesson::Stage;
+use super::classroom::lesson::{Stage, lesson_steps};
 use super::{Model, Msg, Update};
 
 /// Clusters that still change are shown side by side once they have differed for this long.
@@ -128,6 +128,12 @@ pub(crate) struct Staged {
 impl Model {
     pub(super) fn use_view(&mut self, msg: ViewMsg) -> Update {
         let viewing = &mut self.viewing;
+        if matches!(msg, ViewMsg::OneRegion | ViewMsg::WholeCluster) {
+            // Who chooses a distance wants to see the picture.
+            if viewing.scene.layers.has(Layer::Monitoring) {
+                viewing.choice.set_layer(Layer::Monitoring, false);
+            }
+        }
         match msg {
             ViewMsg::OneRegion => {
                 let preferred = self.selected.and_then(EntityRef::region);
@@ -147,6 +153,18 @@ impl Model {
         self.refresh_guide();
         self.follow();
         Update::redraw()
+    }
+
+    /// Lets a lesson's new stage decide between the picture and the monitoring, since its text
+    /// speaks of one of them. The task begins with what the last step showed.
+    pub(crate) fn follow_monitoring(&mut self, stage: Stage) {
+        let last_look = lesson_steps(self.run().scenario()).rev().find_map(|it| it.1.looks.first());
+        let was_shown = last_look.is_some_and(|look| look.with.has(Layer::Monitoring));
+        match stage {
+            Stage::Task => self.viewing.choice.set_layer(Layer::Monitoring, was_shown),
+            Stage::Before(_) => self.viewing.choice.release_layer(Layer::Monitoring),
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => {}
+        }
     }
 
     /// The Region that is seen from close by.

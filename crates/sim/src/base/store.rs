@@ -163,6 +163,8 @@ impl StoreStatus {
 /// Milliseconds of silence after which PD calls an Up store Disconnected.
 /// PD: `core.storeDisconnectDuration`.
 pub const DISCONNECTED_AFTER: u64 = 20 * crate::base::ids::SECOND;
+/// The score from which a store is slow. PD: `store.go:slowStoreThreshold`.
+pub(crate) const SLOW_SCORE: u64 = 80;
 /// Milliseconds of silence after which PD calls an Up store Down and repairs around it, where
 /// nothing else was set. PD: `max-store-down-time`.
 pub const DOWN_AFTER: u64 = 30 * crate::base::ids::MINUTE;

@@ -11,6 +11,7 @@ mod history;
 mod hosts;
 pub mod invariants;
 mod leaderless;
+pub mod monitor;
 mod names;
 mod observe;
 mod replay;
@@ -30,6 +31,7 @@ use std::sync::Arc;
 
 use growth::RegionSizes;
 use history::HistoryMeter;
+use monitor::Monitor;
 use replay::Origin;
 
 use crate::base::fingerprint::Fingerprint;
@@ -76,6 +78,7 @@ pub struct Cluster {
     refused_starts: usize,
     sizes: RegionSizes,
     history: HistoryMeter,
+    monitor: Monitor,
 }
 
 /// Why a member of a region will never answer.
@@ -113,6 +116,7 @@ impl Cluster {
             refused_starts: 0,
             sizes: RegionSizes::of(setup),
             history: HistoryMeter::default(),
+            monitor: Monitor::default(),
         };
         cluster.place_stores(setup);
         cluster.start_stores(setup);
@@ -425,10 +429,12 @@ impl Cluster {
     pub fn dispatch_due(&mut self, until: Millis, left: &mut usize) -> bool {
         while 0 < *left {
             let Some((at, item)) = self.ctx.queue.pop(until) else {
+                self.scrape_before(until);
                 self.ctx.now = self.ctx.now.max(until);
                 return true;
             };
             *left -= 1;
+            self.scrape_before(at);
             self.ctx.now = at;
             self.dispatch(item);
             self.meter_history();

@@ -67,21 +67,50 @@ impl RegionCheck {
     }
 }
 
+/// The gauge `pd_regions_status`: the number of Regions that each check lists.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RegionCounts([u64; RegionCheck::ALL.len()]);
+
+impl RegionCounts {
+    /// The number for one check.
+    pub fn get(&self, check: RegionCheck) -> u64 {
+        self.0[check as usize]
+    }
+}
+
 impl Pd {
-    /// The regions of its cache that a check lists, by ascending id. PD looks at a region when a
-    /// heartbeat arrives, so one that nobody has reported is in no list.
+    /// The regions of its cache that a check lists, by ascending id.
     pub fn regions_with(&self, check: RegionCheck) -> impl Iterator<Item = &RegionInfo> {
-        let reported = self.regions().filter(|info| info.leader.is_some());
-        reported.filter(move |info| self.shows(info, check))
+        self.regions().filter(move |info| {
+            self.wanted_members(info).is_some_and(|wanted| self.shows(info, wanted, check))
+        })
     }
 
-    fn shows(&self, info: &RegionInfo, check: RegionCheck) -> bool {
+    /// The counts of all checks, in one pass over the cache.
+    pub fn region_counts(&self) -> RegionCounts {
+        let mut counts = RegionCounts::default();
+        let has_offline = self.stores.values().any(|record| record.state == StoreState::Offline);
+        for info in self.regions() {
+            let Some(wanted) = self.wanted_members(info) else { continue };
+            for check in RegionCheck::ALL {
+                // Only this check looks up the store of each member, which takes most of the time.
+                let may_show = has_offline || check != RegionCheck::OfflinePeer;
+                counts.0[check as usize] += u64::from(may_show && self.shows(info, wanted, check));
+            }
+        }
+        counts
+    }
+
+    /// The number of members that a region's rules ask for, if PD checks the region. It does so
+    /// when a heartbeat arrives, so one that nobody has reported is in no list. Neither is one that
+    /// would have to be split before any rule applies.
+    fn wanted_members(&self, info: &RegionInfo) -> Option<u64> {
+        info.leader?;
+        Some(self.rules.for_region(&info.region)?.iter().map(|rule| rule.count).sum())
+    }
+
+    fn shows(&self, info: &RegionInfo, wanted: u64, check: RegionCheck) -> bool {
         let members = &info.region.peers;
-        // PD leaves a region alone that would have to be split before any rule applies.
-        let Some(rules) = self.rules.for_region(&info.region) else {
-            return false;
-        };
-        let wanted: u64 = rules.iter().map(|rule| rule.count).sum();
         match check {
             RegionCheck::MissPeer => (members.len() as u64) < wanted,
             RegionCheck::ExtraPeer => wanted < members.len() as u64,

@@ -111,9 +111,15 @@ impl Pd {
         StoreCounts {
             regions: self.regions.count_on(store),
             region_mib: self.regions.size_on(store),
-            leaders: led.len() as u64,
+            leaders: self.leader_count(store),
             leader_mib: infos.map(|info| info.approximate_size_mib).sum(),
         }
+    }
+
+    /// The `leader_count` of [`Pd::store_counts`], without a visit to each Region.
+    pub(crate) fn leader_count(&self, store: StoreId) -> u64 {
+        let count = self.regions.leaders_on(store).len() as u64;
+        if self.uncounted.contains(&store) { 0 } else { count }
     }
 
     /// Whether PD takes the store for low on space, by its last heartbeat.

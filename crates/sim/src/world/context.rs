@@ -16,6 +16,7 @@ use crate::world::client_stats::ClientStats;
 use crate::world::disks::Disks;
 use crate::world::event_queue::{EventQueue, Scheduled};
 use crate::world::machines::Machines;
+use crate::world::meters::Meters;
 use crate::world::network::Network;
 use crate::world::traffic::TrafficLog;
 
@@ -43,6 +44,7 @@ pub(crate) struct Context {
     pub(crate) events: EventLog,
     pub(crate) checker: Checker,
     pub(crate) client_stats: ClientStats,
+    pub(crate) meters: Meters,
     /// Folded at each message and event: two runs that went the same way have the same.
     pub(crate) trace: Fingerprint,
     /// Stores whose process has just panicked, as TiKV does on a log that cannot be right.
@@ -71,6 +73,7 @@ impl Context {
             events: EventLog::default(),
             checker: Checker::default(),
             client_stats: ClientStats::default(),
+            meters: Meters::default(),
             trace: Fingerprint::EMPTY,
             panicked: Vec::new(),
             split_off: Vec::new(),

@@ -7,5 +7,6 @@ pub(crate) mod network;
 pub(crate) mod machines;
 pub(crate) mod checker;
 pub(crate) mod client_stats;
+pub(crate) mod meters;
 pub mod traffic;
 pub(crate) mod disks;

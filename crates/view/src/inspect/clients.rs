@@ -1,4 +1,4 @@
-//! What clients feel, and what the stores' processes count of their resolves.
+//! What has become of clients' requests since the start, by outcome.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::Lang;
 use crate::state::entity::EntityRef;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {
-    vec![felt(cluster, lang), resolves(cluster, lang)]
+    vec![felt(cluster, lang)]
 }
 
 fn felt(cluster: &Cluster, lang: Lang) -> Block {
@@ -68,21 +68,4 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
         block.note = Some(lang.text("inspect-no-clients").to_owned());
     }
     block
-}
-
-fn resolves(cluster: &Cluster, lang: Lang) -> Block {
-    let columns = ["success", "failed", "tombstone", "not_found"];
-    let mut block = Block::with_columns(lang.text("inspect-resolves"), &columns);
-    for store in cluster.stores().filter(|store| store.is_running()) {
-        let counts = store.client().metrics().resolves;
-        let failed = |count| if count == 0 { plain("0") } else { toned(count, Tone::Bad) };
-        let cells = vec![
-            plain(counts.success),
-            failed(counts.failed),
-            failed(counts.tombstone),
-            failed(counts.not_found),
-        ];
-        block.row(format!("store {}", store.id()), cells).of(EntityRef::Store(store.id()));
-    }
-    block.cut(lang)
 }

@@ -18,7 +18,7 @@ pub enum Tab {
     Recovery,
     /// Tables and their TiFlash replicas.
     Tables,
-    /// Time series, and what clients feel.
+    /// Alerts, charts, and what clients feel.
     Metrics,
     /// Invariants.
     Invariants,

@@ -133,6 +133,12 @@ impl Choice {
         self.hidden = self.hidden.with(layer, !is_on);
     }
 
+    /// Leaves a layer to the scenes again.
+    pub fn release_layer(&mut self, layer: Layer) {
+        self.shown = self.shown.with(layer, false);
+        self.hidden = self.hidden.with(layer, false);
+    }
+
     /// A scene as the visitor wants to see it.
     pub fn applied_to(self, mut scene: Scene) -> Scene {
         if let Some(distance) = self.distance.filter(|distance| *distance != scene.distance) {

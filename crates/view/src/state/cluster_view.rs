@@ -20,7 +20,7 @@ use sim::{Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
 use crate::state::findings::Findings;
-use crate::state::gauges::Gauges;
+use crate::state::requests::RequestCounts;
 
 use crate::state::links::FaultyLink;
 use crate::state::marks::{States, StoreMark};
@@ -42,8 +42,8 @@ pub struct ClusterView {
     pub findings: Rc<Findings>,
     /// How the world is doing, in numbers.
     pub headline: Headline,
-    /// What the time series are made of.
-    pub gauges: Rc<Gauges>,
+    /// What has become of clients' requests so far.
+    pub requests: RequestCounts,
     /// Stores as lanes, regions as rows.
     pub matrix: Rc<Matrix>,
     /// PD's recovery, operators and unsolved repairs.

@@ -5,7 +5,7 @@ pub mod branches;
 pub mod cluster_view;
 pub mod entity;
 pub mod findings;
-pub mod gauges;
+pub mod requests;
 pub mod project;
 pub mod replicas;
 pub mod timeline;

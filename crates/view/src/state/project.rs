@@ -20,8 +20,8 @@ use sim::{Cluster, Event, EventKind, Millis, StoreId, TableId};
 use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
 use crate::state::findings::{self, Findings};
-use crate::state::gauges::Gauges;
 use crate::state::marks::State;
+use crate::state::requests::RequestCounts;
 use crate::tools::log;
 
 /// Turns one cluster into views, moment by moment.
@@ -45,7 +45,6 @@ impl Projector {
         let broken: Vec<String> =
             cluster.broken_invariants().iter().map(ToString::to_string).collect();
         let headline = headline(cluster, &tables, &matrix.rows);
-        let gauges = Gauges::of(cluster, &headline);
         let view = ClusterView {
             at: cluster.now(),
             fingerprint: cluster.fingerprint(),
@@ -54,7 +53,7 @@ impl Projector {
             affected: kept(last.as_ref().map(|view| &view.affected), &AffectedTable::all(cluster)),
             findings,
             headline,
-            gauges: kept_one(last.as_ref().map(|view| &view.gauges), gauges),
+            requests: RequestCounts::of(cluster.client_stats()),
             pd: pd::panel(cluster, &self.tally, last.as_ref().map(|view| &view.pd)),
             resolvers: resolvers::panels(cluster, last.as_ref().map(|view| &view.resolvers)),
             broken: kept(last.as_ref().map(|view| &view.broken), &broken),

@@ -93,6 +93,8 @@ impl Mark {
             | Goal::SplitBrain
             | Goal::TiupFinished
             | Goal::PdHasLeader
+            | Goal::PdMembersRun(_)
+            | Goal::Alert(_)
             | Goal::Within(..)
             | Goal::Disconnected(_)
             | Goal::StoreIs { .. }

@@ -19,10 +19,11 @@ pub const ADDRESS_REFRESH_MS: u64 = 60_000;
 /// What a reader is asked to reach.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{
-        AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves, Healthy,
-        NoLearners, OrphanedResolveLoops, PdHasLeader, RecoveryFailed, RecoveryFinished, Running,
-        SplitBrain, StoreIs, TiupFinished, Within, Writable,
+        Alert, AllLed, Available, Blacklisted, DeadPeers, Disconnected, Down, FailedResolves,
+        Healthy, NoLearners, OrphanedResolveLoops, PdHasLeader, PdMembersRun, RecoveryFailed,
+        RecoveryFinished, Running, SplitBrain, StoreIs, TiupFinished, Within, Writable,
     };
+    use commands::words::List;
     let list =
         |ids: &[sim::StoreId]| lang.list(&Vec::from_iter(ids.iter().map(ToString::to_string)));
     match (condition, holds) {
@@ -44,6 +45,11 @@ pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String 
         (Writable(table), true) => text!(lang, "goal-writable", table),
         (SplitBrain, true) => text!(lang, "goal-split-brain"),
         (PdHasLeader, true) => text!(lang, "goal-pd-leader"),
+        (PdMembersRun(ids), true) => {
+            text!(lang, "goal-pd-member", members = List(ids))
+        }
+        (Alert(rule), true) => text!(lang, "goal-alert", name = rule.name()),
+        (Alert(rule), false) => text!(lang, "goal-no-alert", name = rule.name()),
         (TiupFinished, true) => text!(lang, "goal-tiup"),
         (Within(measure, bound), true) => bounded(measure, *bound, lang),
         (Available(table), true) => text!(lang, "goal-available", table),

@@ -367,6 +367,7 @@ impl Model {
             self.classroom.learners.note(|progress| progress.reach(&key, step));
             effects.push(Effect::KeepProgress);
         }
+        self.follow_monitoring(stage);
         self.refresh_guide();
         self.playback.redraw();
         effects

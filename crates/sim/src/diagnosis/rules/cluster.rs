@@ -2,7 +2,7 @@
 
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
-use crate::base::store::StoreStatus;
+use crate::base::store::{SLOW_SCORE, StoreStatus};
 use crate::diagnosis::finding::Code;
 use crate::diagnosis::snapshot::{Process, Record, RecoveryFacts, Snapshot, Space, StoreFacts};
 use crate::proto::event::RecoveryStage;
@@ -12,8 +12,6 @@ use crate::proto::tiup::host_and_port;
 
 /// A recovery has at most seven stages, and each usually takes two store heartbeats of 10 s.
 const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
-/// The score from which a store is slow. PD: `store.go:slowStoreThreshold`.
-const SLOW_SCORE: u64 = 80;
 
 /// Reports PD's absence, its recovery, and the settings that hold it back.
 pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {

@@ -20,12 +20,13 @@ use crate::proto::request::{PATIENCE_MS, RequestError};
 pub use crate::proto::request::{ReadFrom, RequestKind, RequestOutcome, SqlError};
 use backoff::{Backoff, Cause};
 
-use crate::base::ids::{MINUTE, RegionId, StoreId, TableId};
+use crate::base::ids::{MINUTE, Millis, RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::pd::Pd;
 use crate::tikv::raftstore::Store;
 use crate::world::context::Context;
 use crate::world::event_queue::Scheduled;
+use crate::world::meters::{Counter, Timing};
 
 /// How many leaders one after the other are believed before the client waits.
 const ATTEMPTS: usize = 3;
@@ -53,6 +54,8 @@ struct ClientRegion {
     backoffs: [Backoff; 2],
     /// Their waits for a timestamp.
     timestamp_backoffs: [Backoff; 2],
+    /// When each of the two was first tried.
+    began: [Option<Millis>; 2],
 }
 
 /// A region as a client's cache has it.
@@ -186,6 +189,9 @@ impl Clients {
             return;
         };
         let wait = target.ask(ask, region, pd, stores, ctx);
+        if wait.is_none() {
+            target.began[ask as usize] = None;
+        }
         ctx.schedule(wait.unwrap_or((MINUTE / rate).max(1)), Scheduled::Request(ask, region));
     }
 
@@ -211,7 +217,7 @@ impl Clients {
 impl ClientRegion {
     fn new(table: TableId, key: Key) -> ClientRegion {
         let (backoffs, timestamp_backoffs) = Default::default();
-        ClientRegion { table, key, route: None, backoffs, timestamp_backoffs }
+        ClientRegion { table, key, route: None, backoffs, timestamp_backoffs, began: [None; 2] }
     }
 
     /// Tries the request that is due. Returns after how many milliseconds to try it again; `None`
@@ -224,6 +230,7 @@ impl ClientRegion {
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) -> Option<u64> {
+        let began = *self.began[ask as usize].get_or_insert(ctx.now);
         if !pd.gives_timestamps() {
             ctx.client_stats.count(region, ask, RequestOutcome::NoTimestamp);
             return self.wait_for_timestamp(ask, ctx);
@@ -237,11 +244,12 @@ impl ClientRegion {
                 ctx.client_stats.count(region, ask, RequestOutcome::RegionUnknown);
                 return self.wait(ask, Cause::PdRpc, SqlError::PdServerTimeout, ctx);
             };
-            let Err(error) = route.send(ask, self.table, stores, ctx) else {
+            let Err(error) = route.send(ask, self.table, began, stores, ctx) else {
                 self.backoffs[ask as usize] = Backoff::default();
                 return None;
             };
             ctx.client_stats.count(route.region, ask, error.outcome());
+            ctx.meters.count_region_error(error.outcome());
             // Each error says what is wrong with the cached route: another leader, another range,
             // or a store that does not answer. client-go: `region_request.go:onRegionError`.
             let (keeps, cause) = match error {
@@ -276,6 +284,7 @@ impl ClientRegion {
             self.backoffs[ask as usize] = Backoff::default();
             ctx.client_stats.count_error(ask, SqlError::PdServerTimeout);
         }
+        self.meter(ask, Cause::PdRpc, wait, ctx);
         wait
     }
 
@@ -293,7 +302,17 @@ impl ClientRegion {
             *backoff = Backoff::default();
             ctx.client_stats.give_up(ask, error);
         }
+        self.meter(ask, cause, wait, ctx);
         wait
+    }
+
+    /// Records a wait for the monitor, or without one the duration of the failed statement.
+    fn meter(&self, ask: RequestKind, cause: Cause, wait: Option<u64>, ctx: &mut Context) {
+        if wait.is_some() {
+            ctx.meters.count(Counter::Backoff(cause as usize));
+        } else if let Some(began) = self.began[ask as usize] {
+            ctx.meters.time(Timing::Statement, ctx.now.since(began));
+        }
     }
 }
 
@@ -318,6 +337,7 @@ impl Route {
         &self,
         ask: RequestKind,
         table: TableId,
+        began: Millis,
         stores: &mut SortedMap<StoreId, Store>,
         ctx: &mut Context,
     ) -> Result<(), RequestError> {
@@ -327,7 +347,7 @@ impl Route {
         if ctx.machines.is_stalled(id) {
             return Err(RequestError::TimedOut);
         }
-        store.serve(ask, self.region, table, self.version, ctx)
+        store.serve(ask, self.region, table, self.version, began, ctx)
     }
 
     /// Takes another peer for the leader; false if the cache does not know it.

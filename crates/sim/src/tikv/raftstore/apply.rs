@@ -15,6 +15,7 @@ use crate::proto::event::{DestroyReason, EventKind};
 use crate::proto::message::{PeerChange, Schedule, ScheduleStep};
 use crate::world::context::Context;
 use crate::world::event_queue::Scheduled;
+use crate::world::meters::Timing;
 
 impl PeerFsm {
     /// Applies committed entries in order: at once, unless the disk is slow or the applier stands.
@@ -23,6 +24,9 @@ impl PeerFsm {
         let waits = 0 < takes || ctx.machines.is_applier_held(self.store());
         let due = ctx.now.after(takes);
         let is_news = !entries.is_empty();
+        if is_news && 0 < takes {
+            ctx.meters.time(Timing::Apply(self.store()), takes);
+        }
         self.unapplied.extend(entries.into_iter().map(|entry| (due, entry)));
         if !waits {
             self.apply_due(ctx, out);

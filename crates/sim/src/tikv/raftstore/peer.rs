@@ -29,6 +29,7 @@ use crate::proto::message::{AskSplit, RegionHeartbeat};
 use crate::proto::request::RequestOutcome;
 use crate::world::context::Context;
 use crate::world::event_queue::{Scheduled, Timer};
+use crate::world::meters::Timing;
 use crate::world::network::{Body, Envelope, Envelopes};
 
 /// One Raft tick. TiKV: `raft-base-tick-interval`.
@@ -505,6 +506,10 @@ impl PeerFsm {
             // The entries and the hard state (term, vote, commit index) are written before any
             // answer leaves. A peer that forgot its vote in a restart could vote twice in one term.
             self.node.mut_store().append(ready.entries());
+            let takes = ctx.machines.disk_ms(self.store);
+            if 0 < takes && !ready.entries().is_empty() {
+                ctx.meters.time(Timing::Append(self.store), takes);
+            }
             if let Some(hard_state) = ready.hs() {
                 let before = self.node.store().hard_state.commit;
                 ctx.checker.on_commit(self.region_id(), self.store, before, hard_state.commit);

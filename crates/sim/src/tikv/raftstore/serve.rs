@@ -12,6 +12,7 @@ use super::proposal::Proposal;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId, TableId};
 use crate::proto::request::{PATIENCE_MS, RequestError, RequestKind, RequestOutcome};
 use crate::world::context::Context;
+use crate::world::meters::Timing;
 
 /// How long a leader answers reads by itself after it last heard from a quorum.
 /// TiKV: `raft-store-max-leader-lease`.
@@ -30,29 +31,34 @@ struct PendingWrite {
     index: u64,
     term: u64,
     since: Millis,
+    /// When the client first tried it.
+    began: Millis,
 }
 
 #[derive(Debug)]
 struct PendingRead {
     token: u64,
     since: Millis,
+    /// When the client first tried it.
+    began: Millis,
     /// What must be applied first, once raft-rs has confirmed the read.
     index: Option<u64>,
 }
 
 impl Store {
-    /// A client's request for a region, as far as its cache knows it.
+    /// A client's request for a region, as far as its cache knows it. Its first try was at `began`.
     pub(crate) fn serve(
         &mut self,
         ask: RequestKind,
         region: RegionId,
         table: TableId,
         version: u64,
+        began: Millis,
         ctx: &mut Context,
     ) -> Result<(), RequestError> {
         let mut answer = Err(RequestError::RegionNotFound);
         self.with_peer(region, ctx, |peer, ctx, out| {
-            answer = peer.serve(ask, table, version, ctx, out);
+            answer = peer.serve(ask, table, version, began, ctx, out);
         });
         answer
     }
@@ -66,6 +72,7 @@ impl PeerFsm {
         ask: RequestKind,
         table: TableId,
         version: u64,
+        began: Millis,
         ctx: &mut Context,
         out: &mut Outbox,
     ) -> Result<(), RequestError> {
@@ -89,12 +96,12 @@ impl PeerFsm {
             // TiKV: `peer.rs:CmdEpochChecker`.
             RequestKind::Write if self.awaits_new_version() => Err(RequestError::EpochNotMatch),
             // raft-rs drops proposals while leadership is handed over.
-            RequestKind::Write if !self.propose_write(table, ctx, out) => {
+            RequestKind::Write if !self.propose_write(table, began, ctx, out) => {
                 Err(RequestError::NoLeader)
             }
             RequestKind::Write => Ok(()),
             RequestKind::Read => {
-                self.read(ctx, out);
+                self.read(began, ctx, out);
                 Ok(())
             }
         }
@@ -108,18 +115,24 @@ impl PeerFsm {
             && self.admit_write(ctx, out)
         {
             let table = self.region().start.table().unwrap_or(TableId(0));
-            self.propose_write(table, ctx, out);
+            self.propose_write(table, ctx.now, ctx, out);
         }
     }
 
     /// Proposes a client's write. Returns whether the peer could.
-    fn propose_write(&mut self, table: TableId, ctx: &mut Context, out: &mut Outbox) -> bool {
+    fn propose_write(
+        &mut self,
+        table: TableId,
+        began: Millis,
+        ctx: &mut Context,
+        out: &mut Outbox,
+    ) -> bool {
         self.wake(ctx);
         let bytes = Proposal::Write(table).encode();
         let proposed = self.drive(ctx, |node| node.propose(Vec::new(), bytes)).is_ok();
         if proposed {
             let (index, term, since) = (self.last_index(), self.term(), ctx.now);
-            self.waiting.writes.push_back(PendingWrite { table, index, term, since });
+            self.waiting.writes.push_back(PendingWrite { table, index, term, since, began });
         }
         self.handle_ready(ctx, out);
         proposed
@@ -128,8 +141,9 @@ impl PeerFsm {
     /// A read needs no entry in the log, but the certainty that no newer leader has committed a
     /// write. Within the lease there can be none; else a quorum has to confirm that this peer
     /// leads. TiKV: `peer.rs:{read_local, read_index}`.
-    fn read(&mut self, ctx: &mut Context, out: &mut Outbox) {
+    fn read(&mut self, began: Millis, ctx: &mut Context, out: &mut Outbox) {
         if self.holds_lease(ctx.now) && !self.awaits_new_version() {
+            time_statement(began, ctx);
             return ctx.client_stats.count(
                 self.region_id(),
                 RequestKind::Read,
@@ -138,7 +152,7 @@ impl PeerFsm {
         }
         self.wake(ctx);
         let token = ctx.queue.serial();
-        self.waiting.reads.push_back(PendingRead { token, since: ctx.now, index: None });
+        self.waiting.reads.push_back(PendingRead { token, since: ctx.now, began, index: None });
         self.drive(ctx, |node| node.read_index(token.to_le_bytes().to_vec()));
         self.handle_ready(ctx, out);
     }
@@ -175,6 +189,7 @@ impl PeerFsm {
             if read.index.is_none_or(|index| applied < index) {
                 return;
             }
+            time_statement(read.began, ctx);
             self.waiting.reads.pop_front();
             ctx.client_stats.count(region, RequestKind::Read, RequestOutcome::Answered);
         }
@@ -187,7 +202,9 @@ impl PeerFsm {
             if index < write.index {
                 return;
             }
+            time_statement(write.began, ctx);
             if (write.index, write.term) == (index, term) {
+                ctx.meters.time(Timing::Write(self.store()), ctx.now.since(write.since));
                 ctx.client_stats.acknowledge(self.region(), write.table, index);
             } else {
                 ctx.client_stats.count(
@@ -204,11 +221,13 @@ impl PeerFsm {
     pub(super) fn expire_requests(&mut self, ctx: &mut Context) {
         let (now, region) = (ctx.now, self.region_id());
         let is_expired = |since: Millis| PATIENCE_MS <= now.since(since);
-        while self.waiting.writes.front().is_some_and(|write| is_expired(write.since)) {
+        while let Some(write) = self.waiting.writes.front().filter(|it| is_expired(it.since)) {
+            time_statement(write.began, ctx);
             self.waiting.writes.pop_front();
             ctx.client_stats.count(region, RequestKind::Write, RequestOutcome::TimedOut);
         }
-        while self.waiting.reads.front().is_some_and(|read| is_expired(read.since)) {
+        while let Some(read) = self.waiting.reads.front().filter(|it| is_expired(it.since)) {
+            time_statement(read.began, ctx);
             self.waiting.reads.pop_front();
             ctx.client_stats.count(region, RequestKind::Read, RequestOutcome::TimedOut);
         }
@@ -226,4 +245,9 @@ impl PeerFsm {
             .iter()
             .for_each(|_| ctx.client_stats.count(self.region_id(), RequestKind::Read, outcome));
     }
+}
+
+/// Records the duration of a statement that ends now.
+fn time_statement(began: Millis, ctx: &mut Context) {
+    ctx.meters.time(Timing::Statement, ctx.now.since(began));
 }

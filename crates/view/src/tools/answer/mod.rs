@@ -29,6 +29,7 @@ use sim::setting::LabelChange;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
 
 use crate::Lang;
+use crate::monitoring::Alerts;
 use crate::tools::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
@@ -161,6 +162,10 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::RaftRegion { at, region } => raft_region(cluster, at, *region, lang)?,
         Query::CountRows { table, from } => count_rows(cluster, &qualified(table)?, *from)?,
         Query::Precheck(table) => precheck(cluster, table, lang)?,
+        Query::Alerts => {
+            let last = cluster.monitor().samples().next_back();
+            Alerts::of(last.map(|sample| sample.alerts.as_slice()), lang).text()
+        }
         Query::PdMetrics => metrics(cluster),
         Query::ReplicationStatus => replication_status(cluster),
         Query::Metrics(store) => store_metrics::text(cluster, *store, lang)?,

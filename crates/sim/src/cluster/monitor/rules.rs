@@ -1,0 +1,257 @@
+//! The alert rules that the simulated metrics support. Their names, levels and thresholds are those
+//! of "TiDB Cluster Alert Rules" in TiDB's documentation.
+
+use std::sync::Arc;
+
+use super::{Abnormal, Sample, Timing};
+use crate::base::ids::{MINUTE, SECOND, StoreId};
+use crate::base::sorted::SortedSet;
+use crate::base::store::{Engine, StoreMeta};
+use crate::cluster::Cluster;
+use crate::pd::region_check::RegionCheck;
+use crate::proto::tiup::{Nodes, node_id};
+use crate::world::meters::Counter;
+
+/// The span over which the rules on counters look back.
+const SPAN_MS: u64 = 10 * MINUTE;
+
+/// The label `level` of a rule, gravest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// A service or a node has failed.
+    Emergency,
+    /// The service suffers.
+    Critical,
+    /// Something needs a look.
+    Warning,
+}
+
+impl Level {
+    /// The label's value.
+    pub fn name(self) -> &'static str {
+        match self {
+            Level::Emergency => "emergency",
+            Level::Critical => "critical",
+            Level::Warning => "warning",
+        }
+    }
+}
+
+/// The value of a rule's expression, with its unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reading {
+    /// A probe has failed, which needs no number.
+    Failed,
+    /// A number of stores, Regions or events.
+    Count(u64),
+    /// A duration in milliseconds.
+    Duration(u64),
+    /// A share of a disk.
+    Percent(u64),
+}
+
+macro_rules! rules {
+    ($($rule:ident: $level:ident, $name:literal;)*) => {
+        /// An alert rule.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum AlertRule { $(#[doc = concat!("`", $name, "`.")] $rule),* }
+
+        impl AlertRule {
+            /// All of them, gravest first.
+            pub const ALL: &[AlertRule] = &[$(AlertRule::$rule),*];
+
+            /// Its name in the documentation.
+            pub fn name(self) -> &'static str {
+                match self { $(AlertRule::$rule => $name),* }
+            }
+
+            /// How grave its alert is.
+            pub fn level(self) -> Level {
+                match self { $(AlertRule::$rule => Level::$level),* }
+            }
+        }
+    };
+}
+
+rules! {
+    TikvIsDown: Emergency, "TiKV_server_is_down";
+    TiflashIsDown: Emergency, "TiFlash_server_is_down";
+    PdIsDown: Emergency, "PD_server_is_down";
+    DownStores: Emergency, "PD_cluster_down_store_nums";
+    RegionErrors: Emergency, "TiDB_tikvclient_region_err_total";
+    MissPeers: Critical, "PD_miss_peer_region_count";
+    SlowStores: Critical, "PD_cluster_slow_tikv_nums";
+    Unreachable: Critical, "TiKV_server_report_failure_msg_total";
+    WriteDuration: Critical, "TiKV_async_request_write_duration_seconds";
+    AppendDuration: Critical, "TiKV_raft_append_log_duration_secs";
+    ApplyDuration: Critical, "TiKV_raft_apply_log_duration_secs";
+    DisconnectedStores: Warning, "PD_cluster_lost_connect_store_nums";
+    UnhealthyStores: Warning, "PD_cluster_unhealthy_tikv_nums";
+    LowSpaceStores: Warning, "PD_cluster_low_space";
+    DownPeers: Warning, "PD_down_peer_region_nums";
+    PendingPeers: Warning, "PD_pending_peer_region_count";
+    LeaderChange: Warning, "PD_leader_change";
+    ClusterSpace: Warning, "TiKV_space_used_more_than_80%";
+    TikvLowSpace: Warning, "TiKV_low_space";
+    LeaderDrops: Warning, "TiKV_leader_drops";
+    QueryDuration: Warning, "TiDB_query_duration";
+    Backoffs: Warning, "TiDB_tikvclient_backoff_seconds_count";
+}
+
+/// The nodes for which a rule's condition holds, or one entry without a node for the cluster.
+type Breaches = Vec<(Option<String>, Reading)>;
+
+impl AlertRule {
+    /// Evaluates the rule's expression on a new sample.
+    pub(super) fn breaches(self, cluster: &Cluster, sample: &Sample) -> Breaches {
+        let stores = |kind| sample.pd.as_ref().map_or(0, |pd| pd.stores(kind));
+        let regions = |check| sample.pd.as_ref().map_or(0, |pd| pd.regions.get(check));
+        match self {
+            AlertRule::TikvIsDown => failed_probes(cluster, Engine::TiKv),
+            AlertRule::TiflashIsDown => failed_probes(cluster, Engine::TiFlash),
+            AlertRule::PdIsDown => {
+                let stopped = cluster.pd.members().stopped();
+                stopped.map(|member| (Some(member.address()), Reading::Failed)).collect()
+            }
+            AlertRule::LeaderChange => above(1, recent_pd_leaders(cluster, sample)),
+            AlertRule::SlowStores => above(0, stores(Abnormal::Slow)),
+            AlertRule::DownStores => above(0, stores(Abnormal::Down)),
+            AlertRule::DisconnectedStores => above(0, stores(Abnormal::Disconnected)),
+            AlertRule::UnhealthyStores => above(0, stores(Abnormal::Unhealthy)),
+            AlertRule::LowSpaceStores => above(0, stores(Abnormal::LowSpace)),
+            AlertRule::MissPeers => above(100, regions(RegionCheck::MissPeer)),
+            AlertRule::PendingPeers => above(100, regions(RegionCheck::PendingPeer)),
+            AlertRule::DownPeers => above(0, regions(RegionCheck::DownPeer)),
+            AlertRule::ClusterSpace => cluster_space(sample),
+            AlertRule::TikvLowSpace => low_space(cluster),
+            AlertRule::LeaderDrops => leader_drops(cluster, sample),
+            AlertRule::WriteDuration => slow_stores(cluster, sample, Timing::Write),
+            AlertRule::AppendDuration => slow_stores(cluster, sample, Timing::Append),
+            AlertRule::ApplyDuration => slow_stores(cluster, sample, Timing::Apply),
+            AlertRule::QueryDuration => match too_long(sample, Timing::Statement) {
+                Some(reading) => vec![(None, reading)],
+                None => Vec::new(),
+            },
+            AlertRule::RegionErrors => {
+                let is_meant = |counter| matches!(counter, Counter::RegionError(_));
+                above(6_000, largest_increase(cluster, sample, is_meant))
+            }
+            AlertRule::Backoffs => {
+                let is_meant = |counter| matches!(counter, Counter::Backoff(_));
+                above(10, largest_increase(cluster, sample, is_meant))
+            }
+            AlertRule::Unreachable => unreachable_stores(cluster, sample),
+        }
+    }
+}
+
+fn above(threshold: u64, count: u64) -> Breaches {
+    if threshold < count { vec![(None, Reading::Count(count))] } else { Vec::new() }
+}
+
+fn instance(store: &StoreMeta) -> Option<String> {
+    Some(node_id(store.engine, &store.address))
+}
+
+/// The deployed nodes at whose port nothing listens. The kernel accepts a connection for a stalled
+/// process too, and the monitor's own network never fails.
+fn failed_probes(cluster: &Cluster, engine: Engine) -> Breaches {
+    let mut breaches = Vec::new();
+    if cluster.stores().all(|store| store.is_running() || store.meta().engine != engine) {
+        return breaches;
+    }
+    for node in cluster.tiup_nodes(&Nodes::All) {
+        if node.engine == engine && !cluster.stores[&node.id].is_running() {
+            breaches.push((instance(node), Reading::Failed));
+        }
+    }
+    breaches
+}
+
+/// The number of PD's members that have led in the last ten minutes.
+fn recent_pd_leaders(cluster: &Cluster, sample: &Sample) -> u64 {
+    let mut leaders = SortedSet::new();
+    let earlier = cluster.monitor.samples().rev().take_while(|it| sample.at.since(it.at) < SPAN_MS);
+    for sample in earlier.map(Arc::as_ref).chain([sample]) {
+        if let Some(member) = sample.pd.as_ref().and_then(|pd| pd.member) {
+            leaders.insert(member);
+        }
+    }
+    leaders.len() as u64
+}
+
+/// The stores' own data takes more than 80% of all disks. Other files do not count.
+fn cluster_space(sample: &Sample) -> Breaches {
+    match &sample.pd {
+        Some(pd) if 0 < pd.capacity_mib && pd.capacity_mib * 80 < pd.used_mib * 100 => {
+            vec![(None, Reading::Percent(pd.used_mib * 100 / pd.capacity_mib))]
+        }
+        Some(_) | None => Vec::new(),
+    }
+}
+
+/// The running TiKV stores with less than 20% of their disks available.
+fn low_space(cluster: &Cluster) -> Breaches {
+    let mut breaches = Vec::new();
+    for store in cluster.stores() {
+        if !store.is_running() || store.meta().engine != Engine::TiKv {
+            continue;
+        }
+        let space = cluster.ctx.disks.space(store.id(), store.used_mib());
+        if space.available_mib * 5 < space.capacity_mib {
+            let available = space.available_mib * 100 / space.capacity_mib;
+            breaches.push((instance(store.meta()), Reading::Percent(available)));
+        }
+    }
+    breaches
+}
+
+/// The running stores that have lost more than ten leaders in 30 s. PD's counts stand in for the
+/// stores' own, which it would take a visit to every peer to get.
+fn leader_drops(cluster: &Cluster, sample: &Sample) -> Breaches {
+    let mut breaches = Vec::new();
+    let before = cluster.monitor.earlier(30 * SECOND).and_then(|sample| sample.pd.as_ref());
+    let (Some(before), Some(now)) = (before, &sample.pd) else { return breaches };
+    for store in cluster.stores().filter(|store| store.is_running()) {
+        let [before, now] = [before, now].map(|pd| pd.leaders.get(&store.id()).map_or(0, |it| *it));
+        if now + 10 < before {
+            breaches.push((instance(store.meta()), Reading::Count(before - now)));
+        }
+    }
+    breaches
+}
+
+/// The 99th percentile, if it is above one second.
+fn too_long(sample: &Sample, timing: Timing) -> Option<Reading> {
+    let ms = *sample.percentiles.get(&timing)?;
+    (SECOND < ms).then_some(Reading::Duration(ms))
+}
+
+/// The TiKV stores on which something takes too long. TiFlash exports metrics of other names.
+fn slow_stores(cluster: &Cluster, sample: &Sample, timing: fn(StoreId) -> Timing) -> Breaches {
+    let mut breaches = Vec::new();
+    for store in cluster.stores().filter(|store| store.meta().engine == Engine::TiKv) {
+        if let Some(reading) = too_long(sample, timing(store.id())) {
+            breaches.push((instance(store.meta()), reading));
+        }
+    }
+    breaches
+}
+
+/// Prometheus compares each type of a counter with the threshold, not their sum.
+fn largest_increase(cluster: &Cluster, sample: &Sample, is_meant: fn(Counter) -> bool) -> u64 {
+    let counters = sample.counters.keys().filter(|counter| is_meant(**counter));
+    counters.map(|counter| cluster.monitor.increase(sample, *counter, SPAN_MS)).max().unwrap_or(0)
+}
+
+/// The stores to which more than ten messages a second could not be sent.
+fn unreachable_stores(cluster: &Cluster, sample: &Sample) -> Breaches {
+    let mut breaches = Vec::new();
+    for store in cluster.stores() {
+        let count = cluster.monitor.increase(sample, Counter::Unreachable(store.id()), SPAN_MS);
+        if 10 * SPAN_MS / SECOND < count {
+            breaches.push((instance(store.meta()), Reading::Count(count * SECOND / SPAN_MS)));
+        }
+    }
+    breaches
+}

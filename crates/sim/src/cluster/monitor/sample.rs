@@ -1,0 +1,161 @@
+//! The metrics of one scrape.
+
+use super::{Alert, Timing};
+use crate::base::ids::{MINUTE, Millis, PdMemberId, StoreId};
+use crate::base::sorted::SortedMap;
+use crate::base::store::{Engine, SLOW_SCORE, StoreStatus};
+use crate::cluster::Cluster;
+use crate::pd::region_check::RegionCounts;
+use crate::tikv::raft_client::FailureType;
+use crate::world::meters::Counter;
+
+/// The cluster's metrics at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sample {
+    /// The moment.
+    pub at: Millis,
+    /// The gauges of PD's leader. Without a leader, nobody exports them.
+    pub pd: Option<PdSample>,
+    /// The 99th percentiles of the last minute, in milliseconds.
+    pub percentiles: SortedMap<Timing, u64>,
+    /// The statements that failed in the last minute, by error code.
+    pub failures: SortedMap<u64, u64>,
+    /// The firing and the pending alerts, gravest first.
+    pub alerts: Vec<Alert>,
+    pub(super) counters: SortedMap<Counter, u64>,
+}
+
+/// The gauges that PD's leader exports.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PdSample {
+    /// `pd_regions_status`.
+    pub regions: RegionCounts,
+    /// The leaders that PD knows on each TiKV store that is no Tombstone.
+    pub leaders: SortedMap<StoreId, u64>,
+    stores: [u64; Abnormal::ALL.len()],
+    /// The member that exports them.
+    pub(super) member: Option<PdMemberId>,
+    /// `storage_size`.
+    pub(super) used_mib: u64,
+    /// `storage_capacity`.
+    pub(super) capacity_mib: u64,
+}
+
+/// A `type` of the gauge `pd_cluster_status` that counts stores in trouble or on their way out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Abnormal {
+    /// Silent for more than 20 s, but not yet unhealthy.
+    Disconnected,
+    /// Silent for more than 10 minutes, but not yet Down.
+    Unhealthy,
+    /// Silent for `max-store-down-time`.
+    Down,
+    /// Beyond `low-space-ratio`.
+    LowSpace,
+    /// Connected, with a slow score of 80 or more.
+    Slow,
+    /// Being removed.
+    Offline,
+    /// Removed.
+    Tombstone,
+}
+
+impl Abnormal {
+    /// All of them.
+    pub const ALL: [Abnormal; 7] = [
+        Abnormal::Disconnected,
+        Abnormal::Unhealthy,
+        Abnormal::Down,
+        Abnormal::LowSpace,
+        Abnormal::Slow,
+        Abnormal::Offline,
+        Abnormal::Tombstone,
+    ];
+}
+
+impl PdSample {
+    /// The number of such stores.
+    pub fn stores(&self, kind: Abnormal) -> u64 {
+        self.stores[kind as usize]
+    }
+}
+
+impl Cluster {
+    /// The metrics at `at`, still without alerts. Nothing has happened between now and then.
+    pub(super) fn sample(&self, at: Millis, percentiles: SortedMap<Timing, u64>) -> Sample {
+        let mut sample = Sample {
+            at,
+            pd: self.pd.is_serving().then(|| self.pd_sample(at)),
+            percentiles,
+            failures: SortedMap::new(),
+            alerts: Vec::new(),
+            counters: self.counters(),
+        };
+        for counter in sample.counters.keys() {
+            if let Counter::Failure(code) = counter {
+                let count = self.monitor.increase(&sample, *counter, MINUTE);
+                sample.failures.insert(*code, count);
+            }
+        }
+        sample
+    }
+
+    /// The meters' counters, and those that the clients and the stores keep themselves.
+    fn counters(&self) -> SortedMap<Counter, u64> {
+        let mut counters = self.ctx.meters.counters.clone();
+        let mut add = |counter, count| *counters.entry(counter).or_default() += count;
+        for (_, error, count) in self.client_stats().errors() {
+            add(Counter::Failure(error.code()), count);
+        }
+        for (_, error, count) in self.client_stats().queries_refused() {
+            add(Counter::Failure(error.code()), count);
+        }
+        for store in self.stores().filter(|store| store.meta().engine == Engine::TiKv) {
+            for (kind, target, count) in store.client().metrics().failures() {
+                if kind == FailureType::Unreachable {
+                    add(Counter::Unreachable(target), count);
+                }
+            }
+        }
+        counters
+    }
+
+    /// PD: `pkg/statistics/store_collection.go:observeStoreStatus`.
+    fn pd_sample(&self, at: Millis) -> PdSample {
+        let mut sample = PdSample {
+            regions: self.pd.region_counts(),
+            leaders: SortedMap::new(),
+            stores: Default::default(),
+            member: self.pd.leader(),
+            used_mib: 0,
+            capacity_mib: 0,
+        };
+        for (id, record) in self.pd.stores() {
+            let status = record.status(at);
+            let kind = match status {
+                StoreStatus::Up if SLOW_SCORE <= self.slow_score(*id) => Some(Abnormal::Slow),
+                StoreStatus::Up => None,
+                StoreStatus::Disconnected if record.is_unhealthy(at) => Some(Abnormal::Unhealthy),
+                StoreStatus::Disconnected => Some(Abnormal::Disconnected),
+                StoreStatus::Down => Some(Abnormal::Down),
+                StoreStatus::Offline => Some(Abnormal::Offline),
+                StoreStatus::Tombstone => Some(Abnormal::Tombstone),
+            };
+            if let Some(kind) = kind {
+                sample.stores[kind as usize] += 1;
+            }
+            if status == StoreStatus::Tombstone {
+                continue;
+            }
+            if status != StoreStatus::Down && self.pd.is_low_space(*id) {
+                sample.stores[Abnormal::LowSpace as usize] += 1;
+            }
+            sample.used_mib += record.space.used_mib;
+            sample.capacity_mib += record.space.capacity_mib;
+            if record.meta.engine == Engine::TiKv {
+                sample.leaders.insert(*id, self.pd.leader_count(*id));
+            }
+        }
+        sample
+    }
+}

@@ -1,0 +1,117 @@
+//! The durations and counters that TiDB and TiKV export to Prometheus. Only the monitor reads them,
+//! so they decide nothing and are no part of a fingerprint.
+
+use crate::base::ids::StoreId;
+use crate::base::sorted::SortedMap;
+use crate::proto::request::RequestOutcome;
+
+/// A histogram of durations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Timing {
+    /// A client's statement with all its retries: `tidb_server_handle_query_duration_seconds`.
+    Statement,
+    /// A successful write at its leader, from the proposal until it is applied:
+    /// `tikv_storage_engine_async_request_duration_seconds{type="write"}`.
+    Write(StoreId),
+    /// `tikv_raftstore_append_log_duration_seconds`. Only a slow disk takes any time.
+    Append(StoreId),
+    /// `tikv_raftstore_apply_log_duration_seconds`. Only a slow disk takes any time.
+    Apply(StoreId),
+}
+
+/// A counter with its label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Counter {
+    /// `tidb_tikvclient_region_err_total`, by type.
+    RegionError(RequestOutcome),
+    /// `tidb_tikvclient_backoff_seconds_count`, by the number of its cause.
+    Backoff(usize),
+    /// `tikv_server_report_failure_msg_total{type="unreachable"}`, by the store that was not
+    /// reached.
+    Unreachable(StoreId),
+    /// `tidb_server_execute_error_total`, by error code.
+    Failure(u64),
+}
+
+/// The number of observations of each histogram and duration in milliseconds.
+pub(crate) type Durations = SortedMap<(Timing, u64), u64>;
+
+/// The measurements that the monitor collects.
+#[derive(Debug, Default)]
+pub(crate) struct Meters {
+    /// The observations since the last scrape.
+    pub(crate) durations: Durations,
+    /// The totals since the start.
+    pub(crate) counters: SortedMap<Counter, u64>,
+}
+
+impl Meters {
+    /// Records a duration. Rounding it up to three digits keeps the histogram small.
+    pub(crate) fn time(&mut self, timing: Timing, ms: u64) {
+        let step = 10_u64.pow(ms.max(100).ilog10() - 2);
+        *self.durations.entry((timing, ms.next_multiple_of(step))).or_default() += 1;
+    }
+
+    /// Counts one more.
+    pub(crate) fn count(&mut self, counter: Counter) {
+        *self.counters.entry(counter).or_default() += 1;
+    }
+
+    /// Counts a failed try, if it is an error of a Region and not of a connection.
+    /// client-go: `region_request.go:regionErrorToLabel`.
+    pub(crate) fn count_region_error(&mut self, outcome: RequestOutcome) {
+        match outcome {
+            RequestOutcome::NoLeader => self.count(Counter::RegionError(RequestOutcome::NotLeader)),
+            RequestOutcome::NotLeader
+            | RequestOutcome::EpochNotMatch
+            | RequestOutcome::RegionNotFound
+            | RequestOutcome::RecoveryInProgress
+            | RequestOutcome::ProposalInMergingMode
+            | RequestOutcome::StaleCommand
+            | RequestOutcome::DiskFull => self.count(Counter::RegionError(outcome)),
+            RequestOutcome::Answered
+            | RequestOutcome::StoreNotReachable
+            | RequestOutcome::TimedOut
+            | RequestOutcome::NoTimestamp
+            | RequestOutcome::RegionUnknown => {}
+        }
+    }
+}
+
+/// The 99th percentile of each histogram that has observations in these intervals.
+pub(crate) fn percentiles<'a>(
+    intervals: impl Iterator<Item = &'a Durations>,
+) -> SortedMap<Timing, u64> {
+    let (mut merged, mut totals) = (Durations::new(), SortedMap::<Timing, u64>::new());
+    for (key, count) in intervals.flatten() {
+        *merged.entry(*key).or_default() += count;
+        *totals.entry(key.0).or_default() += count;
+    }
+    let (mut seen, mut found) = (SortedMap::<Timing, u64>::new(), SortedMap::new());
+    for ((timing, ms), count) in merged {
+        let so_far = seen.entry(timing).or_default();
+        *so_far += count;
+        if totals[&timing] * 99 <= *so_far * 100 {
+            found.entry(timing).or_insert(ms);
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_percentile_ignores_the_slowest_hundredth() {
+        for (slow, expected) in [(1, 2), (2, 1_210)] {
+            let (mut first, mut second) = (Meters::default(), Meters::default());
+            (0..99).for_each(|_| first.time(Timing::Statement, 2));
+            (0..slow).for_each(|_| second.time(Timing::Statement, 1_204));
+            second.time(Timing::Write(StoreId(1)), 999);
+            let found = percentiles([&first.durations, &second.durations].into_iter());
+            assert_eq!(found[&Timing::Statement], expected);
+            assert_eq!(found[&Timing::Write(StoreId(1))], 999);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! The active alerts in words, for the page and for the query `alerts`.
+
+use std::fmt::Write as _;
+
+use sim::monitor::{Alert, AlertRule};
+use text::text;
+
+use super::with_unit;
+use crate::Lang;
+use crate::words::clock::WallClock;
+
+/// The most nodes that one rule lists.
+const MOST_NODES: usize = 6;
+
+/// The alerts of one evaluation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Alerts {
+    /// The rules that fire, gravest first.
+    pub firing: Vec<AlertGroup>,
+    /// Sentences that follow them: that none fires, and which are pending.
+    pub notes: Vec<String>,
+}
+
+/// The alerts of one rule, as Alertmanager groups them into one message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AlertGroup {
+    /// The rule.
+    pub rule: AlertRule,
+    /// Its nodes and values, and since when.
+    pub facts: String,
+    /// What the rule measures, and where to look next.
+    pub meaning: &'static str,
+}
+
+impl Alerts {
+    /// Groups the alerts of a sample. Without a sample, nothing is known of them.
+    pub fn of(active: Option<&[Alert]>, lang: Lang) -> Alerts {
+        let Some(active) = active else {
+            let notes = vec![lang.text("alerts-unknown").to_owned()];
+            return Alerts { firing: Vec::new(), notes };
+        };
+        let (mut firing, mut pending, mut notes) = (Vec::new(), Vec::new(), Vec::new());
+        for of_rule in active.chunk_by(|a, b| a.rule == b.rule) {
+            let rule = of_rule[0].rule;
+            let fired: Vec<&Alert> = of_rule.iter().filter(|alert| alert.is_firing).collect();
+            if fired.is_empty() {
+                pending.push(rule.name().to_owned());
+            } else {
+                let (facts, meaning) = (facts(&fired, lang), meaning(rule, lang));
+                firing.push(AlertGroup { rule, facts, meaning });
+            }
+        }
+        if firing.is_empty() {
+            notes.push(lang.text("alerts-none").to_owned());
+        }
+        if !pending.is_empty() {
+            notes.push(text!(lang, "alerts-pending", names = lang.list(&pending)));
+        }
+        Alerts { firing, notes }
+    }
+
+    /// The answer to `alerts`.
+    pub fn text(&self) -> String {
+        let mut out = String::new();
+        for AlertGroup { rule, facts, meaning } in &self.firing {
+            let _ =
+                writeln!(out, "[{}] {}\n  {facts}\n  {meaning}", rule.level().name(), rule.name());
+        }
+        (out + &self.notes.join("\n")).trim_end().to_owned()
+    }
+}
+
+/// `tikv-4:20160 1.21 s · since 10:05:15`.
+fn facts(alerts: &[&Alert], lang: Lang) -> String {
+    let one = |alert: &&Alert| {
+        let node = alert.instance.as_deref().unwrap_or(lang.text("alerts-value"));
+        format!("{node} {}", with_unit(alert.reading)).trim_end().to_owned()
+    };
+    let mut nodes: Vec<String> = alerts.iter().take(MOST_NODES).map(one).collect();
+    if MOST_NODES < alerts.len() {
+        nodes.push(text!(lang, "monitoring-more", more = alerts.len() - MOST_NODES));
+    }
+    let since = alerts.iter().map(|alert| alert.since).min().unwrap_or_default();
+    let time = WallClock::at(since).time()[..8].to_owned();
+    text!(lang, "alerts-facts", nodes = lang.list(&nodes), time)
+}
+
+fn meaning(rule: AlertRule, lang: Lang) -> &'static str {
+    lang.text(match rule {
+        AlertRule::TikvIsDown | AlertRule::TiflashIsDown => "alert-store-is-down",
+        AlertRule::PdIsDown => "alert-pd-is-down",
+        AlertRule::LeaderChange => "alert-leader-change",
+        AlertRule::SlowStores => "alert-slow-stores",
+        AlertRule::DownStores => "alert-down-stores",
+        AlertRule::RegionErrors => "alert-region-errors",
+        AlertRule::MissPeers => "alert-miss-peers",
+        AlertRule::Unreachable => "alert-unreachable",
+        AlertRule::WriteDuration => "alert-write-duration",
+        AlertRule::AppendDuration => "alert-append-duration",
+        AlertRule::ApplyDuration => "alert-apply-duration",
+        AlertRule::DisconnectedStores => "alert-disconnected-stores",
+        AlertRule::UnhealthyStores => "alert-unhealthy-stores",
+        AlertRule::LowSpaceStores => "alert-low-space-stores",
+        AlertRule::DownPeers => "alert-down-peers",
+        AlertRule::PendingPeers => "alert-pending-peers",
+        AlertRule::ClusterSpace => "alert-cluster-space",
+        AlertRule::TikvLowSpace => "alert-tikv-low-space",
+        AlertRule::LeaderDrops => "alert-leader-drops",
+        AlertRule::QueryDuration => "alert-query-duration",
+        AlertRule::Backoffs => "alert-backoffs",
+    })
+}

@@ -1,0 +1,126 @@
+//! The firing alerts and four charts of each cluster, for the lab, lessons and drills.
+
+use view::Lang;
+use view::monitoring::{AlertGroup, Alerts, Chart, HEIGHT, Line, WIDTH, Window};
+use yew::{Component, Context, Html, Properties, classes, html};
+
+use super::with_code;
+use super::world::{name, release_name};
+use crate::model::Model;
+
+/// The monitoring of the run on the screen, at the moment that is shown. It fits its container.
+pub(crate) fn monitoring(model: &Model) -> Html {
+    let worlds = model.runs.on_screen().run().worlds();
+    let one = |(index, world): (usize, &scenario::World)| {
+        let window = Window::until(&world.cluster, model.frame.at);
+        html! {
+            <div key={index}>
+                if 1 < worlds.len() {
+                    <h3>{ format!("{} · {}", name(index), release_name(model, index)) }</h3>
+                }
+                <Dashboard lang={model.lang} {window} />
+            </div>
+        }
+    };
+    // It can scroll, so the keyboard must be able to reach it.
+    html! {
+        <section class="monitoring" tabindex="0" aria-label={model.lang.text("tab-metrics")}
+            data-testid="monitoring">
+            { for worlds.iter().take(model.frame.worlds.len()).enumerate().map(one) }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
+    window: Window,
+}
+
+/// One cluster's alerts and charts. As a component, it is laid out only when a sample arrives.
+struct Dashboard;
+
+impl Component for Dashboard {
+    type Message = ();
+    type Properties = Props;
+
+    fn create(_ctx: &Context<Self>) -> Dashboard {
+        Dashboard
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { lang, window } = ctx.props();
+        let dashboard = window.dashboard(*lang);
+        let edges = Some(&dashboard.edges);
+        html! {
+            <>
+                { alerts(&dashboard.alerts, *lang) }
+                <div class="charts" data-testid="charts">
+                    { for dashboard.of_pd.iter().map(|it| html! {
+                        <div>{ chart(it, edges) }</div>
+                    }) }
+                    <div>
+                        { chart(&dashboard.latency, edges) }
+                        { chart(&dashboard.errors, None) }
+                    </div>
+                </div>
+            </>
+        }
+    }
+}
+
+fn alerts(alerts: &Alerts, lang: Lang) -> Html {
+    let one = |AlertGroup { rule, facts, meaning }: &AlertGroup| {
+        let level = rule.level().name();
+        html! {
+            <details key={rule.name()} class="alert" data-level={level}>
+                <summary>
+                    <b>{ level }</b>{ " " }<code>{ rule.name() }</code>{ " " }<span>{ facts }</span>
+                </summary>
+                <p>{ with_code(meaning) }</p>
+            </details>
+        }
+    };
+    html! {
+        <div class="alerts" role="group" aria-label={lang.text("alerts")} data-testid="alerts">
+            <>{ for alerts.firing.iter().map(one) }</>
+            { for alerts.notes.iter().map(|note| html! { <p>{ note }</p> }) }
+        </div>
+    }
+}
+
+/// A chart with its legend. One without `edges` is a low strip that shares the time axis above it.
+fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
+    let path = |line: &Line| {
+        html! { <path class="series" data-style={line.style.to_string()} d={line.path.clone()} /> }
+    };
+    let entry = |line: &Line| {
+        html! {
+            <li>
+                <svg viewBox="0 0 16 4" aria-hidden="true">
+                    <path class="series" data-style={line.style.to_string()} d="M1 2h14" />
+                </svg>
+                { &line.label }{ " " }<b>{ &line.now }</b>
+            </li>
+        }
+    };
+    html! {
+        <figure class={classes!("chart", edges.is_none().then_some("strip"))}>
+            <figcaption><b lang="en">{ chart.title }</b>{ " " }{ chart.meaning }</figcaption>
+            <div class="scale" aria-hidden="true">
+                <span>{ &chart.top }</span><span>{ "0" }</span>
+            </div>
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" role="img"
+                aria-label={chart.alternative.clone()}>
+                { for chart.lines.iter().map(path) }
+            </svg>
+            if let Some([from, to]) = edges {
+                <div class="edges"><span>{ from }</span><span>{ to }</span></div>
+            }
+            <ul>
+                { for chart.lines.iter().map(entry) }
+                { for chart.note.iter().map(|note| html! { <li>{ note }</li> }) }
+            </ul>
+        </figure>
+    }
+}
