@@ -13,7 +13,6 @@ use crate::console::type_line;
 
 /// The files that docs/diagnose.md asks for, each with its command.
 const ANSWERS: [(&str, &str); 11] = [
-    ("health.json", "pd-ctl health"),
     ("store.json", "pd-ctl store --state Up,Offline,Tombstone"),
     ("region.json", "pd-ctl region"),
     ("rules.json", "pd-ctl config placement-rules show"),
@@ -27,6 +26,7 @@ const ANSWERS: [(&str, &str); 11] = [
         "names.txt",
         "SELECT TABLE_ID, DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status",
     ),
+    ("health.json", "pd-ctl health"),
 ];
 
 /// The logs are cut to the lines of so many events, as `tail` would cut them.
@@ -87,13 +87,14 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
         }
         match (step, step.until()) {
             (_, Some(until)) => wait(run, &line, until)?,
-            // The simulation has no indexes to compare, no shell that saves files, and no mounts.
-            (
-                PlannedCommand::CheckTable(_)
-                | PlannedCommand::Save(_)
-                | PlannedCommand::CheckMount,
-                _,
-            ) => {}
+            // The simulation has no indexes to compare, and no shell that saves files.
+            (PlannedCommand::CheckTable(_) | PlannedCommand::Save(_), _) => {}
+            (PlannedCommand::CheckMount, _) => {
+                let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());
+                for store in Vec::from_iter(unmounted.map(|store| store.id())) {
+                    enter(run, &format!("mount disk of {store}"))?;
+                }
+            }
             (PlannedCommand::FreeDisk(stores), _) => {
                 stores.iter().try_for_each(|id| enter(run, &format!("fill disk of {id} to 0%")))?;
             }

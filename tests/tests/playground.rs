@@ -253,11 +253,14 @@ fn the_headline_names_an_action_only_if_it_caused_the_state() {
     visit.enter("stop store 2");
     let outage = "8 Regions have no majority, so their writes stop.";
     assert_eq!(visit.narration(0).headline, format!("TiKV 2 stopped: {outage}"));
-    // A learner has no vote, and PD has no part in a write.
-    for line in ["stop store 502", "stop pd"] {
+    // A learner has no vote, and PD can do without a follower.
+    for line in ["stop store 502", "stop pd 3"] {
         visit.enter(line);
         assert_eq!(visit.narration(0).headline, outage, "{line}");
     }
+    visit.enter("stop pd");
+    let outage = "PD stopped: without PD, TiDB can neither read nor write.";
+    assert_eq!(visit.narration(0).headline, outage);
 }
 
 #[test]
@@ -627,7 +630,8 @@ fn has_majority(cluster: &Cluster, id: RegionId, counts: impl Fn(StoreId) -> boo
 fn check_verdict(verdict: &Verdict, cluster: &Cluster, context: &str) {
     let tables = cluster.tidb().tables();
     let mut issues = Vec::from_iter(tables.flat_map(|it| cluster.health_of(Scope::Table(it.id))));
-    let is_out = cluster.leaderless().next().is_some()
+    let is_out = !cluster.pd().gives_timestamps()
+        || cluster.leaderless().next().is_some()
         || !cluster.region_ids().all(|id| can_commit(cluster, id))
         || cluster.region_ids().next().is_none()
         || issues.contains(&HealthIssue::RowsWithoutRegion);

@@ -59,7 +59,8 @@ pub(crate) fn piped(request: Request, program: &str) -> Result<Request, Problem>
     });
     let is_jq = words.next().is_some_and(|program| program == "jq");
     let filter = words.find(|word| is_jq && !word.starts_with('-'));
-    let is_json = query.asks_pd() && query != Query::PdMetrics;
+    let is_json =
+        query.asks_pd() && query != Query::PdMetrics || matches!(query, Query::Members(_));
     if !is_jq || !is_json {
         return Err(
             example(&query).map_or(unfiltered, |filter| Problem::NotModelled(line(&query, filter)))

@@ -170,8 +170,8 @@ fn commands_of_an_incident_are_understood_as_recorded() {
 #[test]
 fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
     let real = [
-        "health",
-        "pd-ctl member",
+        "member leader transfer pd-2",
+        "pd-ctl member delete name pd-2",
         "quit",
         "hot write",
         "operator history",

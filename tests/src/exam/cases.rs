@@ -140,7 +140,7 @@ impl Case {
     /// A fault of PD's members or of a store's machine. They take turns, in every tenth seed.
     fn fault_beside_raft(&self, prng: &mut Prng) -> Injection {
         let (store, members) = (prng.one_of(&self.tikv), prng.some_of(&[1, 2, 3], 2));
-        match self.seed / 10 % 3 {
+        match self.seed / 10 % 4 {
             0 => (
                 "a PD member is lost",
                 &[Code::PdMemberDown],
@@ -149,6 +149,12 @@ impl Case {
             1 => {
                 let lines = format!("stop pd {}; wait 20s; stop pd {}", members[0], members[1]);
                 ("PD loses its majority", &[Code::PdNoMajority], lines)
+            }
+            2 => {
+                // systemd starts the process again, which finds an empty directory.
+                let lines =
+                    format!("stop store {store}; unmount disk of {store}; start store {store}");
+                ("a disk is not mounted", &[Code::StartRefused], lines)
             }
             _ => ("a store is slow", &[Code::StoreSlow], format!("slow disk of {store} by 600ms")),
         }

@@ -43,9 +43,11 @@ fn a_crash_in_a_log_withholds_the_all_clear() {
 
 #[test]
 fn pd_has_to_keep_the_majority_of_its_members() {
-    let with = |states: &[&str]| Situation::after(FIVE, "wait 1s").with("nodes", &pd_rows(states));
+    let unlisted = || Situation::after(FIVE, "wait 1s").without("health.json");
+    let with = |states: &[&str]| unlisted().with("nodes", &pd_rows(states));
     let upgrade = "tiup cluster upgrade prod v8.5.5";
-    Situation::after(FIVE, "wait 1s").answers(upgrade, Unknown, "pd-ctl health");
+    unlisted().answers(upgrade, Unknown, "pd-ctl health");
+    Situation::after(FIVE, "stop pd 3; wait 1s").answers("restart host pd-2", Unsafe, "1 of its 3");
     with(&["Up|L"]).answers("restart host tikv-1", Unsafe, "0 of its 1");
     with(&["Up|L|UI", "Up", "Up"])
         .answers("restart host tikv-1", Safe, "2 of its 3")

@@ -57,6 +57,7 @@ fn subjects(code: Code) -> &'static [Subject] {
         Code::TiflashMissing => &[Subject::Tiflash],
         Code::DiskFull | Code::LowSpace | Code::WritesRefused => &[Subject::Disks],
         Code::LimitZero | Code::SchedulingHalted => &[Subject::Limits],
+        Code::PdMemberDown | Code::PdNoMajority => &[Subject::PdMembers],
         Code::EvictLeader => &[Subject::Schedulers],
         Code::FewReplicas | Code::RuleUnmet => &[Subject::Placement],
         _ => &[Subject::Stores, Subject::Regions],

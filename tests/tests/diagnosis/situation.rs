@@ -48,6 +48,11 @@ impl Situation {
         self
     }
 
+    pub(super) fn without(mut self, name: &str) -> Situation {
+        self.files.retain(|(file, _)| file != name);
+        self
+    }
+
     pub(super) fn health(&self) -> Health {
         exam::report(&operator::read(&self.files)).health
     }

@@ -174,29 +174,36 @@ impl<'a> Script<'a> {
         self.ask(Command::SetMessageFaults { links, message_faults, percent });
     }
 
-    /// PD loses its leader, or some or all of its members for a while. A member may stay away.
+    /// PD loses its leader, or members for a while.
     fn trouble_pd(&mut self) {
-        match self.prng.between(1, 5) {
+        match self.prng.between(1, 3) {
             1 => self.ask(Command::Pd(PdCommand::LosePdLeader)),
             2 => self.ask(Command::Pd(PdCommand::ResignPdLeader)),
-            3 => {
-                self.ask(Command::Pd(PdCommand::StopPd));
-                self.pause(SECOND, 40 * SECOND);
-                self.ask(Command::Pd(PdCommand::StartPd));
-            }
             _ => {
-                let count = self.prng.between(1, 3) as usize;
-                let members = self.prng.some_of(&PdMemberId::ALL, count);
-                for member in &members {
-                    self.ask(Command::Pd(PdCommand::StopMembers(vec![*member])));
-                    self.pause(SECOND, 20 * SECOND);
-                }
-                let staying_away = usize::from(self.prng.once_in(3));
-                for member in &members[staying_away..] {
-                    self.ask(Command::Pd(PdCommand::StartMembers(vec![*member])));
-                    self.pause(SECOND, 20 * SECOND);
-                }
+                let away_ms = self.prng.between(SECOND, 40 * SECOND);
+                self.stop_pd_members(away_ms);
             }
+        }
+    }
+
+    /// All members stop at once, or some one after the other, of which one may stay away. The
+    /// choices have a generator of their own, because tests rely on the other draws of their seeds.
+    fn stop_pd_members(&mut self, away_ms: u64) {
+        let mut prng = Prng::new(away_ms);
+        if prng.once_in(3) {
+            self.ask(Command::Pd(PdCommand::StopPd));
+            self.actions.push(SweepAction::Wait(away_ms));
+            return self.ask(Command::Pd(PdCommand::StartPd));
+        }
+        let count = prng.between(1, 3);
+        let members = prng.some_of(&PdMemberId::ALL, count as usize);
+        for member in &members {
+            self.ask(Command::Pd(PdCommand::StopMembers(vec![*member])));
+            self.actions.push(SweepAction::Wait(away_ms / count));
+        }
+        let staying_away = usize::from(prng.once_in(3));
+        for member in &members[staying_away..] {
+            self.ask(Command::Pd(PdCommand::StartMembers(vec![*member])));
         }
     }
 

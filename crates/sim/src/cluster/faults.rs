@@ -30,8 +30,8 @@ impl Cluster {
         self.ctx.machines.is_stalled(store)
     }
 
-    /// The score from 1 to 100 with which a store reports how slow its disk is. TiKV raises it while
-    /// its probes of the disk time out, and lowers it afterwards; here it changes at once.
+    /// The score from 1 to 100 with which a store reports how slow its disk is. TiKV raises it
+    /// while its probes of the disk time out, and lowers it afterwards; here it changes at once.
     /// TiKV: `worker/pd.rs:SlowScore`.
     pub fn slow_score(&self, store: StoreId) -> u64 {
         if self.ctx.machines.disk_ms(store) < SLOW_DISK_MS { 1 } else { 100 }
