@@ -16,19 +16,22 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let (em, content, stripe) = (pen.em, pen.layout.content, pen.layout.components);
     let band = Band { top: stripe.top, height: stripe.height - 0.5 * em };
 
-    // TiDB stands on the left. The members share the rest, and each is tied to the bar below.
+    // TiDB stands on the left. The members share the rest, with the leader next to TiDB.
     let tidb = Span { left: content.left, width: (0.33 * content.width).min(15.0 * em) };
     let gap = (0.03 * content.width).min(0.8 * em);
-    let link = if content.width < 44.0 * em { 1.5 * gap } else { 7.0 * em };
+    let is_roomy = 44.0 * em <= content.width && TWO_LINES * em <= band.height;
+    let link = if is_roomy { 7.0 * em } else { 1.5 * gap };
     let first = tidb.right() + link;
     let width = ((content.right() - first - 2.0 * gap) / 3.0).min(10.0 * em);
     draw_tidb(pen, components, Area::new(tidb, band));
-    for (at, member) in components.members.iter().enumerate() {
+    let mut members = Vec::from_iter(&components.members);
+    members.sort_by_key(|member| member.role != MemberRole::Leader);
+    for (at, member) in members.into_iter().enumerate() {
         let span = Span { left: first + at as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));
     }
 
-    // TiDB asks PD for a timestamp before each transaction.
+    // TiDB asks the leader for a timestamp before each transaction.
     let (color, stroke) = match pen.panel.has_timestamps {
         true => (Color::Soft, Stroke::Thin),
         false => (Color::Broken, Stroke::Dotted),
