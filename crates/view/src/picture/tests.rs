@@ -50,6 +50,15 @@ fn panel(cluster: &Cluster, scene: &Scene, size: Size) -> Panel {
     compose(&[side], scene, &Focus::default(), size).panels.remove(0)
 }
 
+/// Keys without a Region would make the cluster unavailable by themselves.
+fn without_gaps() -> Setup {
+    let mut setup = two_tables();
+    setup.regions[0].region.start = Key::default();
+    setup.regions[2].region.start = Key::table_prefix(TableId(2));
+    setup.regions[2].region.end = Key::default();
+    setup
+}
+
 fn close_to(region: u64) -> Scene {
     Scene::at(Distance::Region(RegionId(region)))
 }
@@ -234,12 +243,7 @@ fn targets_are_read_as_they_are_written() {
 
 #[test]
 fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
-    // Keys without a Region would make the cluster unavailable by themselves.
-    let mut setup = two_tables();
-    setup.regions[0].region.start = Key::default();
-    setup.regions[2].region.start = Key::table_prefix(TableId(2));
-    setup.regions[2].region.end = Key::default();
-    let mut cluster = started(&setup);
+    let mut cluster = started(&without_gaps());
     for (store, health) in [(1, Health::Degraded), (2, Health::Unavailable)] {
         let fill = MachineCommand::FillDisk { store: StoreId(store), percent: 100 };
         cluster.apply(&Command::Machine(fill)).expect("the store exists");
@@ -260,12 +264,7 @@ fn full_disks_are_shown_and_stop_writes_once_they_are_a_majority() {
 #[test]
 fn a_stopped_member_of_pd_is_shown_and_writes_stop_with_its_majority() {
     use crate::state::cluster_view::MemberRole::{Follower, Leader, Leaderless, Stopped};
-    // Keys without a Region would make the cluster unavailable by themselves.
-    let mut setup = two_tables();
-    setup.regions[0].region.start = Key::default();
-    setup.regions[2].region.start = Key::table_prefix(TableId(2));
-    setup.regions[2].region.end = Key::default();
-    let mut cluster = started(&setup);
+    let mut cluster = started(&without_gaps());
     let staged = Scene { is_staged: true, ..Scene::default() };
     assert_eq!(panel(&cluster, &staged, PAGE).components, None);
     for (member, roles, code, health) in [
