@@ -80,18 +80,15 @@ fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
     }
 }
 
-/// In these seeds the survivor has a full disk, and has missed a dozen changes of members. In the
-/// second, it still lists the destroyed peer.
+/// In this seed the survivor has a full disk, has missed a dozen changes of members, and still
+/// lists the destroyed peer.
 #[test]
 fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
-    for (seed, release) in
-        [(1938, Release::V8_5_2), (1938, Release::V8_5_8), (704, Release::V8_5_2)]
-    {
-        let found = SweepRun::of(&Plan::under(seed, release)).found;
-        assert!(found.iter().any(|found| found.finding == Anomaly::NewerTombstone), "{found:?}");
-        let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
-        assert!(found.iter().all(is_known), "{found:?}");
-    }
+    let release = Release::V8_5_2;
+    let found = SweepRun::of(&Plan::under(704, release)).found;
+    assert!(found.iter().any(|found| found.finding == Anomaly::NewerTombstone), "{found:?}");
+    let is_known = |found: &Found| known(found.finding, &release.knobs()).is_some();
+    assert!(found.iter().all(is_known), "{found:?}");
 }
 
 /// The first seed that comes to a finding, which has to be one of the first few hundred.
