@@ -80,9 +80,13 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
 fn replicas(table: &TableSummary) -> String {
     let count = table.replica_count;
     let replicas = if count == 1 { "replica" } else { "replicas" };
-    let state = match table.available {
-        true => "available".to_owned(),
-        false => format!("NOT available, progress {:.2}", table.progress),
+    let progress = table.progress;
+    let state = if table.available {
+        "available".to_owned()
+    } else if table.available_in_tidb {
+        format!("incomplete: AVAILABLE is 1, but PROGRESS is {progress:.2}")
+    } else {
+        format!("NOT available, progress {progress:.2}")
     };
     let held = table.held.map_or(String::new(), |to| format!("; change to {to} held back"));
     format!("{count} TiFlash {replicas} {state}{held}")
@@ -160,5 +164,31 @@ impl Expected {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_table_is_called_not_available_only_if_tidb_says_so() {
+        let line = |available_in_tidb| {
+            let (name, held) = ("test.t".to_owned(), None);
+            let (replica_count, available, progress) = (2, false, 0.5);
+            replicas(&TableSummary {
+                name,
+                replica_count,
+                held,
+                available,
+                available_in_tidb,
+                progress,
+            })
+        };
+        assert_eq!(
+            line(true),
+            "2 TiFlash replicas incomplete: AVAILABLE is 1, but PROGRESS is 0.50"
+        );
+        assert_eq!(line(false), "2 TiFlash replicas NOT available, progress 0.50");
     }
 }

@@ -8,9 +8,12 @@ use crate::words::Words;
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("config show", "[all|schedule|cluster-version]", "command-config-all", |words| {
+    pd_ctl("config show", "[all|schedule|replication-mode|cluster-version]", "command-config-all", |words| {
         if words.skip("schedule") {
             return ConfigQuery::Schedule.ends(words);
+        }
+        if words.skip("replication-mode") {
+            return ConfigQuery::ReplicationMode.ends(words);
         }
         if words.skip("cluster-version") {
             return ConfigQuery::ClusterVersion.ends(words);
@@ -39,6 +42,8 @@ pub enum ConfigQuery {
     All,
     /// Those for scheduling.
     Schedule,
+    /// Those of DR Auto-Sync.
+    ReplicationMode,
     /// The cluster's version.
     ClusterVersion,
     /// The cluster's ID.
@@ -78,6 +83,7 @@ impl ConfigQuery {
         let words = match self {
             Self::All => "config show",
             Self::Schedule => "config show schedule",
+            Self::ReplicationMode => "config show replication-mode",
             Self::ClusterVersion => "config show cluster-version",
             Self::Cluster => "cluster",
             Self::Labels => "label",

@@ -70,6 +70,7 @@ const ROUTES: &[(&str, &str)] = &[
     ("GET config", "config show"),
     ("GET config/schedule", "config show schedule"),
     ("GET config/replicate", "config show replication"),
+    ("GET config/replication-mode", "config show replication-mode"),
     ("GET config/cluster-version", "config show cluster-version"),
     ("GET config/rules", "config placement-rules show"),
     ("GET config/rules/group/*", "config placement-rules show --group *"),

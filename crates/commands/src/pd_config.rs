@@ -28,6 +28,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         let level = label(words)?;
         set(PdCommand::SetIsolationLevel(level), words)
     }),
+    pd_ctl("config set strictly-match-label", "true|false", "set-strictly-match-label", |words| {
+        let is_strict = switch(words)?;
+        set(PdCommand::Set(Setting::StrictlyMatchLabel(is_strict)), words)
+    }),
     pd_ctl("config set max-store-down-time", "SPAN", "set-max-store-down-time", |words| {
         let ms = span(words)?;
         set(PdCommand::Set(Setting::MaxStoreDownTime(ms)), words)
@@ -84,15 +88,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     pd_ctl("config set enable-placement-rules true", "", "set-enable-rules",
         |words| crate::ConfigQuery::EnableRules.ends(words)),
     pd_ctl("config set halt-scheduling", "true|false", "set-halt-scheduling", |words| {
-        let value = argument(words, USAGE)?;
-        let halt = match value.text {
-            "true" => Halt::Halted,
-            "false" => Halt::Active,
-            other => {
-                let json = "json: invalid use of ,string struct tag, trying to unmarshal";
-                return Err(refused(value, format!("{json} \\\"{other}\\\" into bool")));
-            }
-        };
+        let halt = if switch(words)? { Halt::Halted } else { Halt::Active };
         set(PdCommand::SetHaltScheduling(halt), words)
     }),
     pd_ctl("config set replication-mode", "majority|dr-auto-sync [OPTION VALUE]",
@@ -110,6 +106,8 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| ask(PdCommand::SetLocationLabels(vec!["zone".to_owned()]))).edit(4),
     offer(&[Menu::Pd], Pd, "set-isolation-level", when::always,
         |_| ask(PdCommand::SetIsolationLevel("zone".to_owned()))).edit(4),
+    offer(&[Menu::Pd], Pd, "set-strictly-match-label", when::always,
+        |_| ask(PdCommand::Set(Setting::StrictlyMatchLabel(true)))).edit(4),
     offer(&[Menu::Pd], Pd, "set-max-store-down-time", when::always,
         |_| ask(PdCommand::Set(Setting::MaxStoreDownTime(10 * MINUTE)))).edit(4),
     offer(&[Menu::Pd], Pd, "set-max-merge-region-size", when::always,
@@ -162,6 +160,15 @@ fn number(field: &str, words: &mut Words<'_>) -> Result<u64, ParseError> {
     words.quantity("expect-number")
 }
 
+/// `true` or `false`.
+fn switch(words: &mut Words<'_>) -> Result<bool, ParseError> {
+    let value = argument(words, USAGE)?;
+    value.text.parse().map_err(|_| {
+        let json = "json: invalid use of ,string struct tag, trying to unmarshal";
+        refused(value, format!("{json} \\\"{}\\\" into bool", value.text))
+    })
+}
+
 /// A span of time, which needs its unit.
 fn span(words: &mut Words<'_>) -> Result<u64, ParseError> {
     match words.peek() {
@@ -195,7 +202,7 @@ const OTHERS: &str = "\
     max-store-preparing-time patrol-region-interval patrol-region-worker-count \
     region-score-formula-version scheduler-max-waiting-operator \
     slow-store-evicting-affected-store-ratio-threshold split-scatter-schedule-limit \
-    store-limit-mode store-limit-version strictly-match-label switch-witness-interval \
+    store-limit-mode store-limit-version switch-witness-interval \
     tolerant-size-ratio witness-schedule-limit";
 
 /// The text that sets an option.
@@ -250,6 +257,7 @@ pub(crate) fn setting_line(setting: Setting) -> String {
         Setting::HotRegionScheduleLimit(value) => line("hot-region-schedule-limit", value),
         Setting::MaxPendingPeerCount(value) => line("max-pending-peer-count", value),
         Setting::MaxSnapshotCount(value) => line("max-snapshot-count", value),
+        Setting::StrictlyMatchLabel(is_strict) => line("strictly-match-label", is_strict),
         Setting::LowSpaceRatio(value) => line("low-space-ratio", Thousandths(value)),
         Setting::HighSpaceRatio(value) => line("high-space-ratio", Thousandths(value)),
         Setting::MergeScheduleLimit(limit) => line("merge-schedule-limit", limit),

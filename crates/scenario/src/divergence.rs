@@ -228,6 +228,7 @@ fn topic(kind: &EventKind) -> Option<Topic> {
         | EventKind::StorePaused(_)
         | EventKind::StoreWaitsForPd(_)
         | EventKind::StoreStartFailed { .. }
+        | EventKind::StoreHeartbeatRefused { .. }
         | EventKind::SplitBrain { .. }
         | EventKind::StoreResumed(_)
         | EventKind::StorePanicked { .. }

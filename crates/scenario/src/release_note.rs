@@ -74,8 +74,8 @@ mod tests {
             note("v8.5.9").as_deref(),
             Some("8.5.9 is newer than the releases known here. It is simulated as 8.5.8.")
         );
-        let other_line = note("8.3.0").expect("8.1.1 stands for it");
-        assert!(other_line.ends_with("simulated as 8.1.1."), "{other_line}");
+        let other_line = note("8.4.0").expect("8.3.0 stands for it");
+        assert!(other_line.ends_with("simulated as 8.3.0."), "{other_line}");
         assert_eq!((note("8.5.2"), note("v8.5.2"), note("8.5")), (None, None, None));
     }
 }

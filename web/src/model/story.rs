@@ -193,6 +193,7 @@ fn repeats_command(events: &[Event], at: usize) -> bool {
             | EventKind::StorePaused(_)
             | EventKind::StoreWaitsForPd(_)
             | EventKind::StoreStartFailed { .. }
+            | EventKind::StoreHeartbeatRefused { .. }
             | EventKind::SplitBrain { .. }
             | EventKind::StoreResumed(_)
             | EventKind::DiskLost(_)

@@ -4,8 +4,8 @@
 use sim::diagnosis::RecoveryFacts;
 use sim::event::RecoveryStage;
 use sim::release::{
-    EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound, OrphanedPeers,
-    RecoveryTimeout, ResidualJoint, SnapshotCancel, StoreDeleteCheck, StoredRegions,
+    DetectedStores, EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound,
+    OrphanedPeers, RecoveryTimeout, ResidualJoint, SnapshotCancel, StoreDeleteCheck, StoredRegions,
     TiflashReports, TombstoneAnswer,
 };
 use sim::store::Engine;
@@ -147,7 +147,7 @@ impl Bug {
     /// The later releases with long-term support that do not have the bug.
     fn later(&self, own: Release) -> impl Iterator<Item = Release> {
         let later = Release::ALL.into_iter().filter(move |it| own < *it && *it <= LATEST);
-        later.filter(|release| *release != Release::Before6_1_0 && !(self.is_in)(&release.knobs()))
+        later.filter(|release| !release.is_interim() && !(self.is_in)(&release.knobs()))
     }
 }
 
@@ -169,11 +169,10 @@ pub(crate) fn of_recovery(
     FORCED_COMMIT.if_in(snapshot).filter(|_| !shown.destroyed.is_empty())
 }
 
-/// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 never asks
-/// for the failed voters to be demoted (pd#5753, fixed by pd#5754).
+/// Whether the recovery in the files has failed because `--auto-detect` of 6.3 and 6.4 does not
+/// tell TiKV which stores have failed (pd#5753, fixed by pd#5754).
 pub(crate) fn auto_detect_fails(snapshot: &Snapshot) -> bool {
     let has_failed = |it: RecoveryFacts| it.stage == RecoveryStage::Failed && it.named.is_empty();
-    snapshot.is_before((6, 3)) == Some(false)
-        && snapshot.is_before((6, 5)) == Some(true)
+    snapshot.release().is_some_and(|it| it.knobs().detected_stores == DetectedStores::Withheld)
         && Progress::facts(snapshot).is_some_and(has_failed)
 }

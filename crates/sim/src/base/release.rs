@@ -270,6 +270,16 @@ knobs! {
         /// All peers. From 6.5.4, 7.1.1 and 7.3 (pd#6691).
         AllPeers,
     }
+    /// Whether a force leader learns which stores `--auto-detect` has found.
+    detected_stores:
+    /// Whether PD's plan names the failed stores that it has detected itself.
+    DetectedStores {
+        /// It names none, so TiKV waits for their votes and the recovery times out. 6.3 and 6.4
+        /// (pd#5753).
+        Withheld,
+        /// It does. From 6.5.0 (pd#5754).
+        Sent,
+    }
     /// What makes one report's log newer than another's.
     leader_choice:
     /// What PD compares besides the log when it chooses whom to force to lead.
@@ -453,6 +463,25 @@ knobs! {
         /// They are lost. 6.3 to 6.5.2, 6.6 and 7.0 (pd#6467).
         Replaced,
     }
+    /// Whether `strictly-match-label` takes `engine` for a location label.
+    engine_label:
+    /// Whether `strictly-match-label` takes `engine` for a location label.
+    EngineLabel {
+        /// It does, and PD refuses every TiFlash store. Up to 6.5.10, 7.1.5, 7.5.3, 8.1.1 and 8.2
+        /// (pd#8480).
+        Checked,
+        /// It is left out. From 6.5.11, 7.1.6, 7.5.4, 8.1.2 and 8.3 (pd#8486).
+        Skipped,
+    }
+    /// The fields in which PD reports the state of a store.
+    store_fields:
+    /// The fields in which PD reports the state of a store.
+    StoreFields {
+        /// `state`, which pd-ctl prints unless it is 0. Up to 5.4.
+        State,
+        /// `node_state` too, and pd-ctl hides `state`. From 6.0.
+        NodeState,
+    }
     /// How a peer on a Disconnected store counts when PD removes orphans.
     disconnected_peers:
     /// How a peer on a Disconnected store counts when PD removes orphans.
@@ -619,6 +648,7 @@ releases! {
         forced_commit: ForcedCommit::AllPeers,
         forced_proposals: ForcedProposals::MembershipOnly,
         failed_stores_from: FailedStoresFrom::Command,
+        detected_stores: DetectedStores::Sent,
         leader_choice: LeaderChoice::Log,
         plan_resend: PlanResend::After40s,
         recovery_abort: RecoveryAbort::Absent,
@@ -636,6 +666,8 @@ releases! {
         store_counting: StoreCounting::OnRegionHeartbeat,
         lost_peer_removal: LostPeerRemoval::AtOnce,
         restart_labels: RestartLabels::Merged,
+        engine_label: EngineLabel::Checked,
+        store_fields: StoreFields::State,
         disconnected_peers: DisconnectedPeers::Healthy,
         second_orphan: SecondOrphan::Kept,
         single_replica: SingleReplica::Stuck,
@@ -645,19 +677,26 @@ releases! {
         down_tiflash: DownTiflash::Skipped,
     }
     /// Tombstones are blacklisted (tikv#9593).
-    V5_4_3: "5.4.3", like V5_0_0Rc {
-        lost_peer_removal: LostPeerRemoval::WithHeartbeat,
-        online_recovery: OnlineRecovery::Experiment,
+    V5_2_4: "5.2.4", like V5_0_0Rc {
         tombstone: TombstoneAnswer::RemovedText,
         raft_queue: RaftQueue::Holds8192,
     }
-    /// Builds with the first staged recovery, such as 6.2.0-alpha: TiFlash is overlooked.
-    Before6_1_0: "before-6.1.0", like V5_4_3 {
+    /// Online recovery as an experiment.
+    V5_4_3: "5.4.3", like V5_2_4 {
+        lost_peer_removal: LostPeerRemoval::WithHeartbeat,
+        online_recovery: OnlineRecovery::Experiment,
+    }
+    /// Stores have a node state.
+    V6_0_0: "6.0.0", like V5_4_3 {
         down_tiflash: DownTiflash::Blocks,
+        lost_peer_removal: LostPeerRemoval::TimesOut,
+        store_fields: StoreFields::NodeState,
+    }
+    /// Builds with the first staged recovery, such as 6.2.0-alpha: TiFlash is overlooked.
+    Before6_1_0: "before-6.1.0", like V6_0_0 {
         online_recovery: OnlineRecovery::Staged,
         store_delete_check: StoreDeleteCheck::AllStores,
         default_schedulers: DefaultSchedulers::SplitBucket,
-        lost_peer_removal: LostPeerRemoval::TimesOut,
         pd_commands: PdCommands::CancelDelete,
     }
     /// Staged recovery (pd#5045, tikv#12657).
@@ -680,17 +719,29 @@ releases! {
         unknown_store_reply: UnknownStoreReply::Header,
         reconnect: Reconnect::FiveSeconds,
     }
-    /// As 6.1.7, with auto-detect (pd#5403), and recovery does not end at its timeout (pd#6107).
-    V6_5_0: "6.5.0", like V6_1_7 {
-        recovery_timeout: RecoveryTimeout::Ignored,
-        orphan_rules: OrphanRules::WhenHealthy,
+    /// As 6.1.0, but an unknown store is reported in the header (pd#5310).
+    V6_2_0: "6.2.0", like V6_1_0 {
+        unknown_store_reply: UnknownStoreReply::Header,
+    }
+    /// Auto-detect (pd#5403), which does not work yet (pd#5753).
+    V6_3_0: "6.3.0", like V6_2_0 {
         failed_stores_from: FailedStoresFrom::Voters,
+        detected_stores: DetectedStores::Withheld,
         show_words: ShowWords::Details,
-        store_counting: StoreCounting::Continuous,
         lost_peer_removal: LostPeerRemoval::AtOnce,
         restart_labels: RestartLabels::Replaced,
-        old_tombstones: OldTombstones::Erased,
         pd_commands: PdCommands::DeleteLabel,
+    }
+    /// Recovery does not end at its timeout (pd#6107); reconnects every 5 s (tikv#13677).
+    V6_4_0: "6.4.0", like V6_3_0 {
+        recovery_timeout: RecoveryTimeout::Ignored,
+        reconnect: Reconnect::FiveSeconds,
+    }
+    /// Auto-detect works (pd#5754).
+    V6_5_0: "6.5.0", like V6_4_0 {
+        detected_stores: DetectedStores::Sent,
+        store_counting: StoreCounting::Continuous,
+        old_tombstones: OldTombstones::Erased,
     }
     /// Of two orphans an unhealthy one goes.
     V6_5_1: "6.5.1", like V6_5_0 {
@@ -724,14 +775,25 @@ releases! {
         second_orphan: SecondOrphan::Kept,
     }
     /// The only peer of a rule with an isolation level is replaced (pd#7996).
-    V6_5_10: "6.5.10" to "6.5.12", like V6_5_7 {
+    V6_5_10: "6.5.10", like V6_5_7 {
         single_replica: SingleReplica::Replaced,
     }
-    /// As 6.5.2, but labels survive a restart, and TiDB waits for all replicas of a table.
-    V7_1_0: "7.1.0", like V6_5_2 {
+    /// The label `engine` is no location label (pd#8486).
+    V6_5_11: "6.5.11" to "6.5.12", like V6_5_10 {
+        engine_label: EngineLabel::Skipped,
+    }
+    /// As 6.5.1, but TiDB skips a TiFlash store that is Down (tidb#40872).
+    V6_6_0: "6.6.0", like V6_5_1 {
         down_tiflash: DownTiflash::Skipped,
+    }
+    /// Recovery ends at its timeout (pd#6108), and TiDB waits for all replicas of a table.
+    V7_0_0: "7.0.0", like V6_6_0 {
+        recovery_timeout: RecoveryTimeout::Kept,
         available_when: AvailableWhen::AllReplicas,
         default_schedulers: DefaultSchedulers::Witness,
+    }
+    /// Labels survive a restart (pd#6468).
+    V7_1_0: "7.1.0", like V7_0_0 {
         restart_labels: RestartLabels::Merged,
     }
     /// Failed learners count (pd#6691).
@@ -754,9 +816,27 @@ releases! {
     V7_1_4: "7.1.4" to "7.1.5", like V7_1_3 {
         second_orphan: SecondOrphan::Kept,
     }
-    /// The only peer of a rule with an isolation level is replaced (pd#7996).
+    /// The only peer of a rule with an isolation level is replaced (pd#7996), and the label
+    /// `engine` is no location label (pd#8486).
     V7_1_6: "7.1.6", like V7_1_4 {
         single_replica: SingleReplica::Replaced,
+        engine_label: EngineLabel::Skipped,
+    }
+    /// As 7.1.0, but a second healthy orphan goes (pd#6574).
+    V7_2_0: "7.2.0", like V7_1_0 {
+        second_orphan: SecondOrphan::Removed,
+        show_words: ShowWords::Capitals,
+    }
+    /// Failed learners count (pd#6691), a healthy orphan replaces a lost peer (pd#6831).
+    V7_3_0: "7.3.0", like V7_2_0 {
+        failed_stores_from: FailedStoresFrom::AllPeers,
+        orphan_rules: OrphanRules::SurplusToo,
+        pd_commands: PdCommands::DeleteStoredRegion,
+    }
+    /// A force leader rolls a merge back (tikv#15578).
+    V7_4_0: "7.4.0", like V7_3_0 {
+        forced_proposals: ForcedProposals::RollbackMergeToo,
+        answer_words: AnswerWords::StrayQuote,
     }
     /// Typed errors of the resolver (tikv#15677).
     V7_5_0: "7.5.0", like V7_1_3 {
@@ -771,30 +851,48 @@ releases! {
         second_orphan: SecondOrphan::Kept,
     }
     /// The only peer of a rule with an isolation level is replaced (pd#7996).
-    V7_5_2: "7.5.2" to "7.5.4", like V7_5_1 {
+    V7_5_2: "7.5.2" to "7.5.3", like V7_5_1 {
         single_replica: SingleReplica::Replaced,
     }
+    /// The label `engine` is no location label (pd#8486).
+    V7_5_4: "7.5.4", like V7_5_2 {
+        engine_label: EngineLabel::Skipped,
+    }
     /// More messages wait (tikv#17821).
-    V7_5_5: "7.5.5" to "7.5.6", like V7_5_2 {
+    V7_5_5: "7.5.5" to "7.5.6", like V7_5_4 {
         raft_queue: RaftQueue::Holds16384,
     }
     /// Learners do not hold back a forced commit (tikv#18793).
     V7_5_7: "7.5.7", like V7_5_5 {
         forced_commit: ForcedCommit::VotersOnly,
     }
-    /// Recovery compares applied indices (pd#7920).
-    V8_1_0: "8.1.0", like V7_5_1 {
-        leader_choice: LeaderChoice::AppliedToo,
+    /// As 7.5.1, with other default schedulers.
+    V8_0_0: "8.0.0", like V7_5_1 {
         default_schedulers: DefaultSchedulers::EvictSlowStore,
     }
+    /// Recovery compares applied indices (pd#7920).
+    V8_1_0: "8.1.0", like V8_0_0 {
+        leader_choice: LeaderChoice::AppliedToo,
+    }
     /// The only peer of a rule with an isolation level is replaced (pd#7996).
-    V8_1_1: "8.1.1" to "8.1.2", like V8_1_0 {
+    V8_1_1: "8.1.1", like V8_1_0 {
         single_replica: SingleReplica::Replaced,
     }
-    /// The first of the 8.5 line.
-    V8_5_0: "8.5.0" to "8.5.1", like V8_1_1 {
-        pd_commands: PdCommands::EvictBatch,
+    /// The label `engine` is no location label (pd#8486).
+    V8_1_2: "8.1.2", like V8_1_1 {
+        engine_label: EngineLabel::Skipped,
+    }
+    /// As 8.1.1, but pd-ctl prints PD's words as they are (pd#8309).
+    V8_2_0: "8.2.0", like V8_1_1 {
         answer_words: AnswerWords::Full,
+    }
+    /// The label `engine` is no location label (pd#8486), and evict-leader has a `batch`.
+    V8_3_0: "8.3.0", like V8_2_0 {
+        engine_label: EngineLabel::Skipped,
+        pd_commands: PdCommands::EvictBatch,
+    }
+    /// The first of the 8.5 line.
+    V8_5_0: "8.5.0" to "8.5.1", like V8_3_0 {
         raft_queue: RaftQueue::Holds16384,
     }
     /// The release tikv#18440 was reported on.
@@ -866,15 +964,8 @@ pub enum Likeness {
 
 /// Releases for which another stands than the first of the line before: PD's recovery or its rule
 /// checker is closer to that one.
-const STAND_INS: [(&str, Release, Likeness); 9] = [
-    ("6.4.0", Release::V6_5_0, Likeness::NotRecorded),
-    ("6.6.0", Release::V6_5_1, Likeness::NotRecorded),
-    ("7.0.0", Release::V7_1_0, Likeness::NotRecorded),
+const STAND_INS: [(&str, Release, Likeness); 2] = [
     ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
-    ("8.0.0", Release::V7_5_1, Likeness::NotRecorded),
-    ("8.2.0", Release::V8_1_1, Likeness::NotRecorded),
-    ("8.3.0", Release::V8_1_1, Likeness::NotRecorded),
-    ("8.4.0", Release::V8_1_1, Likeness::NotRecorded),
     // It has no tag, but saved runs name it.
     ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
 ];
@@ -934,9 +1025,19 @@ impl Release {
         let likeness = if is_newer { Likeness::Newer } else { Likeness::NotRecorded };
         match older().rfind(|(version, _)| version.patch == 0) {
             Some((_, release)) => Some((release, likeness)),
-            // 5.0 to 5.4.2.
-            None => table().next().map(|(_, release)| (release, Likeness::NotRecorded)),
+            // Of 5.x, the table has only the last releases of two lines.
+            None => {
+                let (_, next) = table().find(|(version, _)| wanted < *version)?;
+                Some((next, Likeness::NotRecorded))
+            }
         }
+    }
+
+    /// Whether it lies between the lines with long-term support, among which 5.4 counts here. Nobody
+    /// should upgrade to such a release for a fix.
+    pub fn is_interim(self) -> bool {
+        const LTS: [(u32, u32); 7] = [(5, 4), (6, 1), (6, 5), (7, 1), (7, 5), (8, 1), (8, 5)];
+        Version::parse(self.name()).is_none_or(|version| !LTS.contains(&version.line))
     }
 
     /// The patch releases that behave so: `8.5.2–8.5.3`.
@@ -999,23 +1100,20 @@ mod tests {
     #[test]
     fn every_patch_release_is_known() {
         let expected = [
-            ("5.1.4", Release::V5_4_3, Likeness::NotRecorded),
+            ("5.1.4", Release::V5_2_4, Likeness::NotRecorded),
+            ("5.3.1", Release::V5_4_3, Likeness::NotRecorded),
             ("6.1.5", Release::V6_1_4, Likeness::Same),
-            ("6.5.12", Release::V6_5_10, Likeness::Same),
+            ("6.5.12", Release::V6_5_11, Likeness::Same),
             ("7.1.5", Release::V7_1_4, Likeness::Same),
-            ("7.5.4", Release::V7_5_2, Likeness::Same),
+            ("7.5.3", Release::V7_5_2, Likeness::Same),
             ("7.5.8", Release::V7_5_7, Likeness::Newer),
             ("8.5.1", Release::V8_5_0, Likeness::Same),
             ("v8.5.3", Release::V8_5_2, Likeness::Same),
             ("8.5.6", Release::V8_5_5, Likeness::Same),
             ("8.5.9", Release::V8_5_8, Likeness::Newer),
             ("26.4.0", Release::V26_3_0, Likeness::Newer),
-            ("7.2.0", Release::V7_1_0, Likeness::NotRecorded),
-            ("8.4.0", Release::V8_1_1, Likeness::NotRecorded),
-            // PD: `unsafe_recovery_controller.go:checkTimeout` never ends a recovery at v6.4.0, as
-            // at v6.5.0 (pd#6107), and does at v7.0.0.
-            ("6.4.0", Release::V6_5_0, Likeness::NotRecorded),
-            ("7.0.0", Release::V7_1_0, Likeness::NotRecorded),
+            ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
+            ("8.4.0", Release::V8_3_0, Likeness::NotRecorded),
             ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
             ("v9.0.0-beta.3", Release::V9_0_0Beta1, Likeness::Newer),
             ("9.0.0", Release::V9_0_0Beta1, Likeness::Newer),
@@ -1057,15 +1155,15 @@ mod tests {
             (Knob::ConnectTimeoutLog, "8.5.3", "8.5.4"), // tikv#18746
             (Knob::RaftQueue, "7.5.4", "7.5.5"),         // tikv#17821
             (Knob::RaftQueue, "8.1.2", "8.5.0"),         // tikv#17821
-            (Knob::FailedStoresFrom, "6.1.7", "6.4.0"),  // pd#5403
+            (Knob::FailedStoresFrom, "6.2.0", "6.3.0"),  // pd#5403
             (Knob::FailedStoresFrom, "6.5.3", "6.5.4"),  // pd#6691
             (Knob::FailedStoresFrom, "7.1.0", "7.1.1"),  // pd#6691
             (Knob::OrphanRules, "6.1.3", "6.1.4"),       // PD: `rule_checker.go:fixOrphanPeers`
             (Knob::OrphanRules, "6.5.0", "6.5.1"),       // PD: `rule_checker.go:fixOrphanPeers`
             (Knob::OrphanRules, "6.5.3", "6.5.4"),       // pd#6831
             (Knob::OrphanRules, "7.1.1", "7.1.2"),       // pd#6831
-            (Knob::ShowWords, "6.1.7", "6.4.0"),         // PD: `unsafe_recovery_controller.go`
-            (Knob::ShowWords, "7.1.6", "7.5.0"),         // PD: `unsafe_recovery_controller.go`
+            (Knob::ShowWords, "6.2.0", "6.3.0"),         // PD: `unsafe_recovery_controller.go`
+            (Knob::ShowWords, "7.1.6", "7.2.0"),         // PD: `unsafe_recovery_controller.go`
             (Knob::UnknownStoreReply, "6.1.6", "6.1.7"), // pd#5310
             (Knob::Reconnect, "6.1.6", "6.1.7"),         // tikv#13677
             (Knob::ForcedProposals, "6.5.4", "6.5.5"),   // tikv#15578
@@ -1092,6 +1190,19 @@ mod tests {
             (Knob::SingleReplica, "7.1.5", "7.1.6"),     // pd#7996
             (Knob::SingleReplica, "7.5.1", "7.5.2"),     // pd#7996
             (Knob::SingleReplica, "8.1.0", "8.1.1"),     // pd#7996
+            (Knob::DetectedStores, "6.4.0", "6.5.0"),    // pd#5754
+            (Knob::RecoveryTimeout, "6.3.0", "6.4.0"),   // pd#6107
+            (Knob::RecoveryTimeout, "6.6.0", "7.0.0"),   // pd#6108
+            (Knob::Reconnect, "6.3.0", "6.4.0"),         // tikv#13677
+            (Knob::FailedStoresFrom, "7.2.0", "7.3.0"),  // pd#6691
+            (Knob::ForcedProposals, "7.3.0", "7.4.0"),   // tikv#15578
+            (Knob::PdCommands, "8.2.0", "8.3.0"),        // PD: `evict_leader.go`
+            (Knob::StoreFields, "5.4.3", "6.0.0"),       // PD: `store_command.go`
+            (Knob::EngineLabel, "6.5.10", "6.5.11"),     // pd#8486
+            (Knob::EngineLabel, "7.1.5", "7.1.6"),       // pd#8486
+            (Knob::EngineLabel, "7.5.3", "7.5.4"),       // pd#8486
+            (Knob::EngineLabel, "8.1.1", "8.1.2"),       // pd#8486
+            (Knob::EngineLabel, "8.2.0", "8.3.0"),       // pd#8486
             (Knob::RuleSwap, "7.1.2", "7.1.3"),          // pd#7219
         ];
         for (knob, before, from) in changes {

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::{Cluster, GET_STORE_TRIES, PD_RETRY_MS};
 use crate::base::ids::{Millis, RegionId, StoreId};
 use crate::base::store::StoreState;
+use crate::proto::event::{EventKind, Subject};
 use crate::proto::message::{
     AskSplit, GetStoreError, MemberQuestion, RegionHeartbeat, Schedule, StoreHeartbeat,
 };
@@ -33,8 +34,21 @@ impl Cluster {
         let response = self.pd.on_store_heartbeat(self.ctx.now, heartbeat, &mut self.ctx.events);
         if let Some(latency) = self.ctx.network.latency_from_pd(incarnation.store) {
             self.ctx.schedule(latency, Scheduled::StoreResponse(Box::new(response), incarnation));
+            self.log_refused_heartbeat(incarnation.store);
         }
         self.arm_pd();
+    }
+
+    /// A Tombstone, or a store that PD has no record of, goes on and only logs PD's error.
+    /// TiKV: `worker/pd.rs:handle_store_heartbeat`.
+    fn log_refused_heartbeat(&mut self, store: StoreId) {
+        let state = self.pd.stores().get(&store).map(|record| record.state);
+        let is_tombstone = state == Some(StoreState::Tombstone);
+        if self.pd.is_serving() && (is_tombstone || state.is_none()) {
+            let cause = self.ctx.events.latest(Subject::Record(store));
+            self.ctx.emit(EventKind::StoreHeartbeatRefused { store, is_tombstone }, cause);
+            self.logged_refusals += 1;
+        }
     }
 
     pub(super) fn region_heartbeat(&mut self, heartbeat: RegionHeartbeat) {

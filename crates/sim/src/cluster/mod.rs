@@ -74,8 +74,8 @@ pub struct Cluster {
     delivered: u64,
     /// How many events the invariants have been checked against.
     checked: usize,
-    /// Events that only log a refused command. The fingerprint leaves them out.
-    refused_starts: usize,
+    /// Events that only log a refused start or heartbeat. The fingerprint leaves them out.
+    logged_refusals: usize,
     sizes: RegionSizes,
     history: HistoryMeter,
     monitor: Monitor,
@@ -113,7 +113,7 @@ impl Cluster {
             pd_due: None,
             delivered: 0,
             checked: 0,
-            refused_starts: 0,
+            logged_refusals: 0,
             sizes: RegionSizes::of(setup),
             history: HistoryMeter::default(),
             monitor: Monitor::default(),
@@ -356,7 +356,7 @@ impl Cluster {
     pub fn fingerprint(&self) -> u64 {
         let mut digest = self.ctx.trace;
         digest.number(self.ctx.now.0);
-        digest.number((self.events().len() - self.refused_starts) as u64);
+        digest.number((self.events().len() - self.logged_refusals) as u64);
         for store in self.stores.values() {
             store.digest(&mut |number| digest.number(number));
         }

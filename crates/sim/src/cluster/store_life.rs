@@ -93,7 +93,7 @@ impl Cluster {
             if let Some(subject) = subject_at_pd(&error) {
                 let cause = self.ctx.events.latest(subject);
                 self.ctx.emit(EventKind::StoreStartFailed { store, error: Box::new(error) }, cause);
-                self.refused_starts += 1;
+                self.logged_refusals += 1;
             }
         }
     }
@@ -207,7 +207,9 @@ fn subject_at_pd(refusal: &Refusal) -> Option<Subject> {
         Refusal::StoreBuried(by) | Refusal::Start(StartFault::DuplicatedAddress { by, .. }) => {
             Some(Subject::Record(*by))
         }
-        Refusal::Start(StartFault::ClusterIdMismatch { .. }) => Some(Subject::PdLeader),
+        Refusal::Start(StartFault::ClusterIdMismatch { .. } | StartFault::Labels(_)) => {
+            Some(Subject::PdLeader)
+        }
         _ => None,
     }
 }

@@ -7,7 +7,7 @@ use super::quorum::has_majority;
 use super::snapshot::{Leader, Process, Record, RecoveryFacts, RegionFacts, Snapshot, StoreFacts};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Peer, Region};
-use crate::base::release::{FailedStoresFrom, OnlineRecovery};
+use crate::base::release::{DetectedStores, FailedStoresFrom, OnlineRecovery};
 use crate::base::store::{Engine, StoreStatus};
 use crate::proto::event::RecoveryStage;
 
@@ -267,9 +267,11 @@ impl Recovery {
         let kept = offline.map(|store| store.meta.id).filter(|store| self.is_alive(*store));
         let mut steps: Vec<RecoveryStep> = kept.map(RecoveryStep::CancelDelete).collect();
         steps.extend(some(self.named.clone()).map(RecoveryStep::RemoveFailedStores));
-        // PD can detect failed stores from 6.3 (pd#5403).
-        let detects =
-            snapshot.knobs.is_none_or(|it| it.failed_stores_from != FailedStoresFrom::Command);
+        // PD can detect failed stores from 6.3 (pd#5403), and tells TiKV of them from 6.5.
+        let detects = snapshot.knobs.is_none_or(|it| {
+            it.failed_stores_from != FailedStoresFrom::Command
+                && it.detected_stores == DetectedStores::Sent
+        });
         if detects && self.gone.iter().any(|store| !self.named.contains(store)) {
             steps.push(RecoveryStep::AutoDetect);
         }

@@ -78,6 +78,16 @@ impl Replication {
         &self.label_key
     }
 
+    /// The label's value and the number of voters, of the primary and of the second data centre.
+    pub fn centres(&self) -> [(&str, u64); 2] {
+        [(&self.primary, self.primary_replicas), (&self.dr, self.dr_replicas)]
+    }
+
+    /// `wait-store-timeout`.
+    pub fn wait_store_ms(&self) -> u64 {
+        self.wait_store_ms
+    }
+
     /// What the stores get with each heartbeat; `None` in mode majority.
     pub fn status(&self) -> Option<&Arc<DrStatus>> {
         self.status.as_ref()
@@ -115,7 +125,14 @@ impl Replication {
                 self.switch(now, DrState::SyncRecover, Vec::new(), vec![cause], ids, events);
             }
             ReplicationOption::Mode(ReplicationMode::DrAutoSync) => {}
-            ReplicationOption::LabelKey(key) => self.label_key.clone_from(key),
+            // PD reads the key for each answer, without a new state. A store that has the state
+            // already keeps the old key. PD: `GetReplicationStatus`.
+            ReplicationOption::LabelKey(key) => {
+                self.label_key.clone_from(key);
+                if let Some(status) = &mut self.status {
+                    Arc::make_mut(status).label_key.clone_from(key);
+                }
+            }
             ReplicationOption::Primary(value) => self.primary.clone_from(value),
             ReplicationOption::Dr(value) => self.dr.clone_from(value),
             ReplicationOption::PrimaryReplicas(count) => self.primary_replicas = *count,

@@ -3,9 +3,9 @@
 
 use super::Pd;
 use crate::base::ids::{EventId, Millis, StoreId};
-use crate::base::release::{PdCommands, RestartLabels};
+use crate::base::release::{EngineLabel, PdCommands, RestartLabels};
 use crate::base::sorted::SortedMap;
-use crate::base::store::StoreMeta;
+use crate::base::store::{Engine, StoreMeta};
 use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::setting::LabelChange;
 
@@ -37,9 +37,31 @@ impl Pd {
             }
         }
         // `StoreMeta` keeps the engine apart from the other labels.
-        match labels.remove("engine").unwrap_or_default() == meta.label("engine") {
-            true => Ok(labels),
-            false => Err(ConfigFault::NotSimulated(Unsupported::EngineLabel)),
+        if labels.remove("engine").unwrap_or_default() != meta.label("engine") {
+            return Err(ConfigFault::NotSimulated(Unsupported::EngineLabel));
+        }
+        self.check_location_labels(&StoreMeta { labels: labels.clone(), ..meta.clone() })?;
+        Ok(labels)
+    }
+
+    /// With `strictly-match-label`, a store has each location label and no other. PD checks that
+    /// only when it writes the labels, so stores that run are not affected by the setting.
+    /// PD: `cluster.go:checkStoreLabels`.
+    pub(super) fn check_location_labels(&self, store: &StoreMeta) -> Result<(), ConfigFault> {
+        if !self.config.strictly_match_label {
+            return Ok(());
+        }
+        let wanted = &self.default_rule().location_labels;
+        if let Some(key) = wanted.iter().find(|key| store.label(key).is_empty()) {
+            return Err(ConfigFault::MissingLocationLabel(key.clone()));
+        }
+        let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
+        if store.engine == Engine::TiFlash && self.knobs.engine_label == EngineLabel::Checked {
+            keys.push("engine");
+        }
+        match keys.into_iter().find(|key| !wanted.iter().any(|wanted| wanted == key)) {
+            Some(key) => Err(ConfigFault::ForeignLabel(key.to_owned())),
+            None => Ok(()),
         }
     }
 

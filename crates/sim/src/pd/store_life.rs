@@ -26,7 +26,7 @@ impl Pd {
     /// Whether a store that starts may register.
     ///
     /// # Errors
-    /// The record says Tombstone, or another store in service has the address.
+    /// The record says Tombstone, another store in service has the address, or the labels are wrong.
     pub(crate) fn check_put_store(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         let record = self.stores.get(&meta.id);
         if record.is_some_and(|record| record.state == StoreState::Tombstone) {
@@ -39,15 +39,19 @@ impl Pd {
                 && other.state != StoreState::Tombstone
                 && !other.physically_destroyed
         };
-        match self.stores.values().find(holds_it) {
-            Some(other) => Err(Refusal::Start(StartFault::DuplicatedAddress {
+        if let Some(other) = self.stores.values().find(holds_it) {
+            return Err(Refusal::Start(StartFault::DuplicatedAddress {
                 store: meta.id,
                 address: meta.address.clone(),
                 by: other.meta.id,
                 is_offline: other.state == StoreState::Offline,
-            })),
-            None => Ok(()),
+            }));
         }
+        let mut written = meta.clone();
+        if record.is_some() {
+            written.labels = self.labels_after_restart(meta);
+        }
+        self.check_location_labels(&written).map_err(|fault| StartFault::Labels(fault).into())
     }
 
     /// A store that starts registers itself, or says again who it is. A record that was erased is

@@ -27,6 +27,10 @@ pub enum ConfigFault {
     LabelValue(String),
     /// The store does not have the label that is to be deleted.
     NoSuchLabel(String),
+    /// With `strictly-match-label`, a store lacks this location label.
+    MissingLocationLabel(String),
+    /// With `strictly-match-label`, a store has this label, which is no location label.
+    ForeignLabel(String),
     /// The scheduler does not run.
     SchedulerNotFound,
     /// The `batch` of evict-leader is not between 1 and 10.
@@ -75,6 +79,8 @@ impl ConfigFault {
             Self::StoreRemoved(_) => 410,
             Self::InvalidStore(_)
             | Self::NoSuchLabel(_)
+            | Self::MissingLocationLabel(_)
+            | Self::ForeignLabel(_)
             | Self::SchedulerNotFound
             | Self::RuleList(_) => 500,
             Self::RatioOutOfRange(_)
@@ -131,6 +137,12 @@ impl fmt::Display for ConfigFault {
                 write!(f, "{value} does not match format \"^[-A-Za-z0-9_./]*$\"")
             }
             Self::NoSuchLabel(key) => write!(f, "the label key {key} does not exist"),
+            Self::MissingLocationLabel(key) => {
+                write!(f, "label configuration is incorrect, need to specify the key: {key} ")
+            }
+            Self::ForeignLabel(key) => {
+                write!(f, "key matching the label was not found in the PD, store label key: {key} ")
+            }
             Self::SchedulerNotFound => {
                 f.write_str("[PD:scheduler:ErrSchedulerNotFound]scheduler not found")
             }

@@ -569,6 +569,8 @@ pub enum StartFault {
         /// Whether that store is Offline.
         is_offline: bool,
     },
+    /// PD: the labels do not pass `strictly-match-label`.
+    Labels(ConfigFault),
     /// Another process listens there already.
     AddressInUse {
         /// Where.
@@ -619,6 +621,7 @@ impl fmt::Display for StartFault {
                 "cluster ID mismatch, local {local} != remote {remote}, you are trying to connect \
                  to another cluster, please reconnect to the correct PD"
             ),
+            Self::Labels(fault) => fault.fmt(f),
             Self::WouldBootstrap(store) => {
                 write!(f, "store {store} is empty and would found a new cluster on this PD")
             }

@@ -38,6 +38,8 @@ pub enum Setting {
     MaxPendingPeerCount(u64),
     /// `max-snapshot-count`: only stored.
     MaxSnapshotCount(u64),
+    /// `strictly-match-label`: PD refuses a store whose labels are not the location labels.
+    StrictlyMatchLabel(bool),
 }
 
 /// The value of each [`Setting`].
@@ -69,6 +71,8 @@ pub struct ScheduleConfig {
     pub max_pending_peer_count: u64,
     /// `max-snapshot-count`.
     pub max_snapshot_count: u64,
+    /// `strictly-match-label`, which PD lists under replication.
+    pub strictly_match_label: bool,
 }
 
 /// PD's defaults, but for the size up to which it merges: that is 20 MiB, and 54 since 8.4. Here no
@@ -89,6 +93,7 @@ impl Default for ScheduleConfig {
             hot_region_schedule_limit: 4,
             max_pending_peer_count: 64,
             max_snapshot_count: 64,
+            strictly_match_label: false,
         }
     }
 }
@@ -108,7 +113,7 @@ impl ScheduleConfig {
         }
     }
 
-    /// Folds the limits of scheduling into the fingerprint, if any was changed.
+    /// Folds the limits of scheduling and of labels into the fingerprint, if any was changed.
     pub(crate) fn digest_limits(&self, fold: &mut impl FnMut(u64)) {
         let limits = |config: &ScheduleConfig| {
             [
@@ -118,6 +123,9 @@ impl ScheduleConfig {
                 config.low_space_ratio,
             ]
         };
+        if self.strictly_match_label {
+            fold(1);
+        }
         if limits(self) != limits(&ScheduleConfig::default()) {
             limits(self).into_iter().for_each(fold);
         }
@@ -139,6 +147,7 @@ impl ScheduleConfig {
             Setting::HotRegionScheduleLimit(limit) => self.hot_region_schedule_limit = limit,
             Setting::MaxPendingPeerCount(count) => self.max_pending_peer_count = count,
             Setting::MaxSnapshotCount(count) => self.max_snapshot_count = count,
+            Setting::StrictlyMatchLabel(is_strict) => self.strictly_match_label = is_strict,
         }
     }
 }

@@ -85,6 +85,7 @@ impl Leaders {
             | E::DiskUsageChanged { store, .. }
             | E::StoreWaitsForPd(store)
             | E::StoreStartFailed { store, .. }
+            | E::StoreHeartbeatRefused { store, .. }
             | E::SplitBrain { store, .. }
             | E::StoreResumed(store)
             | E::DiskLost(store)

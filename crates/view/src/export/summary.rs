@@ -129,6 +129,8 @@ pub struct TableSummary {
     pub held: Option<u64>,
     /// Whether AVAILABLE is 1 and PROGRESS is 1.
     pub available: bool,
+    /// Whether AVAILABLE is 1. TiDB keeps it at 1 when PROGRESS falls.
+    pub available_in_tidb: bool,
     /// PROGRESS, from 0 to 1.
     pub progress: f64,
 }
@@ -235,6 +237,7 @@ fn tables(cluster: &Cluster) -> Vec<TableSummary> {
             replica_count: table.replica_count,
             held: table.held,
             available: !table.awaits_tiflash(),
+            available_in_tidb: table.available,
             progress: table.progress_bp as f64 / 10_000.0,
         })
         .collect()

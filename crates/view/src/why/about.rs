@@ -42,6 +42,7 @@ pub fn about(kind: &E) -> Option<EntityRef> {
         | E::DiskUsageChanged { store, .. }
         | E::StoreWaitsForPd(store)
         | E::StoreStartFailed { store, .. }
+        | E::StoreHeartbeatRefused { store, .. }
         | E::SplitBrain { store, .. }
         | E::StoreResumed(store)
         | E::DiskLost(store)

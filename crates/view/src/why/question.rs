@@ -190,6 +190,7 @@ impl Question {
             | E::ForceLeaderExited { .. }
             | E::DemotionProposed { .. }
             | E::StoreStartFailed { .. }
+            | E::StoreHeartbeatRefused { .. }
             | E::SplitBrain { .. }
             | E::EmptyRegionCreated(_)
             | E::TableCreated { .. }

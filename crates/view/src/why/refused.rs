@@ -64,6 +64,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             }
             StartFault::ClusterIdMismatch { .. }
             | StartFault::WouldBootstrap(_)
+            | StartFault::Labels(_)
             | StartFault::NoVoter { .. } => return None,
         },
         R::Pd(_) => Question::Pd,
@@ -288,6 +289,9 @@ fn of_config(fault: &ConfigFault) -> Instead {
         | F::NoSuchLabel(_)
         | F::LabelKey(_)
         | F::LabelValue(_) => command("instead-list-stores"),
+        F::MissingLocationLabel(_) | F::ForeignLabel(_) => {
+            both("instead-strict-labels", "instead-strict-labels-command")
+        }
         F::StoreRemoved(_) => both("instead-tombstone-stays", "instead-tombstone-stays-command"),
         F::SchedulerNotFound | F::EvictBatch => command("instead-list-schedulers"),
         F::RuleContent(_)
@@ -339,6 +343,7 @@ fn of_start(fault: &StartFault) -> Instead {
         StartFault::AddressInUse { .. } => {
             both("instead-other-address", "instead-other-address-command")
         }
+        StartFault::Labels(fault) => of_config(fault),
         StartFault::Exists(_) => both("instead-other-id", "instead-other-id-command"),
         StartFault::ClusterIdMismatch { .. } | StartFault::WouldBootstrap(_) => {
             fact("instead-cluster-id")

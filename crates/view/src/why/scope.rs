@@ -62,6 +62,7 @@ fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
         | E::StoreStarted(_)
         | E::StoreWaitsForPd(_)
         | E::StoreStartFailed { .. }
+        | E::StoreHeartbeatRefused { .. }
         | E::SplitBrain { .. }
         | E::StoreResumed(_)
         | E::BecameLeader { .. }

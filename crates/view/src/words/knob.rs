@@ -145,6 +145,11 @@ const WORDS: [Words; Knob::ALL.len()] = [
         ],
     },
     Words {
+        knob: Knob::DetectedStores,
+        question: "behavior-detected-stores",
+        values: &[("value-detected-withheld", "pd#5753"), ("value-detected-sent", "pd#5754")],
+    },
+    Words {
         knob: Knob::LeaderChoice,
         question: "behavior-leader-choice",
         values: &[("value-log", "8.0"), ("value-log-and-applied-index", "pd#7920")],
@@ -269,6 +274,16 @@ const WORDS: [Words; Knob::ALL.len()] = [
             ("value-restart-labels-merged", "pd#6468"),
             ("value-restart-labels-replaced", "pd#6467"),
         ],
+    },
+    Words {
+        knob: Knob::EngineLabel,
+        question: "behavior-engine-label",
+        values: &[("value-engine-checked", "pd#8480"), ("value-engine-skipped", "pd#8486")],
+    },
+    Words {
+        knob: Knob::StoreFields,
+        question: "behavior-store-fields",
+        values: &[("state", "5.4.3"), ("node_state", "6.0.0")],
     },
     Words {
         knob: Knob::DisconnectedPeers,

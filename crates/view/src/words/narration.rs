@@ -75,6 +75,9 @@ fn sentence(kind: &E, names: &Names, lang: Lang) -> String {
         E::StoreStartFailed { store, error } => {
             text!(lang, "event-store-start-failed", store, error)
         }
+        E::StoreHeartbeatRefused { store, .. } => {
+            text!(lang, "event-store-heartbeat-refused", store)
+        }
         E::SplitBrain { region, store, other } => {
             text!(lang, "event-split-brain", region, store, other)
         }

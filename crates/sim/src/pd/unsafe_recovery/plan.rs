@@ -8,7 +8,7 @@ use super::select::select_leader;
 use super::survey::{Reported, Survey};
 use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
-use crate::base::release::{FailedStoresFrom, Knobs, OrphanedPeers};
+use crate::base::release::{DetectedStores, FailedStoresFrom, Knobs, OrphanedPeers};
 use crate::base::store::Engine;
 use crate::pd::stores::{IdAllocator, StoreTable};
 use crate::proto::event::RecoveryStage;
@@ -203,9 +203,11 @@ impl Planner<'_> {
 
     /// With `--auto-detect` no failed stores are named: those of the region's failed peers.
     fn detected_stores(&self, region: &Region) -> Vec<StoreId> {
-        match self.lost.detection {
-            Detection::Named => Vec::new(),
-            Detection::Auto => self.failed_peers(region).iter().map(|peer| peer.store).collect(),
+        match (self.lost.detection, self.knobs.detected_stores) {
+            (Detection::Named, _) | (Detection::Auto, DetectedStores::Withheld) => Vec::new(),
+            (Detection::Auto, DetectedStores::Sent) => {
+                self.failed_peers(region).iter().map(|peer| peer.store).collect()
+            }
         }
     }
 

@@ -78,6 +78,7 @@ impl EventKind {
             E::Commanded(_)
             | E::TiupEnded { .. }
             | E::StoreStartFailed { .. }
+            | E::StoreHeartbeatRefused { .. }
             | E::SplitBrain { .. }
             | E::SplitRefused { .. }
             | E::TableSplit { .. }

@@ -92,6 +92,13 @@ pub enum EventKind {
         /// The reason.
         error: Box<Refusal>,
     },
+    /// PD has refused the heartbeat of a store that runs on, which logs that each time.
+    StoreHeartbeatRefused {
+        /// The store.
+        store: StoreId,
+        /// Whether it is a Tombstone. Otherwise PD has no record of it.
+        is_tombstone: bool,
+    },
     /// A store's process ended; its memory is gone.
     StoreStopped(StoreId),
     /// A store's process panicked on a log that cannot be right, as TiKV does: a leader contradicts

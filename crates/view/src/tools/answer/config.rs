@@ -25,6 +25,7 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
             all
         }
         ConfigQuery::Schedule => schedule(cluster),
+        ConfigQuery::ReplicationMode => replication_mode(cluster),
         ConfigQuery::ClusterVersion => json!(sim::Release::like(&cluster.knobs()).name()),
         // PD writes `max_peer_count` when the cluster is bootstrapped, and does not update it.
         ConfigQuery::Cluster => {
@@ -98,6 +99,25 @@ fn schedule(cluster: &Cluster) -> Value {
         fields["halt-scheduling"] = json!("true");
     }
     fields
+}
+
+/// PD: `ReplicationModeConfig`. The last two options cannot be set here.
+fn replication_mode(cluster: &Cluster) -> Value {
+    let replication = cluster.pd().replication();
+    let [(primary, primary_replicas), (dr, dr_replicas)] = replication.centres();
+    json!({
+        "replication-mode": replication.mode().name(),
+        "dr-auto-sync": {
+            "label-key": replication.label_key(),
+            "primary": primary,
+            "dr": dr,
+            "primary-replicas": primary_replicas,
+            "dr-replicas": dr_replicas,
+            "wait-store-timeout": go_duration(replication.wait_store_ms()),
+            "wait-recover-timeout": "0s",
+            "pause-region-split": "false",
+        },
+    })
 }
 
 fn evict_leader(cluster: &Cluster) -> Result<Value, String> {

@@ -122,7 +122,7 @@ pub(super) fn replication_json(cluster: &Cluster) -> Value {
     json!({
         "max-replicas": rule.count,
         "location-labels": rule.location_labels.join(","),
-        "strictly-match-label": "false",
+        "strictly-match-label": cluster.pd().config().strictly_match_label.to_string(),
         "enable-placement-rules": "true",
         "enable-placement-rules-cache": "false",
         "isolation-level": rule.isolation_level,

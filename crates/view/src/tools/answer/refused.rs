@@ -39,6 +39,8 @@ fn of_config(fault: &ConfigFault) -> String {
         | F::LabelKey(_)
         | F::LabelValue(_)
         | F::NoSuchLabel(_)
+        | F::MissingLocationLabel(_)
+        | F::ForeignLabel(_)
         | F::SchedulerNotFound
         | F::EvictBatch => format!("Failed! [{status}] {body}"),
         F::NotInRelease { .. } | F::NotSimulated(_) | F::TooManyRules => fault.to_string(),
@@ -165,7 +167,9 @@ fn of_start(fault: &StartFault, lang: Lang) -> Option<String> {
         StartFault::Exists(store) => text!(lang, "refused-exists", store),
         StartFault::Replaced { store, by } => text!(lang, "refused-replaced", store, by),
         // tikv-server ends with these words.
-        StartFault::DuplicatedAddress { .. } | StartFault::ClusterIdMismatch { .. } => return None,
+        StartFault::DuplicatedAddress { .. }
+        | StartFault::Labels(_)
+        | StartFault::ClusterIdMismatch { .. } => return None,
     })
 }
 

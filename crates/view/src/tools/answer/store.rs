@@ -10,7 +10,7 @@ use sim::pd::store_load::StoreCounts;
 use sim::pd::stores::StoreRecord;
 use sim::refusal::StoreFault;
 use sim::region::PeerRole;
-use sim::release::AnswerWords;
+use sim::release::{AnswerWords, StoreFields};
 use sim::setting::ONE;
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
@@ -111,6 +111,7 @@ pub(super) struct Figures {
     pub(super) now: Millis,
     /// The release that the stores run.
     version: &'static str,
+    fields: StoreFields,
     loads: SortedMap<StoreId, Load>,
     started: SortedMap<StoreId, Millis>,
     /// The stores that have not reported to PD's present leader.
@@ -140,7 +141,8 @@ impl Figures {
         let version = sim::Release::like(&cluster.knobs()).name();
         let stores = cluster.pd().stores().keys().copied();
         let unheard = stores.filter(|store| !cluster.pd().has_heard(*store)).collect();
-        Figures { now: cluster.now(), version, loads, started: starts.collect(), unheard }
+        let fields = cluster.knobs().store_fields;
+        Figures { now: cluster.now(), version, fields, loads, started: starts.collect(), unheard }
     }
 
     /// A store's disk as PD shows it. A leader of PD stores no sizes for the next one.
@@ -176,7 +178,11 @@ fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Value 
         StoreState::Offline => Some(1),
         StoreState::Tombstone => Some(2),
     };
-    if let Some(state) = state.filter(|_| states == States::All) {
+    // 5.x has no `node_state`, and its pd-ctl hides nothing.
+    let is_old = figures.fields == StoreFields::State;
+    if let Some(state) = state
+        && (is_old || states == States::All)
+    {
         store["state"] = json!(state);
     }
     if !labels.is_empty() {
@@ -184,7 +190,9 @@ fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Value 
     }
     let started = WALL_CLOCK_START_MS + figures.started(meta.id).0;
     store["version"] = json!(figures.version);
-    store["peer_address"] = json!(meta.peer_address());
+    if !is_old || meta.engine == Engine::TiFlash {
+        store["peer_address"] = json!(meta.peer_address());
+    }
     store["status_address"] = json!(status_address(meta));
     // There is no binary that could have one.
     store["git_hash"] = json!("0".repeat(40));
@@ -197,7 +205,10 @@ fn store_json(record: &StoreRecord, figures: &Figures, states: States) -> Value 
     if record.physically_destroyed {
         store["physically_destroyed"] = json!(true);
     }
-    if let Some(state) = node_state(record).filter(|_| states != States::Name) {
+    if let Some(state) = node_state(record)
+        && !is_old
+        && states != States::Name
+    {
         store["node_state"] = json!(state);
     }
     store["state_name"] = json!(record.status(figures.now).name());
@@ -241,7 +252,8 @@ fn status(record: &StoreRecord, figures: &Figures) -> Value {
     for (name, value) in scores(record, load) {
         fields[name] = value;
     }
-    let counts = [("learner_count", load.learners), ("pending_peer_count", load.pending)];
+    let learners = if figures.fields == StoreFields::State { 0 } else { load.learners };
+    let counts = [("learner_count", learners), ("pending_peer_count", load.pending)];
     for (name, count) in counts.into_iter().filter(|(_, count)| 0 < *count) {
         fields[name] = json!(count);
     }

@@ -144,6 +144,7 @@ enum FoldKey {
     ConnectTimedOut(StoreId, StoreId),
     ConnectionAborted(StoreId, StoreId),
     Unreachable(StoreId, StoreId),
+    HeartbeatRefused(StoreId, bool),
 }
 
 impl FoldKey {
@@ -166,6 +167,9 @@ impl FoldKey {
             }
             E::UnreachableBroadcast { store, unreachable } => {
                 FoldKey::Unreachable(*store, *unreachable)
+            }
+            E::StoreHeartbeatRefused { store, is_tombstone } => {
+                FoldKey::HeartbeatRefused(*store, *is_tombstone)
             }
             // Each of these changes something, so the next one does not say the same.
             E::Commanded(_)

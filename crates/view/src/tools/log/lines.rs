@@ -4,7 +4,7 @@ use sim::event::{ForceLeaderRefusal, OperatorEnd, VoteFault};
 use sim::message::PeerChange;
 use sim::refusal::{Refusal, StartFault};
 use sim::region::{Peer, PeerRole, Region};
-use sim::release::Reconnect;
+use sim::release::{Reconnect, UnknownStoreReply};
 use sim::replication::DrState;
 use sim::store::StoreStatus;
 use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
@@ -28,6 +28,15 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
         }
         E::StoreStartFailed { store, error } => {
             return start_failure(tikv(store), error).into_iter().collect();
+        }
+        E::StoreHeartbeatRefused { store, is_tombstone } => {
+            let error = heartbeat_error(*store, *is_tombstone, knobs);
+            tikv(store).line(
+                Level::Error,
+                "pd.rs:1351",
+                "store heartbeat failed",
+                &[("err", &error)],
+            )
         }
         E::DiskUsageChanged { store, from, space } => {
             let (to, available) = (space.usage(), u128::from(space.available_mib) << 20);
@@ -326,6 +335,22 @@ pub fn lines(event: &Event, knobs: &Knobs) -> Vec<LogLine> {
     vec![line]
 }
 
+/// PD's answer to a store heartbeat as TiKV prints it. PD: `grpc_service.go:StoreHeartbeat`.
+fn heartbeat_error(store: StoreId, is_tombstone: bool, knobs: &Knobs) -> String {
+    if is_tombstone {
+        return "StoreTombstone(\"store is tombstone\")".to_owned();
+    }
+    match knobs.unknown_store_reply {
+        UnknownStoreReply::GrpcError => format!(
+            "Grpc(RpcFailure(RpcStatus {{ code: 2-UNKNOWN, message: \"store {store} not found\", \
+             details: [] }}))"
+        ),
+        UnknownStoreReply::Header => {
+            format!("Other(\"[components/pd_client/src/util.rs:953]: store {store} not found\")")
+        }
+    }
+}
+
 /// The last line of a store that PD refuses. TiKV: `components/server/src/server.rs:init_servers`.
 #[expect(clippy::wildcard_enum_match_arm, reason = "PD refuses a start for few reasons")]
 fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
@@ -334,7 +359,7 @@ fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
             let error = "StoreTombstone(\"store is tombstone\")";
             ("server.rs:975", format!("failed to start node: {error}"))
         }
-        Refusal::Start(StartFault::DuplicatedAddress { .. }) => {
+        Refusal::Start(StartFault::DuplicatedAddress { .. } | StartFault::Labels(_)) => {
             let error = format!("[components/pd_client/src/util.rs:953]: {error}");
             ("server.rs:975", format!("failed to start node: Other({error:?})"))
         }

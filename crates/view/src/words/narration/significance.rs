@@ -159,6 +159,7 @@ pub fn significance(kind: &E) -> Significance {
         | E::Resolved { .. }
         | E::Connected { .. }
         | E::ConnectTimedOut { .. }
+        | E::StoreHeartbeatRefused { .. }
         | E::ConnectionAborted { .. }
         | E::UnreachableBroadcast { .. }
         | E::StoreServing(_)
