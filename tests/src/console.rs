@@ -1,6 +1,6 @@
 //! Types lines into a run and reads the answers, as at the console.
 
-use scenario::{Outcome, Query, Request, Run, Target, parse};
+use scenario::{LineFilter, Outcome, Request, Run, Target, parse};
 use view::Lang;
 use view::tools::answer;
 
@@ -18,7 +18,8 @@ pub fn type_line(run: &mut Run, line: &str) -> String {
         (Some(Outcome::Refused(refusal)), _) => answer::refused(cluster, refusal, Lang::En),
         (_, Request::Query(query)) => {
             let text = answer::query(cluster, &query, Lang::En).unwrap_or_else(|error| error);
-            if let Query::Jq { filter, .. } = &query { jq::filter(&text, filter) } else { text }
+            let Some((filter, then)) = query.jq() else { return text };
+            LineFilter::apply_all(then, &jq::filter(&text, filter))
         }
         (_, Request::Command(command)) => answer::accepted(cluster, &command, Lang::En)
             .unwrap_or_else(|refusal| answer::refused(cluster, &refusal, Lang::En)),

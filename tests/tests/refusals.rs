@@ -362,8 +362,8 @@ fn lines_that_cannot_be_read_never_reach_a_run() {
          invalid syntax"
     );
     assert_eq!(
-        printed("stroe 502"),
-        "unknown command \"stroe\" for \"pd-ctl\"\n\nDid you mean this?\n\tstop\n\tstore"
+        printed("pd-ctl stroe 502"),
+        "unknown command \"stroe\" for \"pd-ctl\"\n\nDid you mean this?\n\tstore"
     );
     assert_eq!(printed("store five"), "store_id should be a number");
     assert!(printed("ALTER TABLE tpcc.stock SET TIFLASH REPLICA -1;").starts_with(

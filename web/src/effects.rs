@@ -269,6 +269,15 @@ pub(crate) fn focus(id: &str) {
     }
 }
 
+/// Scrolls an element so that one inside it is at its top, and moves nothing else.
+pub(crate) fn scroll_to_child(id: &str, child: &str) {
+    if let (Some(element), Some(child)) = (element(id), element(child)) {
+        let below =
+            child.get_bounding_client_rect().top() - element.get_bounding_client_rect().top();
+        element.scroll_by_with_x_and_y(0.0, below);
+    }
+}
+
 /// Scrolls an element to its end.
 pub(crate) fn scroll_to_end(id: &str) {
     if let Some(element) = element(id) {

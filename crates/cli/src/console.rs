@@ -12,12 +12,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use anyhow::{Context, Result};
 use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
-use scenario::{Input, Request, Run, RunInput, Saved, Target, World, parse, pasted};
+use scenario::{Input, Request, Run, RunInput, Saved, Target, World, help_first, parse, pasted};
 use sim::ids::SECOND;
 use sim::{Millis, Release};
 use view::Lang;
 use view::export::summary::WorldSummary;
 use view::tools::answer::Precheck;
+use view::why::refused::{command, full_width};
 use view::words::clock::Elapsed;
 
 use crate::progress::Progress;
@@ -117,7 +118,7 @@ impl Console {
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =
-            "A command takes a second; `wait 10m` lets more time pass. `help` lists them all.";
+            "A command takes a second; `wait 10m` lets more time pass. `help` lists commands.";
         writeln!(out, "{DIM}{hint}{DIM:#}")?;
         drop(out);
         // Only here: without a prompt to return to, Ctrl-C ends the program as usual.
@@ -171,6 +172,8 @@ impl Console {
         let words: Vec<&str> = line.split_whitespace().collect();
         match words.as_slice() {
             ["exit" | "quit" | "\\q"] => return Ok(Next::Exit),
+            ["clear"] if io::stdout().is_terminal() => write!(io::stdout(), "\x1b[H\x1b[2J")?,
+            ["clear"] => {}
             ["summary"] => {
                 let World { cluster, release, .. } = &self.run.worlds()[0];
                 report::print(&WorldSummary::of(cluster, *release), &mut out)?;
@@ -199,6 +202,9 @@ impl Console {
                 Err(error) => {
                     let mark = " ".repeat(prompt.len() + error.column - 1);
                     self.refuse(&mut out, &format!("{mark}^\n{error}"))?;
+                    if let Some(hint) = full_width(line).or(error.problem.right().map(command)) {
+                        writeln!(out, "{DIM}{}{DIM:#}", hint.text(true, Lang::En))?;
+                    }
                 }
             },
         }
@@ -209,6 +215,9 @@ impl Console {
     fn issue(&mut self, out: &mut impl Write, request: Request) -> Result<()> {
         let is_help = request == Request::Query(scenario::Query::Help);
         let is_wait = matches!(request, Request::Wait(_));
+        if is_help {
+            write!(out, "{}", help_first(&self.run.scenario().real_commands(), Lang::En))?;
+        }
         self.run.issue(request, Target::All);
         self.finish();
         if !is_wait {
@@ -222,8 +231,9 @@ impl Console {
             self.report_limit(out)?;
         }
         if is_help {
+            writeln!(out, "Only in this console")?;
             for (usage, what) in OWN {
-                writeln!(out, "{usage:<62} {what}")?;
+                writeln!(out, "  {usage}  # {what}")?;
             }
         }
         Ok(())

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
-use scenario::{Issued, Origin, Outcome, Query, Request, Run, Scenario, World};
+use scenario::{Issued, LineFilter, Origin, Outcome, Query, Request, Run, Scenario, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
@@ -80,7 +80,10 @@ impl Exchange {
             (Some(Outcome::Asked), Request::Query(query)) => {
                 match answer::query(cluster, query, lang).and_then(|text| filtered(query, text)) {
                     Ok(text) => (text, None, false),
-                    Err(text) => (text, None, true),
+                    Err(text) => {
+                        let hint = full_width(&issued.request.to_string());
+                        (text, hint.map(|hint| hint.text(true, lang)), true)
+                    }
                 }
             }
             (Some(Outcome::NotReached(at)), _) => {
@@ -140,7 +143,8 @@ impl Exchange {
 
 /// What `--jq` makes of an answer, if the question has it.
 fn filtered(query: &Query, text: String) -> Result<String, String> {
-    if let Query::Jq { filter, .. } = query { jq_process::filter(&text, filter) } else { Ok(text) }
+    let Some((filter, then)) = query.jq() else { return Ok(text) };
+    Ok(LineFilter::apply_all(then, &jq_process::filter(&text, filter)?))
 }
 
 /// What stands before a command: how long the run has lasted.

@@ -103,6 +103,11 @@ fn read(method: Option<&str>, words: &mut Words<'_>) -> Result<Request, ParseErr
     let flags = Flags::read(words, FLAGS)?;
     flags.at_most(1)?;
     let url = flags.positional.first().ok_or_else(|| words.expected("expect-curl"))?.word();
+    // The status ports of TiDB and TiKV.
+    if [":10080/", ":20180/"].iter().any(|port| url.text.contains(port)) {
+        let nearest = if url.text.contains("region") { "pd-ctl region …" } else { "metrics" };
+        return Err(url.error(Problem::NotModelled(nearest.to_owned())));
+    }
     let (_, target) =
         url.text.split_once("/pd/api/v1/").ok_or_else(|| url.expected("expect-curl"))?;
     let data = flags.value("--data");

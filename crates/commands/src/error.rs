@@ -35,6 +35,13 @@ pub enum Problem {
         /// Commands that look like it.
         near: Vec<String>,
     },
+    /// The first word of a line is no command of any tool here.
+    NoCommand {
+        /// What was typed.
+        word: String,
+        /// Commands that look like it.
+        near: Vec<String>,
+    },
     /// pd-ctl got the wrong arguments; it prints a message if it has one, and its usage.
     Usage {
         /// e.g. `Failed store ids are not specified`.
@@ -189,7 +196,10 @@ impl std::error::Error for Problem {}
 impl Problem {
     /// The key of a text that says what would be right, where the real tool's answer does not.
     pub fn right(&self) -> Option<&'static str> {
-        let is_unknown = matches!(self, Self::UnknownCommand { near, .. } if near.is_empty());
+        let is_unknown = matches!(
+            self,
+            Self::UnknownCommand { near, .. } | Self::NoCommand { near, .. } if near.is_empty()
+        );
         is_unknown.then_some("instead-help")
     }
 
@@ -203,6 +213,12 @@ impl Problem {
                     false => format!("\n\nDid you mean this?\n\t{}", near.join("\n\t")),
                 };
                 format!("unknown command \"{word}\" for \"{of}\"{more}")
+            }
+            Self::NoCommand { word, near } if near.is_empty() => {
+                text!(lang, "problem-no-command", word)
+            }
+            Self::NoCommand { word, near } => {
+                text!(lang, "problem-no-command-near", word, near = one_of(near, lang))
             }
             Self::Usage { message, usage } => {
                 let message = message.map_or(String::new(), |message| format!("{message}\n"));

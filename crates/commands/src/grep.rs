@@ -13,6 +13,8 @@ pub struct Grep {
     pattern: String,
     ignore_case: bool,
     invert: bool,
+    /// `-c`: only the number of selected lines is printed.
+    counts: bool,
     before: u16,
     after: u16,
 }
@@ -22,7 +24,7 @@ impl Grep {
     pub(crate) fn read(program: &str) -> Option<Grep> {
         let mut words = Words::of(1, program);
         let name = words.next().filter(|name| ["grep", "egrep"].contains(&name.text))?;
-        let flags = Flags::read(&mut words, "-i -v -E -A= -B= -C= -e=").ok()?;
+        let flags = Flags::read(&mut words, "-i -v -c -E -A= -B= -C= -e=").ok()?;
         let pattern = match (flags.value("-e"), flags.positional.as_slice()) {
             (Some(one), []) if one.text.split(',').count() == flags.list("-e").len() => one.text,
             (None, [one]) => &one.text,
@@ -37,9 +39,9 @@ impl Grep {
             flags.value(name).or(flags.value("-C")).map_or(Some(0), |word| word.text.parse().ok())
         };
         let (before, after) = (context("-B")?, context("-A")?);
-        let (ignore_case, invert) = (flags.has("-i"), flags.has("-v"));
+        let [ignore_case, invert, counts] = ["-i", "-v", "-c"].map(|name| flags.has(name));
         let is_simple = pattern.len() <= 200 && !pattern.contains(|c| "\\^$*+?[](){}".contains(c));
-        is_simple.then_some(Grep { pattern, ignore_case, invert, before, after })
+        is_simple.then_some(Grep { pattern, ignore_case, invert, counts, before, after })
     }
 
     fn selects(&self, line: &str) -> bool {
@@ -55,18 +57,20 @@ impl Grep {
     }
 
     /// The selected lines, with their context.
-    pub fn filter(&self, text: &str) -> String {
-        let lines: Vec<&str> = text.lines().collect();
+    pub(crate) fn filter(&self, lines: &[String]) -> Vec<String> {
+        if self.counts {
+            return vec![lines.iter().filter(|line| self.selects(line)).count().to_string()];
+        }
         let (mut shown, mut next) = (Vec::new(), 0);
-        for at in (0..lines.len()).filter(|at| self.selects(lines[*at])) {
+        for at in (0..lines.len()).filter(|at| self.selects(&lines[*at])) {
             let from = at.saturating_sub(self.before.into()).max(next);
             if 0 < next && next < from && (self.before, self.after) != (0, 0) {
-                shown.push("--");
+                shown.push("--".to_owned());
             }
             next = lines.len().min(at + 1 + usize::from(self.after));
-            shown.extend(&lines[from..next]);
+            shown.extend_from_slice(&lines[from..next]);
         }
-        shown.join("\n")
+        shown
     }
 }
 
@@ -75,6 +79,7 @@ impl fmt::Display for Grep {
         let flags = [
             (self.ignore_case, " -i"),
             (self.invert, " -v"),
+            (self.counts, " -c"),
             (0 < self.before, &*format!(" -B {}", self.before)),
             (0 < self.after, &*format!(" -A {}", self.after)),
             (self.pattern.contains('|'), " -E"),
@@ -83,18 +88,5 @@ impl fmt::Display for Grep {
         let flags: String =
             flags.iter().filter(|(is_on, _)| *is_on).map(|(_, flag)| *flag).collect();
         write!(f, "grep{flags} {}", shell::argument(&self.pattern))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn lines_are_selected_as_by_grep() {
-        let filter = |line| Grep::read(line).map(|grep| grep.filter("a1\nb\nc\nA2\na3"));
-        assert_eq!(filter("grep -iA1 a.").as_deref(), Some("a1\nb\n--\nA2\na3"));
-        assert_eq!(filter("grep -v 'a\\|b'").as_deref(), Some("c\nA2"));
-        assert_eq!(filter("grep '^a'"), None);
     }
 }

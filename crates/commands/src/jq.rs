@@ -2,7 +2,7 @@
 
 use crate::error::Problem;
 use crate::request::{Query, Request};
-use crate::{Grep, shell};
+use crate::shell;
 
 const FLAG: &str = "--jq";
 
@@ -37,18 +37,11 @@ pub(crate) fn line(query: &Query, filter: &str) -> String {
     format!("{} {how}{}", crate::queries::line(query), shell::quoted(filter))
 }
 
-/// The question whose answer a shell hands on to jq or grep.
-pub(crate) fn piped(request: Request, program: &str) -> Result<Request, Problem> {
-    if let Some((first, more)) = shell::split_at(program, '|') {
-        return piped(piped(request, first)?, more);
-    }
-    let unfiltered = Problem::NotModelled(request.to_string());
-    let Request::Query(query) = request else { return Err(unfiltered) };
-    if let Query::Jq { .. } | Query::Grep(..) = query {
+/// The question whose answer a shell hands on to `program`, which has to be jq.
+pub(crate) fn piped(query: Query, program: &str) -> Result<Query, Problem> {
+    let unfiltered = Problem::NotModelled(crate::queries::line(&query));
+    if let Query::Jq { .. } = query {
         return Err(unfiltered);
-    }
-    if let Some(grep) = Grep::read(program) {
-        return Ok(Request::Query(Query::Grep(Box::new(query), grep)));
     }
     let mut rest = program;
     let mut words = std::iter::from_fn(|| {
@@ -67,7 +60,7 @@ pub(crate) fn piped(request: Request, program: &str) -> Result<Request, Problem>
         );
     }
     let filter = filter.unwrap_or_else(|| ".".to_owned());
-    Ok(Request::Query(Query::Jq { query: Box::new(query), filter }))
+    Ok(Query::Jq { query: Box::new(query), filter })
 }
 
 /// A filter for the answer to a question to which pd-ctl has the flag: it prints stores or regions.

@@ -14,6 +14,7 @@ mod config_queries;
 mod curl;
 mod files;
 mod grep;
+mod help;
 mod host;
 mod jq;
 mod measure;
@@ -21,6 +22,7 @@ mod network;
 mod operators;
 mod pd;
 mod pd_config;
+mod pipes;
 mod pd_members;
 mod queries;
 mod recovery;
@@ -56,18 +58,18 @@ pub mod words;
 mod yaml;
 
 use menu::Offer;
-use text::Lang;
 use words::{Word, Words};
 
 pub use complete::{Candidate, Completion, Names, complete};
 pub use config_queries::ConfigQuery;
 pub use error::{Expected, ParseError, Problem};
 pub use files::file_text;
-pub use grep::Grep;
+pub use help::{help, help_first, help_on};
 pub use host::HostQuery;
 pub use measure::{Bound, Measure};
 pub use pasted::pasted;
 pub use pd_members::MemberQuery;
+pub use pipes::LineFilter;
 pub use queries::Top;
 pub use request::{Condition, DEFAULT_LIMIT_MS, Query, Request, Wait, sentence};
 pub use rule_json::{bundle_json, rule_json};
@@ -147,13 +149,6 @@ fn syntaxes_for(line: &str) -> impl Iterator<Item = &'static Syntax> + use<> {
     all_syntaxes().filter(move |syntax| wants_test || !syntax.words.starts_with("tikv-test"))
 }
 
-/// What `help` prints: a line a command.
-pub fn help(lang: Lang) -> String {
-    let lines =
-        syntaxes().map(|syntax| format!("{:<62} {}", syntax.usage(), lang.text(syntax.help)));
-    lines.collect::<Vec<_>>().join("\n")
-}
-
 /// What the real tool prints when it has accepted a command that is no SQL.
 pub fn reply(command: &sim::Command) -> &'static str {
     if let sim::Command::Pd(sim::PdCommand::SetStoreLimit { store: None, .. }) = command {
@@ -200,21 +195,20 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
         if let Some(joined) = piped_into_pd_ctl(command, program) {
             return read(number, &joined).map_err(|error| at(1)(error.problem));
         }
-        return jq::piped(parse_line(number, command)?, program).map_err(at(column));
+        return pipes::piped(parse_line(number, command)?, program).map_err(at(column));
     }
     if let Some((command, filter)) = jq::split(line) {
         return jq::filtered(parse_line(number, &command)?, filter).map_err(at(1));
     }
     words.unquote();
     words.strip_path();
+    if let Some(topic) = help_topic(&words) {
+        return help::read(&Words::of(number, &topic)).map_err(|error| at(1)(error.problem));
+    }
     let is_for_pd_ctl = skip_tool(&mut words)?;
     // What is left of `tiup ctl:VERSION tikv`.
     if words.skip("tikv") {
         return tikv_ctl::read(&mut words);
-    }
-    if is_for_pd_ctl && (words.is_empty() || words.skip("help")) {
-        words.finish()?;
-        return Ok(Request::Query(Query::Help));
     }
     if !is_for_pd_ctl && let Some(request) = host::read(&mut words) {
         return request;
@@ -223,7 +217,23 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     let known: Vec<&Syntax> = known.collect();
     let length = syntax::longest(&words, known.iter().copied()).map_or(0, |(length, _)| length);
     not_modelled::check(&words, length)?;
-    syntax::read(&mut words, &known)
+    syntax::read(&mut words, &known, is_for_pd_ctl)
+}
+
+/// The command about which a line asks the tool itself: with `--help`, with `pd-ctl help`, or with
+/// `pd-ctl` alone.
+fn help_topic(words: &Words<'_>) -> Option<String> {
+    let mut rest = words.clone();
+    let is_for_pd_ctl = skip_tool(&mut rest).ok()?;
+    let is_asked = is_for_pd_ctl && (rest.is_empty() || rest.skip("help"));
+    let mut topic: Vec<&str> = rest.rest().map(|word| word.text).collect();
+    // To `df`, `-h` means something else.
+    let is_short = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
+    let flag = topic.pop_if(|last| *last == "--help" || is_short && *last == "-h");
+    if is_for_pd_ctl {
+        topic.insert(0, "pd-ctl");
+    }
+    (is_asked || flag.is_some()).then(|| topic.join(" "))
 }
 
 /// `echo 'store 1' | pd-ctl` as `pd-ctl store 1`: pd-ctl appends its input to its arguments.

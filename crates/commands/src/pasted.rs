@@ -85,14 +85,34 @@ fn here_document(line: &str) -> Option<(String, String)> {
     Some((after(">")?, after("<<")?))
 }
 
-/// A line without the prompt before it and the comment after it.
-fn typed(line: &str) -> &str {
-    let line = line.trim_start();
-    // `mysql>`, `->`, `»`: one word, and two where a client names the database that is in use.
+/// A line without the prompt before it. A `#` alone begins a comment, and is no prompt.
+fn without_prompt(line: &str) -> &str {
+    // `[tidb@host ~]$`, `[root@host data]#`, or the end of such a prompt.
+    if let Some(end) = line.find("]$").into_iter().chain(line.find("]#")).min() {
+        let inside = &line[..end];
+        let is_whole = inside.starts_with('[') && inside.contains('@');
+        if is_whole || inside.starts_with('~') {
+            return &line[end + 2..];
+        }
+    }
+    // `mysql>`, `->`, `tidb@host:~$`: one word, and two where a client names its database.
     let words = line.strip_prefix("MySQL ").unwrap_or(line);
     let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
-    let is_prompt = first.ends_with('>') || ["»", "$"].contains(&first);
-    let line = if is_prompt { rest } else { line };
+    let is_login = first.contains('@') && first.ends_with(['$', '#']);
+    if first.ends_with('>') || is_login {
+        return rest;
+    }
+    // These may stand without a space. `$PD_CTL` is a variable.
+    let rest = ["»", "$", "mysql>"].iter().find_map(|prompt| line.strip_prefix(prompt));
+    match rest {
+        Some(rest) if !line.starts_with('$') || !rest.starts_with(char::is_uppercase) => rest,
+        Some(_) | None => line,
+    }
+}
+
+/// A line without the prompt before it and the comment after it.
+fn typed(line: &str) -> &str {
+    let line = without_prompt(line.trim_start());
     let line = shell::split_at(line, '#').map_or(line, |(line, _)| line).trim();
     if line.starts_with("-- ") { "" } else { line }
 }
@@ -113,6 +133,27 @@ mod tests {
             "help",
         ];
         assert_eq!(pasted(text.lines()).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn the_prompts_of_shells_are_left_out() {
+        let prompts = [
+            "[tidb@host ~]$ ",
+            "[root@h data]#",
+            "~]$ ",
+            "$",
+            "$ ",
+            "»",
+            "root@h:/opt# ",
+            "a@b:~$ ",
+        ];
+        for prompt in prompts {
+            let commands: Vec<String> = pasted([format!("{prompt}df -h # look")]).collect();
+            assert_eq!(commands, ["df -h"], "{prompt}");
+        }
+        for line in ["$PD_CTL store", "region --jq='.regions[]$x'", "ssh tidb@host df"] {
+            assert_eq!(pasted([line]).collect::<Vec<_>>(), [line]);
+        }
     }
 
     #[test]

@@ -20,7 +20,7 @@ use crate::select::Select;
 use crate::syntax::{Syntax, other, pd_ctl, unknown_command};
 use crate::tikv_ctl::{self, Place};
 use crate::words::{Word, Words, hex, number, table_name};
-use crate::{ConfigQuery, Grep, HostQuery, MemberQuery, host, jq, tables, tiup};
+use crate::{ConfigQuery, HostQuery, LineFilter, MemberQuery, help, host, jq, tables, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -99,10 +99,7 @@ pub(crate) const SYNTAX: &[Syntax] = &[
         words.finish()?;
         ask(Query::Precheck(table))
     }),
-    other("help", "", "command-help", |words| {
-        words.finish()?;
-        ask(Query::Help)
-    }),
+    other("help", "[TEXT…]", "command-help", |words| help::read(words)),
 ];
 
 #[rustfmt::skip]
@@ -229,8 +226,8 @@ pub enum Query {
     File(String),
     /// PD's configuration.
     Config(ConfigQuery),
-    /// `… | grep`: some lines of an answer.
-    Grep(Box<Query>, Grep),
+    /// `… | grep Down | wc -l`: the lines of an answer, after each filter in turn.
+    Piped(Box<Query>, Vec<LineFilter>),
     /// `tikv-ctl … raft region …`: what lies on a store's disk.
     RaftRegion {
         /// Whose.
@@ -259,14 +256,26 @@ pub enum Query {
     /// `metrics store 5`: what the store's process counts of its resolves and dropped messages;
     /// `metrics`: of every store that runs.
     Metrics(Option<StoreId>),
-    /// `help`: what can be typed, see [`syntaxes`](crate::syntaxes).
+    /// `help`: an overview of what can be typed.
     Help,
+    /// `help store`, `pd-ctl store --help`: the commands with these words.
+    HelpOn(String),
 }
 
 impl Query {
+    /// The filter for jq, and the filters of lines that follow it. Whoever shows the answer applies
+    /// them, since jq is no part of the simulation.
+    pub fn jq(&self) -> Option<(&str, &[LineFilter])> {
+        if let Query::Piped(query, filters) = self {
+            return query.jq().map(|(filter, _)| (filter, filters.as_slice()));
+        }
+        let Query::Jq { filter, .. } = self else { return None };
+        Some((filter, &[]))
+    }
+
     /// The question whose answer is filtered, or else this one.
     pub(crate) fn source_mut(&mut self) -> &mut Query {
-        if let Query::Jq { query, .. } | Query::Grep(query, _) = self {
+        if let Query::Jq { query, .. } | Query::Piped(query, _) = self {
             return query.source_mut();
         }
         self
@@ -298,7 +307,7 @@ impl Query {
             | Query::Schedulers
             | Query::PdMetrics
             | Query::ReplicationStatus => true,
-            Query::Jq { query, .. } | Query::Grep(query, _) => query.asks_pd(),
+            Query::Jq { query, .. } | Query::Piped(query, _) => query.asks_pd(),
             Query::Select(_)
             | Query::TableRegions { .. }
             | Query::Nodes(_)
@@ -312,7 +321,8 @@ impl Query {
             | Query::Faults
             | Query::Alerts
             | Query::Metrics(_)
-            | Query::Help => false,
+            | Query::Help
+            | Query::HelpOn(_) => false,
         }
     }
 }
@@ -362,7 +372,9 @@ pub(crate) fn line(query: &Query) -> String {
         Query::File(name) => format!("cat {name}"),
         Query::Config(query) => query.line(),
         Query::Members(query) => query.line().to_owned(),
-        Query::Grep(query, grep) => format!("{} | {grep}", line(query)),
+        Query::Piped(query, filters) => {
+            filters.iter().fold(line(query), |line, filter| format!("{line} | {filter}"))
+        }
         Query::RaftRegion { at, region } => tikv_ctl::raft_region_line(at, *region),
         Query::CountRows { table, from } => tables::count_rows(table, *from),
         Query::Precheck(table) => format!("precheck {table}"),
@@ -372,6 +384,7 @@ pub(crate) fn line(query: &Query) -> String {
         Query::Metrics(None) => "metrics".to_owned(),
         Query::Metrics(Some(store)) => format!("metrics store {store}"),
         Query::Help => "help".to_owned(),
+        Query::HelpOn(topic) => format!("help {topic}"),
     }
 }
 

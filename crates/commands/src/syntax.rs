@@ -144,7 +144,11 @@ impl Syntax {
 
 /// Reads a command that is no SQL: the one with the most fixed words of those that the line begins
 /// with.
-pub(crate) fn read(words: &mut Words<'_>, known: &[&Syntax]) -> Result<Request, ParseError> {
+pub(crate) fn read(
+    words: &mut Words<'_>,
+    known: &[&Syntax],
+    is_for_pd_ctl: bool,
+) -> Result<Request, ParseError> {
     match longest(words, known.iter().copied()) {
         Some((length, syntax)) => {
             for _ in 0..length {
@@ -152,7 +156,17 @@ pub(crate) fn read(words: &mut Words<'_>, known: &[&Syntax]) -> Result<Request, 
             }
             (syntax.read)(words)
         }
-        None => Err(unknown(words, known)),
+        None => {
+            let mut error = unknown(words, known);
+            // A first word may be meant for any program, unless `pd-ctl` stands before it.
+            if let Problem::UnknownCommand { word, of, near } = &error.problem
+                && of == "pd-ctl"
+                && !is_for_pd_ctl
+            {
+                error.problem = Problem::NoCommand { word: word.clone(), near: near.clone() };
+            }
+            Err(error)
+        }
     }
 }
 

@@ -4,7 +4,7 @@ mod requests;
 
 use std::iter;
 
-use commands::{Problem, parse, pasted};
+use commands::{Problem, Query, Request, Tool, parse, pasted};
 use requests::requests;
 
 #[test]
@@ -43,7 +43,13 @@ fn the_same_thing_may_be_typed_in_several_ways() {
             "pd-recover --cluster-id 7 --alloc-id 4000",
         ),
         ("pd-server --force-new-cluster --name=pd-3", "pd-server --force-new-cluster"),
-        ("pd-ctl", "help"),
+        ("pd-ctl", "help pd-ctl"),
+        ("--help", "help"),
+        ("pd-ctl -u http://pd:2379 store delete 5 --help", "help pd-ctl store delete"),
+        ("tiup ctl:v8.5.2 pd help store", "pd-ctl store -h"),
+        ("tiup cluster scale-in prod -h", "help tiup cluster scale-in"),
+        ("ssh tikv-1 'df -h | tail -1' | wc -l", "ssh tidb@tikv-1 df | tail -n 1 | wc -l"),
+        ("store | jq .count | head -1", "pd-ctl store --jq=.count | head -n 1"),
         (
             "alter table `TPCC`.`Stock` set tiflash replica 2",
             "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 2;",
@@ -174,6 +180,14 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
         "pd-ctl member delete name pd-2",
         "quit",
         "hot write",
+        "help hot",
+        "pd-ctl hot --help",
+        "dmesg",
+        "ping tikv-1",
+        "ssh tikv-1 journalctl -u tikv-20160",
+        "systemctl daemon-reload",
+        "curl http://tidb:10080/regions/20",
+        "config set replication-mode dr-auto-sync pause-region-split true",
         "operator history",
         "config show label-property",
         "ADMIN CHECK TABLE tpcc.stock;",
@@ -237,15 +251,45 @@ fn no_line_makes_the_parser_panic() {
 #[test]
 fn every_command_of_the_help_is_known() {
     for syntax in commands::all_syntaxes() {
-        let alone = parse(syntax.words).map_err(|error| error.to_string());
-        let unknown = alone.is_err_and(|error| error.starts_with("unknown command"));
+        let alone = parse(syntax.words).map_err(|error| error.problem);
+        let unknown =
+            matches!(alone, Err(Problem::UnknownCommand { .. } | Problem::NoCommand { .. }));
         assert!(!unknown, "{} is not known", syntax.words);
     }
 }
 
 #[test]
+fn help_is_short_and_tells_real_commands_from_those_of_the_simulator() {
+    let answer = |line: &str| match parse(line) {
+        Ok(Request::Query(Query::HelpOn(topic))) => commands::help_on(&topic, text::Lang::En),
+        other => panic!("{line}: {other:?}"),
+    };
+    for lang in text::Lang::ALL {
+        assert!(commands::help(lang).lines().count() <= 10);
+    }
+    for syntax in commands::syntaxes() {
+        let usage = format!("  {}  # ", syntax.usage());
+        let answer = answer(&format!("help {}", syntax.words));
+        let (real, own) = answer.split_once("Only in the simulator").unwrap_or((&answer, ""));
+        let part = if syntax.tool() == Tool::Simulator { own } else { real };
+        assert!(part.contains(&usage), "{usage}: {answer}");
+    }
+    assert_eq!(answer("df --help").lines().count(), 2);
+    for (line, is_real) in [("stop store 1", false), ("df -h", true), ("DROP TABLE a.b", true)] {
+        assert_eq!(parse(line).expect(line).is_real(), is_real, "{line}");
+    }
+}
+
+#[test]
+fn only_a_line_for_pd_ctl_is_answered_as_by_pd_ctl() {
+    let answer = |line| parse(line).expect_err(line).to_string();
+    assert_eq!(answer("frobnicate"), "`frobnicate` is not a command of this console");
+    assert_eq!(answer("pd-ctl frobnicate"), "unknown command \"frobnicate\" for \"pd-ctl\"");
+}
+
+#[test]
 fn commands_for_tests_are_read_but_not_suggested() {
     assert!(parse("tikv-test put 1").is_ok());
-    assert!(!commands::help(text::Lang::En).contains("tikv-test"));
+    assert!(!commands::help_on("all", text::Lang::En).contains("tikv-test"));
     assert!(!parse("tikv-tes").expect_err("it is no command").to_string().contains("tikv-test"));
 }

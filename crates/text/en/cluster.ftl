@@ -435,7 +435,7 @@ command-metrics-pd = Show the metrics of PD
 command-metrics = Show the metrics of the stores
 menu-metrics-store = Show the metrics of the store
 command-precheck = Check whether it is safe to change the TiFlash replicas
-command-help = List all commands
+command-help = List the commands, or explain those with certain words
 
 # SQL
 command-tiflash-replica = Set the number of TiFlash replicas

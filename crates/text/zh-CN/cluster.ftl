@@ -424,7 +424,7 @@ command-metrics-pd = 查看 PD 的监控指标
 command-metrics = 查看 store 的监控指标
 menu-metrics-store = 查看该 store 的监控指标
 command-precheck = 检查变更 TiFlash 副本是否安全
-command-help = 列出所有命令
+command-help = 列出命令，或说明含有某些关键词的命令
 
 # SQL
 command-tiflash-replica = 设置 TiFlash 副本数

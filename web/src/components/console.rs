@@ -79,7 +79,7 @@ impl Component for ConsolePanel {
                 <div class="answers" id="answers" role="log" aria-live="off" tabindex="0"
                     data-testid="console-output" aria-label={lang.text("console-answer")}>
                     { for (0..last).map(entry) }
-                    <div role="status" data-testid="last-answer">
+                    <div role="status" id="last-answer" data-testid="last-answer">
                         { for (last..console.entries.len()).map(entry) }
                     </div>
                 </div>
@@ -100,7 +100,12 @@ impl Component for ConsolePanel {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        effects::scroll_to_end("answers");
+        let Console { entries, answered_from, .. } = &ctx.props().console;
+        if answered_from.and_then(|at| entries.get(at)).is_some_and(|it| it.is_read_from_top) {
+            effects::scroll_to_child("answers", "last-answer");
+        } else {
+            effects::scroll_to_end("answers");
+        }
         let offers = ctx.props().console.offers.as_ref();
         if let Some(at) = offers.and_then(|offers| offers.active) {
             effects::reveal(&offer_id(at));

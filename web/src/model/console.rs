@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use scenario::{Outcome, Query, Request, Run, Target};
+use scenario::{LineFilter, Outcome, Query, Request, Run, Target, help_first};
 use sim::Refusal;
 use text::text;
 use view::Lang;
@@ -86,6 +86,10 @@ pub(crate) struct Entry {
     pub(crate) text: String,
     /// The filter that jq has yet to apply to it.
     pub(crate) filter: Option<String>,
+    /// The filters of lines that follow jq.
+    pub(crate) then: Vec<LineFilter>,
+    /// Whether the console shows its beginning, and not its end, where it does not fit.
+    pub(crate) is_read_from_top: bool,
     /// Whether it was refused.
     pub(crate) kind: EntryKind,
     /// Where the line is wrong, in characters from 1.
@@ -113,23 +117,28 @@ impl Entry {
     /// A refusal by a world, with what makes it so and what would be right.
     fn refused(run: &Run, world: usize, line: &str, refusal: &Refusal, lang: Lang) -> Entry {
         let question = question(refusal, run.worlds()[world].cluster.events());
+        let text = answer::refused(&run.worlds()[world].cluster, refusal, lang);
         Entry {
-            line: line.to_owned(),
-            world: Some(world),
-            text: answer::refused(&run.worlds()[world].cluster, refusal, lang),
-            filter: None,
-            kind: EntryKind::Refused,
-            wrong_at: None,
             asked: question.map(|question| Asked { world, question }),
             right: full_width(line).or(Some(right(refusal))),
+            ..Entry::answered(world, line, (EntryKind::Refused, text))
         }
     }
 
     /// What a world said.
     pub(super) fn answered(world: usize, line: &str, (kind, text): (EntryKind, String)) -> Entry {
-        let line = line.to_owned();
-        let (asked, right) = (None, None);
-        Entry { line, world: Some(world), text, filter: None, kind, wrong_at: None, asked, right }
+        Entry {
+            line: line.to_owned(),
+            world: Some(world),
+            text,
+            filter: None,
+            then: Vec::new(),
+            is_read_from_top: false,
+            kind,
+            wrong_at: None,
+            asked: None,
+            right: None,
+        }
     }
 }
 
@@ -162,6 +171,11 @@ impl Console {
         let at = at.min(last);
         self.recalled = Some(at as usize);
         self.line = self.history[(last - at) as usize].clone();
+    }
+
+    /// Removes all answers, as `clear` does in a terminal.
+    pub(super) fn clear(&mut self) {
+        (self.entries, self.answered_from) = (Rc::default(), None);
     }
 
     /// Writes down an answer.
@@ -198,7 +212,7 @@ impl Console {
             |entry: &&mut Entry| entry.filter.as_deref() == Some(filter) && entry.text == json;
         for entry in entries.filter(is_it) {
             if let Some(text) = text {
-                entry.text = shortened(text, lang);
+                entry.text = shortened(&LineFilter::apply_all(&entry.then, text), lang);
             } else {
                 self.failed.push(entry.clone());
                 (entry.kind, entry.text) = (EntryKind::Refused, lang.text("jq-missing").to_owned());
@@ -271,9 +285,15 @@ fn asked(run: &Run, world: usize, line: &str, query: &Query, lang: Lang) -> Entr
         Err(text) => (EntryKind::Refused, text),
     };
     let mut entry = Entry::answered(world, line, answer);
-    if let (Query::Jq { filter, .. }, EntryKind::Done) = (query, entry.kind) {
-        entry.filter = Some(filter.clone());
+    if entry.kind == EntryKind::Refused {
+        entry.right = full_width(line);
+    } else if let Some((filter, then)) = query.jq() {
+        (entry.filter, entry.then) = (Some(filter.to_owned()), then.to_vec());
     }
+    if *query == Query::Help {
+        entry.text.insert_str(0, &help_first(&run.scenario().real_commands(), lang));
+    }
+    entry.is_read_from_top = matches!(query, Query::Help | Query::HelpOn(_));
     if query.asks_pd() && answer::without_pd(cluster).is_some() {
         entry.asked = Some(Asked { world, question: Question::Pd });
     }

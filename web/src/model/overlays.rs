@@ -115,20 +115,21 @@ impl Model {
 
     /// What a line asks for; one that cannot be read is answered at once.
     fn read(&mut self, line: &str) -> Option<RunInput> {
+        if line == "clear" {
+            self.console.clear();
+            return None;
+        }
         match scenario::parse(line) {
             Ok(request) => Some(RunInput::Issue { request, target: self.target() }),
             Err(error) => {
                 self.console.begin_answer();
+                let answer = (EntryKind::Refused, error.problem.text(self.lang));
                 self.console.answer(Entry {
-                    line: line.to_owned(),
                     world: None,
-                    text: error.problem.text(self.lang),
-                    filter: None,
-                    kind: EntryKind::Refused,
                     wrong_at: Some(error.column),
-                    asked: None,
                     right: refused::full_width(line)
                         .or(error.problem.right().map(refused::command)),
+                    ..Entry::answered(0, line, answer)
                 });
                 None
             }

@@ -433,6 +433,7 @@ fn queries() -> Vec<Query> {
         Query::Metrics(None),
         Query::Metrics(Some(StoreId(5))),
         Query::Help,
+        Query::HelpOn("pd-ctl store".into()),
     ];
     let shown = StoreStatus::ALL.map(|status| status.name().to_ascii_lowercase());
     queries.extend(shown.map(Query::StoresShown));

@@ -132,7 +132,7 @@ fn mistakes_in_the_run_of_a_file_are_reported_with_their_place() {
             25,
             "expected a value of the behavior, counted from `0`, but",
         ),
-        ("at 5s stopp store 1", 7, "unknown command \"stopp\" for \"pd-ctl\""),
+        ("at 5s stopp store 1", 7, "`stopp` is not a command of this console"),
         ("at 5s in e stop store 1", 10, "expected a cluster of this run"),
         ("at 5s step 0", 12, "expected the number of a step, starting from `1`"),
         ("until 32h 5", 11, "expected the end of the line, but found `5`"),

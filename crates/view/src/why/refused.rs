@@ -148,7 +148,8 @@ impl Instead {
 /// The hint for a wrong line with a punctuation mark of a Chinese keyboard. The mark looks almost
 /// right, and the tool's answer does not point at it.
 pub fn full_width(line: &str) -> Option<Instead> {
-    let is_full_width = |c: char| matches!(c, '\u{ff01}'..='\u{ff5e}' | '\u{3002}');
+    let is_full_width =
+        |c: char| matches!(c, '\u{ff01}'..='\u{ff5e}' | '、' | '。' | '‘' | '’' | '“' | '”');
     line.contains(is_full_width).then(|| fact("instead-half-width"))
 }
 

@@ -28,7 +28,7 @@ pub(crate) struct OnCall {
 }
 
 fn reveals_faults(query: &Query) -> bool {
-    if let Query::Grep(query, _) = query {
+    if let Query::Piped(query, _) = query {
         return reveals_faults(query);
     }
     matches!(query, Query::Faults | Query::Precheck(_))

@@ -145,7 +145,11 @@ fn a_refused_click_names_no_command_to_type() {
 #[test]
 fn a_full_width_colon_or_comma_is_pointed_out() {
     let mut model = page();
-    for line in ["tiup cluster stop regionscope -N tikv-1\u{ff1a}20160", "stop store 5\u{ff0c}6"] {
+    for line in [
+        "tiup cluster stop regionscope -N tikv-1\u{ff1a}20160",
+        "stop store 5\u{ff0c}6",
+        "tikv-ctl --host tikv-1\u{ff1a}20160 raft region",
+    ] {
         type_line(&mut model, line);
         let right = model.console.entries.last().and_then(|entry| entry.right);
         assert_eq!(right.and_then(|right| right.fact), Some("instead-half-width"), "{line}");

@@ -21,7 +21,7 @@ mod tiup;
 #[cfg(test)]
 pub(crate) mod test_clusters;
 
-use commands::Query;
+use commands::{LineFilter, Query};
 use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::release::AnswerWords;
@@ -110,7 +110,7 @@ fn is_second_eviction(cluster: &Cluster, command: &Command) -> bool {
 }
 
 /// The answer to a question.
-/// What `--jq` asks for is left to do: see [`Query::Jq`].
+/// What `--jq` asks for is left to do: see [`Query::jq`].
 ///
 /// # Errors
 /// The real tool's error, for example where PD does not answer.
@@ -158,7 +158,8 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
             None => return Err(format!("cat: {name}: No such file or directory")),
         },
         Query::Config(asked) => config::answer(cluster, asked)?,
-        Query::Grep(of, grep) => grep.filter(&query(cluster, of, lang)?),
+        Query::Piped(of, _) if of.jq().is_some() => query(cluster, of, lang)?,
+        Query::Piped(of, filters) => LineFilter::apply_all(filters, &query(cluster, of, lang)?),
         Query::RaftRegion { at, region } => raft_region(cluster, at, *region, lang)?,
         Query::CountRows { table, from } => count_rows(cluster, &qualified(table)?, *from)?,
         Query::Precheck(table) => precheck(cluster, table, lang)?,
@@ -170,6 +171,7 @@ pub fn query(cluster: &Cluster, asked: &Query, lang: Lang) -> Result<String, Str
         Query::ReplicationStatus => replication_status(cluster),
         Query::Metrics(store) => store_metrics::text(cluster, *store, lang)?,
         Query::Help => commands::help(lang),
+        Query::HelpOn(topic) => commands::help_on(topic, lang),
     })
 }
 

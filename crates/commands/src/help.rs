@@ -1,0 +1,124 @@
+//! `help`: a short overview by tool, and the commands that match some words.
+
+use text::Lang;
+
+use crate::error::{ParseError, Problem};
+use crate::request::{Query, Request};
+use crate::syntax::{Syntax, Tool};
+use crate::words::Words;
+use crate::{not_modelled, syntaxes};
+
+/// The real tools, with their names in the overview.
+const REAL: [(Tool, &str); 4] = [
+    (Tool::PdCtl, "pd-ctl"),
+    (Tool::Tiup, "tiup cluster"),
+    (Tool::Sql, "SQL"),
+    (Tool::Shell, "shell"),
+];
+
+/// Reads what follows `help`, or what stands before `--help`. Words at the end that match no
+/// command, such as IDs, are left out.
+pub(crate) fn read(words: &Words<'_>) -> Result<Request, ParseError> {
+    let Some(first) = words.peek() else { return Ok(Request::Query(Query::Help)) };
+    let mut topic: Vec<String> = words.rest().take(8).map(|it| it.text.to_lowercase()).collect();
+    while !topic.is_empty() && matching(&topic.join(" ")).is_empty() {
+        topic.pop();
+    }
+    // The real tool may have a command that is longer than what has matched.
+    let mut command = words.clone();
+    let known = topic.len().saturating_sub(usize::from(command.skip("pd-ctl")));
+    not_modelled::check(&command, known)?;
+    if topic.is_empty() {
+        return Err(first.error(Problem::NoCommand { word: first.text.to_owned(), near: vec![] }));
+    }
+    Ok(Request::Query(Query::HelpOn(topic.join(" "))))
+}
+
+/// The commands of a tool, or else those whose usage has these words in a row.
+fn matching(topic: &str) -> Vec<&'static Syntax> {
+    let words = format!(" {topic} ");
+    let is_meant = |syntax: &&Syntax| match topic {
+        "all" => true,
+        "sql" => syntax.tool() == Tool::Sql,
+        "shell" => syntax.tool() == Tool::Shell,
+        "simulator" => syntax.tool() == Tool::Simulator,
+        _ => {
+            // `STORE` and the like stand for values, and are no words of the command.
+            let is_value = |word: &&str| word.starts_with(|c: char| c.is_ascii_uppercase());
+            let usage = syntax.usage().replace(['[', ']', '|', ';'], " ");
+            let mut parts: Vec<&str> = usage.split_whitespace().collect();
+            if syntax.tool() != Tool::Sql {
+                parts.retain(|word| !is_value(word));
+            }
+            format!(" {} ", parts.join(" ")).to_lowercase().contains(&words)
+        }
+    };
+    syntaxes().filter(is_meant).collect()
+}
+
+/// What `help` prints: each tool with the first words of its commands.
+pub fn help(lang: Lang) -> String {
+    let mut lines = vec![lang.text("help-real").to_owned()];
+    for (tool, name) in REAL {
+        lines.push(format!("  {name}: {}", first_words(tool)));
+    }
+    lines.push(lang.text("help-simulator").to_owned());
+    lines.push(format!("  {}", first_words(Tool::Simulator)));
+    lines.extend(["help-more", "help-pipes"].map(|key| lang.text(key).to_owned()));
+    lines.join("\n")
+}
+
+/// The different words with which the commands of a tool begin. For `ssh`, they are the programs
+/// that it runs.
+fn first_words(tool: Tool) -> String {
+    let mut found: Vec<String> = Vec::new();
+    for syntax in syntaxes().filter(|syntax| syntax.tool() == tool) {
+        let usage = syntax.usage().replace("sudo ", "");
+        let words: Vec<&str> = usage.split(' ').collect();
+        let first = match words[..] {
+            ["pd-ctl", word, ..] | ["tiup", _, word, ..] => word.to_owned(),
+            ["ssh", _, program, ..] => format!("ssh HOST {program}"),
+            _ => words[0].to_owned(),
+        };
+        if !found.contains(&first) {
+            found.push(first);
+        }
+    }
+    found.join(", ")
+}
+
+/// What `help WORDS` prints: the usage and the effect of each command, the real ones first.
+pub fn help_on(topic: &str, lang: Lang) -> String {
+    let (own, real): (Vec<&Syntax>, _) =
+        matching(topic).into_iter().partition(|syntax| syntax.tool() == Tool::Simulator);
+    let mut lines = Vec::new();
+    for (heading, group) in [("help-real", real), ("help-simulator", own)] {
+        if !group.is_empty() {
+            lines.push(lang.text(heading).to_owned());
+        }
+        lines.extend(group.iter().map(|syntax| row(&syntax.usage(), syntax, lang)));
+    }
+    lines.join("\n")
+}
+
+/// What stands above the overview: one example of each kind among the commands of a lesson, with a
+/// line break after it. Empty without commands.
+pub fn help_first(commands: &[Request], lang: Lang) -> String {
+    let (mut text, mut listed) = (String::new(), Vec::new());
+    for request in commands {
+        let Some(syntax) = request.syntax().filter(|syntax| !listed.contains(syntax)) else {
+            continue;
+        };
+        if listed.is_empty() {
+            text = format!("{}\n", lang.text("help-here"));
+        }
+        listed.push(syntax);
+        text += &format!("{}\n", row(&request.to_string(), syntax, lang));
+    }
+    text
+}
+
+/// A command with its effect as a comment, so that the line can be pasted.
+fn row(command: &str, syntax: &Syntax, lang: Lang) -> String {
+    format!("  {command}  # {}", lang.text(syntax.help))
+}

@@ -1,0 +1,176 @@
+//! The programs that an answer can be piped into: jq first, and then filters of lines.
+
+use std::fmt;
+
+use crate::error::Problem;
+use crate::grep::Grep;
+use crate::request::{Query, Request};
+use crate::words::Words;
+use crate::{jq, shell};
+
+/// The most filters in a line.
+const MOST_FILTERS: usize = 8;
+
+/// A program that reads lines and prints lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LineFilter {
+    /// `grep`.
+    Grep(Grep),
+    /// `head -n N`.
+    Head(usize),
+    /// `tail -n N`.
+    Tail(usize),
+    /// `wc -l`.
+    Count,
+    /// `sort`, by bytes as in the C locale.
+    Sort,
+    /// `uniq`, or with `-c` how often each line repeats.
+    Uniq {
+        /// `-c`.
+        counts: bool,
+    },
+}
+
+impl LineFilter {
+    /// `None` for another program, or for flags beyond these.
+    fn read(program: &str) -> Option<LineFilter> {
+        let words: Vec<&str> = Words::of(1, program).rest().map(|word| word.text).collect();
+        let count = || match words[1..] {
+            [] => Some(10),
+            ["-n", count] => digits(count),
+            [flag] => digits(flag.strip_prefix("-n").or(flag.strip_prefix('-'))?),
+            _ => None,
+        };
+        match words[..] {
+            ["head", ..] => count().map(LineFilter::Head),
+            ["tail", ..] => count().map(LineFilter::Tail),
+            ["wc", "-l"] => Some(LineFilter::Count),
+            ["sort"] => Some(LineFilter::Sort),
+            ["uniq"] => Some(LineFilter::Uniq { counts: false }),
+            ["uniq", "-c"] => Some(LineFilter::Uniq { counts: true }),
+            _ => Grep::read(program).map(LineFilter::Grep),
+        }
+    }
+
+    fn apply(&self, mut lines: Vec<String>) -> Vec<String> {
+        match self {
+            LineFilter::Grep(grep) => return grep.filter(&lines),
+            LineFilter::Count => return vec![lines.len().to_string()],
+            LineFilter::Head(count) => lines.truncate(*count),
+            LineFilter::Tail(count) => drop(lines.drain(..lines.len().saturating_sub(*count))),
+            LineFilter::Sort => lines.sort(),
+            LineFilter::Uniq { counts: false } => lines.dedup(),
+            LineFilter::Uniq { counts: true } => {
+                let runs = lines.chunk_by(|a, b| a == b);
+                return runs.map(|run| format!("{:>7} {}", run.len(), run[0])).collect();
+            }
+        }
+        lines
+    }
+
+    /// A text after it has passed all filters. An error of jq is no part of jq's output, and is
+    /// shown as it is.
+    pub fn apply_all(filters: &[LineFilter], text: &str) -> String {
+        if filters.is_empty() || text.lines().any(|line| line.starts_with("jq: ")) {
+            return text.to_owned();
+        }
+        let lines = text.lines().map(str::to_owned).collect();
+        filters.iter().fold(lines, |lines, filter| filter.apply(lines)).join("\n")
+    }
+}
+
+/// A number without a sign, which has another meaning for head and tail.
+fn digits(text: &str) -> Option<usize> {
+    if text.starts_with('+') { None } else { text.parse().ok() }
+}
+
+impl fmt::Display for LineFilter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LineFilter::Grep(grep) => grep.fmt(f),
+            LineFilter::Head(count) => write!(f, "head -n {count}"),
+            LineFilter::Tail(count) => write!(f, "tail -n {count}"),
+            LineFilter::Count => f.write_str("wc -l"),
+            LineFilter::Sort => f.write_str("sort"),
+            LineFilter::Uniq { counts: false } => f.write_str("uniq"),
+            LineFilter::Uniq { counts: true } => f.write_str("uniq -c"),
+        }
+    }
+}
+
+/// The query whose answer a shell hands on to these programs, which are separated by pipes.
+pub(crate) fn piped(request: Request, programs: &str) -> Result<Request, Problem> {
+    let (mut query, mut filters) = match request {
+        // The command of `ssh` may have pipes of its own.
+        Request::Query(Query::Piped(query, filters)) => (*query, filters),
+        Request::Query(query) => (query, Vec::new()),
+        Request::Command(_) | Request::Wait(_) => {
+            return Err(Problem::NotModelled(request.to_string()));
+        }
+    };
+    let mut rest = Some(programs);
+    while let Some(text) = rest {
+        let split = shell::split_at(text, '|');
+        let program = split.map_or(text, |(first, _)| first).trim();
+        rest = split.map(|(_, more)| more);
+        if let Some(filter) = LineFilter::read(program) {
+            filters.push(filter);
+        } else if ["less", "more", "cat"].contains(&program) {
+            // A pager changes nothing.
+        } else if filters.is_empty() {
+            query = jq::piped(query, program)?;
+        } else {
+            return Err(Problem::NotModelled(with_filters(query, filters).to_string()));
+        }
+        if MOST_FILTERS < filters.len() {
+            return Err(Problem::Limit { what: "limit-filters", most: MOST_FILTERS });
+        }
+    }
+    Ok(with_filters(query, filters))
+}
+
+fn with_filters(query: Query, filters: Vec<LineFilter>) -> Request {
+    Request::Query(if filters.is_empty() { query } else { Query::Piped(Box::new(query), filters) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn filtered(programs: &str) -> Option<String> {
+        let Ok(Request::Query(Query::Piped(_, filters))) =
+            piped(Request::Query(Query::Faults), programs)
+        else {
+            return None;
+        };
+        Some(LineFilter::apply_all(&filters, "a1\nb\nb\nA2\na3\n"))
+    }
+
+    #[test]
+    fn lines_are_filtered_as_by_the_real_programs() {
+        let cases = [
+            ("grep -iA1 a.", "a1\nb\n--\nA2\na3"),
+            ("grep -v 'a\\|b'", "A2"),
+            ("grep -c -A1 a", "2"),
+            ("wc -l", "5"),
+            ("grep x | wc -l", "0"),
+            ("head -2|less", "a1\nb"),
+            ("head -n 3 | tail -n1", "b"),
+            ("tail | uniq", "a1\nb\nA2\na3"),
+            ("grep -v a | sort | uniq -c", "      1 A2\n      2 b"),
+        ];
+        for (programs, expected) in cases {
+            assert_eq!(filtered(programs).as_deref(), Some(expected), "{programs}");
+        }
+        for other in ["grep '^a'", "tail -n +2", "head -n -1", "tail -f", "wc", "sort | awk 1", ""]
+        {
+            assert_eq!(filtered(other), None, "{other}");
+        }
+    }
+
+    #[test]
+    fn an_error_of_jq_is_not_counted() {
+        let error = "1\njq: error: cannot index";
+        assert_eq!(LineFilter::apply_all(&[LineFilter::Count], error), error);
+    }
+}
