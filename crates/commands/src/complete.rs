@@ -341,7 +341,7 @@ fn values(slot: &str, names: &Names, typed: &str, before: &str) -> Vec<String> {
         "ROLE" => some(&sim::tiup::Role::ALL.map(sim::tiup::Role::name)),
         "SCHEDULER" => some(&SchedulerKind::ALL.map(SchedulerKind::name)),
         "RATIO" => some(&["0.7", "0.8", "0.9"]),
-        "UNIT" => some(&["tikv-20160", "tiflash-9000"]),
+        "UNIT" => some(&["tikv-20160", "tiflash-9000", "pd-2379"]),
         "SIZE" => some(&["100GiB", "2TiB"]),
         "GROUP" => some(&["pd", "tiflash"]),
         "OPTION" => some(&[

@@ -1,40 +1,52 @@
-//! The hosts of TiUP's topology as a shell sees them: each store is a systemd unit, and has a disk
-//! of its own that is mounted on its data directory.
+//! The hosts of TiUP's topology as a shell sees them: each node is a systemd unit, and each store
+//! has a disk of its own that is mounted on its data directory.
 
 use super::Cluster;
 use crate::base::ids::StoreId;
-use crate::base::store::{Engine, StoreMeta};
 use crate::proto::command::{Command, MachineCommand};
 use crate::proto::host::{HostAction, HostFault, Hosts, ServiceVerb, data_dir};
 use crate::proto::refusal::{Refusal, StartFault};
-use crate::proto::tiup::{Nodes, Role, host_and_port, node_id};
+use crate::proto::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
 use crate::tikv::raftstore::Store;
 
-/// A machine with the stores on it.
+/// A machine with the nodes on it.
 #[derive(Debug)]
 pub struct Host<'a> {
     /// Its name or IP address.
-    pub name: &'a str,
-    /// Its stores, by ascending ID.
-    pub stores: Vec<&'a Store>,
+    pub name: String,
+    services: Vec<Service<'a>>,
+}
+
+/// A node as systemd runs it.
+#[derive(Clone, Debug)]
+struct Service<'a> {
+    /// TiUP's ID of the node.
+    id: String,
+    role: Role,
+    is_running: bool,
+    /// `None` for PD and TiDB.
+    store: Option<&'a Store>,
+}
+
+impl Service<'_> {
+    /// TiUP names a unit after the component and its main port.
+    /// TiUP: `spec/instance.go:ServiceName`.
+    fn unit(&self) -> String {
+        format!("{}-{}", self.role.name(), host_and_port(&self.id).1)
+    }
 }
 
 impl<'a> Host<'a> {
     /// Each store with the name of its disk under `/dev`.
     pub fn disks(&self) -> impl Iterator<Item = (String, &'a Store)> {
-        self.stores.iter().enumerate().map(|(nth, store)| (format!("nvme{nth}n1"), *store))
+        let stores = self.services.iter().filter_map(|service| service.store);
+        stores.enumerate().map(|(nth, store)| (format!("nvme{nth}n1"), store))
     }
 
-    /// The store that a systemd unit runs.
-    pub fn service(&self, unit: &str) -> Option<&'a Store> {
-        self.stores.iter().copied().find(|store| unit_of(store.meta()) == unit)
+    /// Whether a systemd unit is active; `None` if the host has no such unit.
+    pub fn is_active(&self, unit: &str) -> Option<bool> {
+        self.services.iter().find(|service| service.unit() == unit).map(|it| it.is_running)
     }
-}
-
-/// TiUP names a unit after the component and its main port. TiUP: `spec/instance.go:ServiceName`.
-fn unit_of(node: &StoreMeta) -> String {
-    let id = node_id(node.engine, &node.address);
-    format!("{}-{}", Role::of(node.engine).name(), host_and_port(&id).1)
 }
 
 /// The host of an address, or of a name without a port.
@@ -49,11 +61,11 @@ impl Cluster {
     /// A host is unknown, or SSH does not reach it.
     pub fn hosts(&self, selected: &Hosts) -> Result<Vec<Host<'_>>, Refusal> {
         let mut hosts: Vec<Host<'_>> = Vec::new();
-        for node in self.tiup_nodes(&Nodes::All) {
-            let (name, store) = (host_of(&node.address), &self.stores[&node.id]);
+        for service in self.services() {
+            let name = host_of(&service.id).to_owned();
             match hosts.iter_mut().find(|host| host.name == name) {
-                Some(host) => host.stores.push(store),
-                None => hosts.push(Host { name, stores: vec![store] }),
+                Some(host) => host.services.push(service),
+                None => hosts.push(Host { name, services: vec![service] }),
             }
         }
         let nodes = match selected {
@@ -67,17 +79,42 @@ impl Cluster {
             }
         }
         hosts.retain(|host| {
-            let mut roles = host.stores.iter().map(|store| Role::of(store.meta().engine));
+            let mut roles = host.services.iter().map(|service| service.role);
             roles.any(|role| nodes.includes(role, |name| host_of(name) == host.name))
         });
         for host in &hosts {
-            let reached = self.reach(&[host.stores[0].id()]);
+            let reached = self.reach(&Vec::from_iter(host.disks().map(|(_, store)| store.id())));
             if reached.is_err() && matches!(selected, Hosts::Ssh(_)) {
-                return Err(HostFault::Unreachable(host.name.to_owned()).into());
+                return Err(HostFault::Unreachable(host.name.clone()).into());
             }
             reached?;
         }
         Ok(hosts)
+    }
+
+    /// Every node of the topology: the stores, then PD's members and TiDB.
+    fn services(&self) -> Vec<Service<'_>> {
+        let mut all = Vec::new();
+        for node in self.tiup_nodes(&Nodes::All) {
+            let (id, store) = (node_id(node.engine, &node.address), &self.stores[&node.id]);
+            let (role, is_running) = (Role::of(node.engine), store.has_process());
+            all.push(Service { id, role, is_running, store: Some(store) });
+        }
+        for member in self.pd.members().all() {
+            let is_running = self.pd.members().is_running(member);
+            all.push(Service { id: member.address(), role: Role::Pd, is_running, store: None });
+        }
+        all.push(Service {
+            id: TIDB_ID.to_owned(),
+            role: Role::Tidb,
+            is_running: true,
+            store: None,
+        });
+        all
+    }
+
+    fn services_on(&self, hosts: &Hosts) -> Result<Vec<Service<'_>>, Refusal> {
+        Ok(self.hosts(hosts)?.into_iter().flat_map(|host| host.services).collect())
     }
 
     /// The store whose data `tikv-ctl` opens at a path without a store ID, such as
@@ -87,13 +124,13 @@ impl Cluster {
     /// # Errors
     /// No store or more than one fits.
     pub fn store_in_directory(&self, hosts: &Hosts, path: &str) -> Result<StoreId, Refusal> {
-        let mut stores: Vec<&Store> =
-            self.hosts(hosts)?.into_iter().flat_map(|host| host.stores).collect();
-        stores.retain(|store| store.meta().engine == Engine::TiKv);
-        let is_named = |store: &&Store| path.split('/').any(|part| part == unit_of(store.meta()));
-        if stores.iter().any(is_named) {
-            stores.retain(is_named);
+        let mut services = self.services_on(hosts)?;
+        services.retain(|service| service.role == Role::Tikv);
+        let is_named = |service: &Service<'_>| path.split('/').any(|part| part == service.unit());
+        if services.iter().any(is_named) {
+            services.retain(is_named);
         }
+        let mut stores: Vec<&Store> = services.iter().filter_map(|it| it.store).collect();
         if 1 < stores.len() {
             stores.retain(|store| !store.has_process() && !store.finds_no_data());
         }
@@ -133,13 +170,13 @@ impl Cluster {
             for (disk, store) in host.disks() {
                 let (device, directory) = (format!("/dev/{disk}"), data_dir(store.id()));
                 if names.iter().all(|name| *name == device || *name == directory) {
-                    found.push((host.name, device, store));
+                    found.push((host.name.clone(), device, store));
                 }
             }
         }
-        check_one_host(hosts, found.iter().map(|(host, ..)| *host).collect())?;
+        check_one_host(hosts, found.iter().map(|(host, ..)| host.as_str()).collect())?;
         match found.as_slice() {
-            [] => Err(HostFault::NotInFstab(names.join(" ")).into()),
+            [] if !names.is_empty() => Err(HostFault::NotInFstab(names.join(" ")).into()),
             // `mount -a` passes over what is mounted.
             [(_, device, store)] if !names.is_empty() && !store.is_unmounted() => {
                 Err(HostFault::Mounted(device.clone(), data_dir(store.id())).into())
@@ -157,23 +194,32 @@ impl Cluster {
         verb: ServiceVerb,
         unit: &str,
     ) -> Result<Command, Refusal> {
-        let all = self.hosts(hosts)?;
-        let mut stores: Vec<&Store> = all.iter().filter_map(|host| host.service(unit)).collect();
-        if stores.is_empty() {
+        let mut services = self.services_on(hosts)?;
+        services.retain(|service| service.unit() == unit);
+        if services.is_empty() {
             return Err(HostFault::NoUnit(unit.to_owned()).into());
         }
         // systemd starts only what is stopped, and stops only what runs.
-        let is_changed = |store: &&Store| match verb {
-            ServiceVerb::Start => !store.has_process(),
-            ServiceVerb::Stop => store.has_process(),
+        let is_changed = |service: &Service<'_>| match verb {
+            ServiceVerb::Start => !service.is_running,
+            ServiceVerb::Stop => service.is_running,
             ServiceVerb::Restart => true,
         };
-        if stores.iter().any(is_changed) {
-            stores.retain(is_changed);
+        if services.iter().any(is_changed) {
+            services.retain(is_changed);
         }
-        check_one_host(hosts, stores.iter().map(|store| host_of(&store.meta().address)).collect())?;
-        let is_running = stores.iter().any(|store| store.has_process());
-        let ids = stores.iter().map(|store| store.id()).collect();
+        check_one_host(hosts, services.iter().map(|service| host_of(&service.id)).collect())?;
+        let ids = Vec::from_iter(services.iter().filter_map(|it| it.store).map(Store::id));
+        // For PD and TiDB, TiUP does no more than to run the same `systemctl`.
+        if ids.is_empty() {
+            let action = match verb {
+                ServiceVerb::Start => TiupAction::Start,
+                ServiceVerb::Stop => TiupAction::Stop,
+                ServiceVerb::Restart => TiupAction::Restart,
+            };
+            return Ok(action.on(Nodes::At(services.into_iter().map(|it| it.id).collect())));
+        }
+        let is_running = services.iter().any(|service| service.is_running);
         Ok(match verb {
             ServiceVerb::Stop => Command::StopStores(ids),
             ServiceVerb::Restart if is_running => Command::Machine(MachineCommand::Restart(ids)),

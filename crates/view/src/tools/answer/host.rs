@@ -18,7 +18,7 @@ pub(super) fn answer(
 ) -> Result<String, Refusal> {
     let mut hosts = cluster.hosts(selected)?;
     if let HostQuery::Status(unit) = query {
-        hosts.retain(|host| host.service(unit).is_some());
+        hosts.retain(|host| host.is_active(unit).is_some());
         if hosts.is_empty() {
             return Err(HostFault::NoUnit(unit.clone()).into());
         }
@@ -32,7 +32,7 @@ pub(super) fn answer(
     }
     match hosts.as_slice() {
         [host] => Ok(output(cluster, host, query)),
-        all => Err(HostFault::Ambiguous(all.iter().map(|it| it.name.to_owned()).collect()).into()),
+        all => Err(HostFault::Ambiguous(all.iter().map(|it| it.name.clone()).collect()).into()),
     }
 }
 
@@ -97,7 +97,7 @@ fn fstab(host: &Host<'_>) -> Vec<String> {
 }
 
 fn status(host: &Host<'_>, unit: &str) -> Vec<String> {
-    let is_running = host.service(unit).is_some_and(|store| store.has_process());
+    let is_running = host.is_active(unit) == Some(true);
     let state = if is_running { "active (running)" } else { "inactive (dead)" };
     let component = unit.split('-').next().unwrap_or_default();
     vec![format!("● {unit}.service - {component} service"), format!("   Active: {state}")]
