@@ -22,7 +22,7 @@ const RELEASES: [(&str, Release); 5] = [
     ("8.5.5", Release::V8_5_5),
     ("8.5.2", Release::V8_5_2),
     ("7.1.6", Release::V7_1_6),
-    ("6.5.12", Release::V6_5_10),
+    ("6.5.12", Release::V6_5_11),
 ];
 
 /// What real stores tell PD, and those that were there when it was recorded did not. They were

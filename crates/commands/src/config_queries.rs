@@ -8,7 +8,8 @@ use crate::words::Words;
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
-    pd_ctl("config show", "[all|schedule|replication-mode|cluster-version]", "command-config-all", |words| {
+    pd_ctl("config show", "[all|schedule|replication-mode|cluster-version]", "command-config-all",
+        |words| {
         if words.skip("schedule") {
             return ConfigQuery::Schedule.ends(words);
         }

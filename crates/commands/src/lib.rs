@@ -230,7 +230,7 @@ fn help_topic(words: &Words<'_>) -> Option<String> {
     // To `df`, `-h` means something else.
     let is_short = is_for_pd_ctl || matches!(topic[..], ["tiup" | "tikv-ctl", ..]);
     let flag = topic.pop_if(|last| *last == "--help" || is_short && *last == "-h");
-    if is_for_pd_ctl {
+    if is_for_pd_ctl && !topic.is_empty() {
         topic.insert(0, "pd-ctl");
     }
     (is_asked || flag.is_some()).then(|| topic.join(" "))

@@ -1033,8 +1033,8 @@ impl Release {
         }
     }
 
-    /// Whether it lies between the lines with long-term support, among which 5.4 counts here. Nobody
-    /// should upgrade to such a release for a fix.
+    /// Whether it lies between the lines with long-term support, among which 5.4 counts here.
+    /// Nobody should upgrade to such a release for a fix.
     pub fn is_interim(self) -> bool {
         const LTS: [(u32, u32); 7] = [(5, 4), (6, 1), (6, 5), (7, 1), (7, 5), (8, 1), (8, 5)];
         Version::parse(self.name()).is_none_or(|version| !LTS.contains(&version.line))

@@ -26,7 +26,8 @@ impl Pd {
     /// Whether a store that starts may register.
     ///
     /// # Errors
-    /// The record says Tombstone, another store in service has the address, or the labels are wrong.
+    /// The record says Tombstone, another store in service has the address, or the labels are
+    /// wrong.
     pub(crate) fn check_put_store(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         let record = self.stores.get(&meta.id);
         if record.is_some_and(|record| record.state == StoreState::Tombstone) {

@@ -4,6 +4,7 @@ use view::control::build::FORMS;
 
 use super::*;
 use crate::model::build::BuildMsg;
+use crate::model::console::answers;
 
 #[test]
 fn a_refusal_offers_the_causes_of_what_makes_it_so() {
@@ -154,4 +155,31 @@ fn a_full_width_colon_or_comma_is_pointed_out() {
         let right = model.console.entries.last().and_then(|entry| entry.right);
         assert_eq!(right.and_then(|right| right.fact), Some("instead-half-width"), "{line}");
     }
+}
+
+#[test]
+fn filters_follow_jq_and_clear_empties_the_console() {
+    let mut model = page();
+    type_line(&mut model, "pd-ctl store --jq='.stores[].store.id' | wc -l");
+    let json = model.console.entries.last().expect("it is answered").text.clone();
+    let (filter, text) = (".stores[].store.id".to_owned(), Some("1\n2\n3\n".to_owned()));
+    send(&mut model, Msg::Console(ConsoleMsg::Filtered { json, filter, text }));
+    assert_eq!(model.console.entries.last().map(|entry| entry.text.as_str()), Some("3"));
+    type_line(&mut model, "clear");
+    assert!(model.console.entries.is_empty());
+}
+
+#[test]
+fn help_begins_with_the_commands_of_the_lesson() {
+    let entry = {
+        let lesson = library::load("scale-out").expect("it is in the library");
+        let releases = [lesson.releases[0]];
+        let mut run = Run::of_releases(lesson, &releases, None).expect("it can be run");
+        run.issue(scenario::parse("help").expect("it is a command"), Target::All);
+        answers(&run, run.issued().len() - 1, Lang::En).remove(0)
+    };
+    let lines: Vec<&str> = entry.text.lines().collect();
+    assert_eq!(lines[0], "Real commands that are used here");
+    assert!(lines[1].starts_with("  tiup cluster display") && lines.len() < 20, "{lines:?}");
+    assert!(entry.is_read_from_top);
 }

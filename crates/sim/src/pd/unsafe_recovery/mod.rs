@@ -39,7 +39,8 @@ use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
 use crate::base::release::{
-    FailedStoresFrom, Knobs, OnlineRecovery, RecoveryAbort, RecoveryTimeout, TiflashReports,
+    DetectedStores, FailedStoresFrom, Knobs, OnlineRecovery, RecoveryAbort, RecoveryTimeout,
+    TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
 use crate::pd::stores::{IdAllocator, StoreTable};
@@ -381,13 +382,26 @@ impl UnsafeRecovery {
         }
         // First what the store reports, then its plan: the last report of a round makes the plans
         // of the next, and this store gets its own at once.
+        let has_reported = report.is_some();
         if let Err(setback) = self.take_in(now, store, report, &mut env) {
             self.fail(now, setback, env.events);
+        }
+        if has_reported && self.is_refused_in_each_round() {
+            return (None, None);
         }
         match self.dispatch(now, store, env.events) {
             Some((plan, event)) => (Some(plan), Some(event)),
             None => (None, None),
         }
+    }
+
+    /// Whether TiKV will refuse the plan, and PD make the same one again until the timeout
+    /// (pd#5753). Such rounds follow the periodic heartbeats here: at the speed of the network,
+    /// they would fill the history of a run.
+    fn is_refused_in_each_round(&self) -> bool {
+        self.knobs.detected_stores == DetectedStores::Withheld
+            && self.lost.detection == Detection::Auto
+            && self.stage != RecoveryStage::ExitForceLeader
     }
 
     /// Collects what the heartbeat brings; with the last report, goes on to the next stage.
