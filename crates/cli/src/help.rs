@@ -86,7 +86,7 @@ pub(crate) const VERIFY: Examples = &[
 ];
 pub(crate) const CHECK: Examples = &[
     ("regionscope check mine.scn", "your own lesson"),
-    ("regionscope check --drills 100", "a hundred drills"),
+    ("regionscope check --tickets 100", "a hundred drills"),
 ];
 pub(crate) const COMPLETIONS: Examples = &[
     ("source <(regionscope completions bash)", "in ~/.bashrc"),

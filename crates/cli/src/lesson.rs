@@ -6,7 +6,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
 use clap::Args;
-use course::{Drill, Lesson};
+use course::Lesson;
+use course::drill::Number;
 use scenario::{Run, Saved, library};
 
 use crate::terminal::{self, BAD, GOOD};
@@ -25,10 +26,14 @@ pub(crate) struct Options {
     /// Check only this variant
     #[arg(long, value_name = "NUMBER", conflicts_with = "variants")]
     variant: Option<u32>,
-    /// Check the drills of the seeds 1 to N instead
+    /// Check the drills of the links `?drill=1` to `?drill=N` instead
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
     drills: Option<u32>,
+    /// Check the drills of the links `?ticket=1` to `?ticket=N` instead
+    #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    tickets: Option<u32>,
 }
 
 /// Plays each lesson and prints its flaws.
@@ -66,12 +71,12 @@ impl Options {
         let variants = self.variant.map_or_else(|| (0..self.variants).collect(), |one| vec![one]);
         let mut selected =
             Vec::from_iter(self.lessons.iter().map(|it| (it.clone(), variants.clone())));
-        if let Some(count) = self.drills {
+        if self.drills.is_some() || self.tickets.is_some() {
+            let drills = (1..=self.drills.unwrap_or(0)).map(Number::Drill);
+            let tickets = (1..=self.tickets.unwrap_or(0)).map(Number::Ticket);
             let mut seeds: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-            for seed in 1..=count {
-                let drill =
-                    Drill::new(seed).with_context(|| format!("seed {seed} has no drill"))?;
-                seeds.entry(drill.scenario.id).or_default().push(seed);
+            for number in drills.chain(tickets) {
+                seeds.entry(number.kind().to_owned()).or_default().push(number.seed());
             }
             selected.extend(seeds);
         } else if selected.is_empty() {

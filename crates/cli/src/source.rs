@@ -84,7 +84,9 @@ pub(crate) fn keep_clusters(record: &mut Record, count: usize) {
         RunInput::Issue { target: Target::One(world), .. } | RunInput::SetKnobs { world, .. } => {
             world < count
         }
-        RunInput::Issue { target: Target::All, .. } | RunInput::StartStep(_) => true,
+        RunInput::Issue { target: Target::All, .. }
+        | RunInput::StartStep(_)
+        | RunInput::NameCause(_) => true,
     });
 }
 
@@ -158,7 +160,7 @@ pub(crate) fn is_whole(run: &Run) -> bool {
     let scenario = run.scenario();
     let is_of_scenario = |input: &Input| match input.action {
         RunInput::StartStep(step) => !scenario.steps[step].optional,
-        RunInput::Issue { .. } | RunInput::SetKnobs { .. } => false,
+        RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
     };
     let has_ended = run.next_step().is_none() && run.is_idle() && scenario.end <= run.now();
     has_ended && run.record().inputs.iter().all(is_of_scenario)

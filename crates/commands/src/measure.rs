@@ -16,6 +16,10 @@ pub enum Measure {
     Regions(StoreId),
     /// The PROGRESS of a table's TiFlash replicas, in percent.
     Progress(String),
+    /// The number of TiFlash replicas that is set for a table.
+    TiflashReplicas(String),
+    /// The Regions that are led by a store with a slow disk.
+    SlowLeaders,
     /// The used part of a store's disk, in percent.
     Disk(StoreId),
     /// Writes that clients have given up after all their retries at a Region.
@@ -81,6 +85,8 @@ impl fmt::Display for Measure {
             Measure::Leaders(store) => write!(f, "leaders on {store}"),
             Measure::Regions(store) => write!(f, "regions on {store}"),
             Measure::Progress(table) => write!(f, "progress {table}"),
+            Measure::TiflashReplicas(table) => write!(f, "tiflash replicas {table}"),
+            Measure::SlowLeaders => f.write_str("slow leaders"),
             Measure::Disk(store) => write!(f, "disk of {store}"),
             Measure::FailedWrites => f.write_str("failed writes"),
             Measure::Errors(code) => write!(f, "errors {code}"),

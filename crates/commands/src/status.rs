@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
+use sim::fault::Fault;
 use sim::pd::stores::StoreRecord;
 use sim::raftstore::Store;
 use sim::region::{Key, PeerRole, Region};
@@ -113,6 +114,16 @@ pub fn measured(measure: &Measure, cluster: &Cluster) -> Option<u64> {
             regions.filter(|region| region.peer_on(*store).is_some()).count() as u64
         }
         Measure::Progress(table) => cluster.tidb().table(table)?.progress_bp / 100,
+        Measure::TiflashReplicas(table) => cluster.tidb().table(table)?.replica_count,
+        Measure::SlowLeaders => {
+            let mut count = 0;
+            for fault in cluster.faults() {
+                if let Fault::SlowDisk(store, _) = fault {
+                    count += measured(&Measure::Leaders(store), cluster).unwrap_or(0);
+                }
+            }
+            count
+        }
         Measure::Disk(store) => cluster.disk(*store)?.used_percent(),
         Measure::FailedWrites => cluster.client_stats().given_up(RequestKind::Write),
         Measure::Errors(code) => {

@@ -45,6 +45,10 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("wait", "until regions on STORE at least|most N [for at most SPAN]",
         "wait-regions", read),
     other("wait", "until progress TABLE at least|most N [for at most SPAN]", "wait-progress", read),
+    other("wait", "until tiflash replicas TABLE at least|most N [for at most SPAN]",
+        "wait-tiflash-replicas", read),
+    other("wait", "until slow leaders at least|most N [for at most SPAN]",
+        "wait-slow-leaders", read),
     other("wait", "until disk of STORE at least|most N [for at most SPAN]", "wait-disk", read),
     other("wait", "until failed writes at least|most N [for at most SPAN]",
         "wait-failed-writes", read),
@@ -267,6 +271,14 @@ pub fn condition(words: &mut Words<'_>) -> Result<Condition, ParseError> {
             within(Measure::Disk(words.store()?), words)
         }
         "progress" => within(Measure::Progress(table_name(words.word(TABLE)?)?), words),
+        "tiflash" => {
+            words.keyword("replicas", "tiflash replicas tpcc.stock at least 2")?;
+            within(Measure::TiflashReplicas(table_name(words.word(TABLE)?)?), words)
+        }
+        "slow" => {
+            words.keyword("leaders", "slow leaders at most 0")?;
+            within(Measure::SlowLeaders, words)
+        }
         "lost" => {
             words.keyword("writes", "lost writes at least 1")?;
             within(Measure::LostWrites, words)

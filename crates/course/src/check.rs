@@ -1,14 +1,13 @@
 //! Checks that a lesson or drill works, by playing it.
 
 use scenario::story::Exercise;
-use scenario::{Request, Run, Scenario, Step, Target, Text};
+use scenario::{Request, Run, RunInput, Scenario, Step, Target, Text};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use view::words::glossary;
 
-use crate::Lesson;
-use crate::class::shortcoming;
+use crate::{Lesson, shortcoming};
 
 /// How long an idle learner waits: beyond PD's `max-store-down-time` of 30 minutes.
 const IDLE_MS: u64 = 40 * MINUTE;
@@ -43,9 +42,10 @@ pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Flaw> {
     findings
 }
 
-/// Types the lines of a step where the task begins, and lets them take effect.
+/// Names the right cause, types the lines of a step where the task begins, and lets them settle.
 pub(crate) fn play(scenario: &Scenario, step: &Step) -> Run {
     let mut run = Run::at_task(scenario.clone());
+    run.perform(RunInput::NameCause(scenario.id.clone()));
     for line in &step.lines {
         run.issue(line.request.clone(), Target::All);
         run.finish_script();

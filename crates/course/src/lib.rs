@@ -13,6 +13,8 @@ pub mod drill;
 mod lesson;
 mod outline;
 mod progress;
+mod replay;
+mod verdict;
 
 pub use card::Card;
 pub use check::{Flaw, check};
@@ -22,3 +24,4 @@ pub use lesson::{Lesson, answer_file, answer_link, digest, learner_key, variant_
 pub use outline::{Entry, Part, parts};
 pub use progress::{LessonProgress, Progress, Status};
 pub use scenario::HandIn;
+pub use verdict::{flaw_of_repair, shortcoming};

@@ -1,11 +1,14 @@
 //! A learner's progress, in the one text that both browser storage and files hold.
 //!
 //! ```text
-//! regionscope progress 1
+//! regionscope progress 2
 //! learner Li Ming
 //! lesson majority solved 3
 //! drill 17 solved
+//! ticket 4 assisted
 //! ```
+//!
+//! Version 1 had neither tickets nor the results `shown` and `assisted`, and reads the same way.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,10 +16,11 @@ use std::fmt;
 use scenario::{Text, learner_name};
 use text::text;
 
+use crate::drill::Number;
 use crate::{Entry, Part};
 
 const MARK: &str = "regionscope progress";
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
 
 /// The lessons and drills that a learner has done. Lessons that this version lacks are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +28,7 @@ pub struct Progress {
     /// The learner's name; may be empty.
     pub learner: String,
     lessons: BTreeMap<String, LessonProgress>,
-    drills: BTreeMap<u32, bool>,
+    drills: BTreeMap<Number, Status>,
 }
 
 /// How far a learner is in one lesson.
@@ -36,7 +40,7 @@ pub struct LessonProgress {
     pub status: Status,
 }
 
-/// The result of a lesson, from the worst to the best.
+/// The result of a lesson or drill, from the worst to the best.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
     /// Not opened yet.
@@ -44,20 +48,42 @@ pub enum Status {
     New,
     /// Opened, and its task is not solved.
     Begun,
+    /// Not solved, and its solution was shown. A drill that was failed or given up has shown it.
+    Shown,
     /// Finished by playing the solution.
     Played,
-    /// Solved by the learner.
+    /// Solved by the learner, after its solution was shown or played.
+    Assisted,
+    /// Solved by the learner alone.
     Solved,
 }
 
 impl Status {
-    const ALL: [Status; 4] = [Status::New, Status::Begun, Status::Played, Status::Solved];
+    const ALL: [Status; 6] = [
+        Status::New,
+        Status::Begun,
+        Status::Shown,
+        Status::Played,
+        Status::Assisted,
+        Status::Solved,
+    ];
+
+    /// Whether the learner saw the solution before solving the task, if that has happened at all.
+    pub fn is_helped(self) -> bool {
+        matches!(self, Status::Shown | Status::Played | Status::Assisted)
+    }
+
+    fn named(word: &str) -> Option<Status> {
+        Status::ALL.into_iter().find(|known| known.word() == word)
+    }
 
     fn word(self) -> &'static str {
         match self {
             Status::New => "new",
             Status::Begun => "begun",
+            Status::Shown => "shown",
             Status::Played => "played",
+            Status::Assisted => "assisted",
             Status::Solved => "solved",
         }
     }
@@ -84,7 +110,7 @@ impl Progress {
         let mut lines = lines.filter(|(line, _)| !line.is_empty());
         let version = lines.next().and_then(|(line, _)| line.strip_prefix(MARK));
         let mut damage = match version.and_then(|version| version.trim().parse::<u64>().ok()) {
-            Some(VERSION) => None,
+            Some(1..=VERSION) => None,
             Some(0) | None => Some(Text::of(|lang| text!(lang, "progress-foreign"))),
             Some(_) => return Err(Text::of(|lang| text!(lang, "progress-newer"))),
         };
@@ -111,12 +137,13 @@ impl Progress {
         match Vec::from_iter(line.split_whitespace()).as_slice() {
             ["learner", name @ ..] => self.learner = learner_name(&name.join(" ")),
             ["lesson", id, status, step] => {
-                let status = Status::ALL.into_iter().find(|known| known.word() == *status)?;
+                let status = Status::named(status)?;
                 let step = step.parse::<u32>().ok()? as usize;
                 self.lessons.insert((*id).to_owned(), LessonProgress { step, status });
             }
-            ["drill", seed, result @ ("solved" | "failed")] => {
-                self.finish_drill(seed.parse().ok()?, *result == "solved");
+            [form, seed, "failed"] => self.finish_drill(Number::parse(form, seed)?, Status::Shown),
+            [form, seed, result @ ("assisted" | "solved")] => {
+                self.finish_drill(Number::parse(form, seed)?, Status::named(result)?);
             }
             _ => return None,
         }
@@ -133,9 +160,9 @@ impl Progress {
         self.raise(id, Status::Begun).step = step;
     }
 
-    /// Notes that a lesson's task is solved, by the learner or by its played solution.
-    pub fn finish(&mut self, id: &str, is_played: bool) {
-        self.raise(id, if is_played { Status::Played } else { Status::Solved });
+    /// Notes a result of a lesson's task. The best one stays.
+    pub fn finish(&mut self, id: &str, status: Status) {
+        self.raise(id, status);
     }
 
     fn raise(&mut self, id: &str, status: Status) -> &mut LessonProgress {
@@ -145,18 +172,23 @@ impl Progress {
     }
 
     /// Notes the result of a drill. The better one of several attempts stays.
-    pub fn finish_drill(&mut self, seed: u32, is_solved: bool) {
-        *self.drills.entry(seed).or_default() |= is_solved;
+    pub fn finish_drill(&mut self, number: Number, status: Status) {
+        self.drills.insert(number, status.max(self.drill(number)));
     }
 
-    /// The seed of each finished drill, and whether it was solved.
-    pub fn drills(&self) -> impl Iterator<Item = (u32, bool)> {
-        self.drills.iter().map(|(seed, is_solved)| (*seed, *is_solved))
+    /// The best result of a drill.
+    pub fn drill(&self, number: Number) -> Status {
+        self.drills.get(&number).copied().unwrap_or_default()
+    }
+
+    /// Each finished drill with its best result.
+    pub fn drills(&self) -> impl Iterator<Item = (Number, Status)> {
+        self.drills.iter().map(|(number, status)| (*number, *status))
     }
 
     /// Adds the progress from a file or another tab. No result is lost.
     pub fn merge(&mut self, other: Progress) {
-        other.drills().for_each(|(seed, is_solved)| self.finish_drill(seed, is_solved));
+        other.drills().for_each(|(number, status)| self.finish_drill(number, status));
         for (id, LessonProgress { step, status }) in other.lessons {
             let own = self.raise(&id, status);
             own.step = own.step.max(step);
@@ -183,8 +215,9 @@ impl fmt::Display for Progress {
         for (id, LessonProgress { step, status }) in &self.lessons {
             writeln!(f, "lesson {id} {} {step}", status.word())?;
         }
-        for (seed, is_solved) in self.drills() {
-            writeln!(f, "drill {seed} {}", if is_solved { "solved" } else { "failed" })?;
+        for (number, status) in self.drills() {
+            let result = if status < Status::Assisted { "failed" } else { status.word() };
+            writeln!(f, "{number} {result}")?;
         }
         Ok(())
     }

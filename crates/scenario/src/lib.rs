@@ -44,4 +44,4 @@ pub use link::{
 pub use release_note::{is_unknown_release, release_named, release_note};
 pub use run::record::{Input, Record, Replay, RunInput};
 pub use run::{Attempt, Issued, Observer, Origin, Outcome, Run, RunLimit, Target, Waiting, World};
-pub use run::{Foul, Harm, Settling, holds, measured};
+pub use run::{Blame, Foul, Harm, Settling, holds, is_change, measured};

@@ -197,7 +197,10 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
     let browser = Browser::blank("drill in sight")?;
     browser.resize(1366, 768)?;
     browser.visit("../course/?drill=101")?;
-    ensure_in_sight(&browser, &[&id("exercise-hint"), &id("finish-drill"), ".what-next"])?;
+    ensure_in_sight(
+        &browser,
+        &[&id("exercise-hint"), &id("finish-drill"), ".what-next", &id("cause")],
+    )?;
     browser.click_at(&id("finish-drill"))?;
     ensure_in_sight(&browser, &[&id("debrief"), ".go-on"])
 }

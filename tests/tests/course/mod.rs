@@ -2,6 +2,7 @@
 
 mod author;
 mod class;
+mod drills;
 mod format;
 mod judge;
 mod library;

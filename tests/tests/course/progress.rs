@@ -1,5 +1,6 @@
 //! A learner's progress as text.
 
+use course::drill::Number::{Drill, Ticket};
 use course::{LessonProgress, Progress, Status, parts};
 
 /// Version 1 of the format. Learners hold such files, so this text must always open.
@@ -12,10 +13,23 @@ fn a_saved_file_opens_whole() {
     let progress = Progress::parse(SAVED).expect("it opens");
     assert_eq!(progress.learner, "李 Ming");
     assert_eq!(progress.lesson("majority"), LessonProgress { step: 3, status: Status::Solved });
-    assert_eq!(Vec::from_iter(progress.drills()), [(5, false), (17, true)]);
-    assert_eq!(progress.to_string(), SAVED);
+    assert_eq!(
+        Vec::from_iter(progress.drills()),
+        [(Drill(5), Status::Shown), (Drill(17), Status::Solved)]
+    );
+    assert_eq!(progress.to_string(), SAVED.replace("progress 1", "progress 2"));
     let edited = format!("\u{feff}\r\n{}\r\n", SAVED.replace('\n', " \r\n"));
     assert_eq!(Progress::parse(&edited), Ok(progress));
+}
+
+#[test]
+fn version_2_keeps_tickets_and_assisted_results() {
+    let saved = "regionscope progress 2\nlesson majority shown 3\nlesson scale-in assisted 0\n\
+                 drill 5 solved\nticket 5 assisted\nticket 6 failed\n";
+    let progress = Progress::parse(saved).expect("it opens");
+    let results = [Drill(5), Ticket(5), Ticket(6)].map(|number| progress.drill(number));
+    assert_eq!(results, [Status::Solved, Status::Assisted, Status::Shown]);
+    assert_eq!(progress.to_string(), saved);
 }
 
 #[test]
@@ -23,7 +37,7 @@ fn other_texts_are_refused_with_a_reason() {
     for (text, reason) in [
         ("", "not a progress file"),
         ("scenario majority\n", "not a progress file"),
-        ("regionscope progress 2\n", "newer RegionScope"),
+        ("regionscope progress 3\n", "newer RegionScope"),
         (&SAVED[..SAVED.len() - 3], "Line 7"),
     ] {
         assert!(Progress::parse(text).expect_err(text).en.contains(reason), "{text}");
@@ -33,14 +47,14 @@ fn other_texts_are_refused_with_a_reason() {
 #[test]
 fn no_result_is_lost_by_merging_or_starting_over() {
     let mut progress = Progress::default();
-    progress.finish("scale-in", false);
-    progress.finish_drill(5, true);
+    progress.finish("scale-in", Status::Solved);
+    progress.finish_drill(Drill(5), Status::Solved);
     progress.merge(Progress::parse(SAVED).expect("it opens"));
     progress.reach("majority", 0);
-    progress.finish("majority", true);
+    progress.finish("majority", Status::Played);
     assert_eq!(progress.lesson("majority"), LessonProgress { step: 0, status: Status::Solved });
     assert_eq!(progress.lesson("scale-in").status, Status::Solved);
-    assert_eq!(Vec::from_iter(progress.drills()), [(5, true), (17, true)]);
+    assert_eq!([5, 17].map(|seed| progress.drill(Drill(seed))), [Status::Solved; 2]);
 }
 
 #[test]
@@ -51,7 +65,7 @@ fn continue_leads_to_the_first_unfinished_lesson() {
     for lesson in parts.iter().flat_map(|part| &part.lessons) {
         progress.reach(&lesson.id, 1);
         assert_eq!(progress.next(&parts), Some(lesson));
-        progress.finish(&lesson.id, true);
+        progress.finish(&lesson.id, Status::Played);
     }
     assert_eq!(progress.next(&parts), None);
     assert_eq!(Progress::parse(&progress.to_string()).expect("it opens").learner, "two lines");

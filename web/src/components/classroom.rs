@@ -2,6 +2,7 @@
 
 mod cards;
 mod checklist;
+mod debrief;
 mod drill;
 mod editor;
 mod editor_form;
@@ -12,10 +13,12 @@ mod progress;
 mod shelf;
 mod trainer;
 
+use std::fmt::Debug;
+
 use yew::{Callback, Event, Html, html};
 
 use super::term;
-use crate::effects::share as files;
+use crate::effects::{self, share as files};
 use crate::model::classroom::Page;
 use crate::model::file::FileText;
 use crate::model::{Mode, Model, Msg};
@@ -93,6 +96,31 @@ pub(super) fn link_field(model: &Model, link: &str, label: &'static str) -> Html
             <p class="mute" role="status">{ status.unwrap_or_default() }</p>
         </>
     }
+}
+
+/// A list to choose from. Its options have keys, or a browser would keep an earlier selection.
+fn select<T: Clone + Debug + PartialEq + 'static>(
+    id: &'static str,
+    label: &'static str,
+    choices: Vec<(T, String)>,
+    chosen: &T,
+    choose: Callback<T>,
+) -> Html {
+    let options = Html::from_iter(choices.iter().enumerate().map(|(at, (choice, name))| {
+        let selected = choice == chosen;
+        html! {
+            <option key={format!("{choice:?} {selected}")} value={at.to_string()} {selected}>
+                { name.clone() }
+            </option>
+        }
+    }));
+    let onchange = move |event: Event| {
+        let at = effects::value_of(&event).parse::<usize>().ok();
+        if let Some((choice, _)) = at.and_then(|at| choices.get(at)) {
+            choose.emit(choice.clone());
+        }
+    };
+    html! { <select {id} {onchange} aria-label={label} data-testid={id}>{ options }</select> }
 }
 
 /// A button that opens files. `chosen` gets the name and the text of each.

@@ -136,8 +136,9 @@ fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
 }
 
 /// The items of what was harmed on the way, and of why the run does not count.
-pub(super) fn harms(model: &Model, attempt: &Attempt) -> Html {
-    let harms = attempt.harms.iter().map(|harm| harm.text(model.lang));
+fn harms(model: &Model, attempt: &Attempt) -> Html {
+    let run = model.runs.on_screen().run();
+    let harms = attempt.harms.iter().map(|harm| run.explain(0, harm, model.lang));
     let all = harms.chain(attempt.foul.iter().map(|foul| foul.text(model.lang)));
     all.map(|shown| item(model, "bad", "✗", "goal-harm", &shown)).collect()
 }
@@ -298,6 +299,7 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
         return html! {
             <>
                 <strong>{ solved }</strong>
+                if model.is_assisted() { <p>{ lang.text("lesson-assisted") }</p> }
                 if let Some(at) = solution {
                     <p>{ with_code(scenario.steps[at].text.get(lang)) }</p>
                 }

@@ -118,7 +118,7 @@ impl Model {
     pub(super) fn perform_all(&mut self, inputs: Vec<RunInput>) -> Update {
         let requests = Vec::from_iter(inputs.iter().filter_map(|input| match input {
             RunInput::Issue { request, .. } => Some(request),
-            RunInput::StartStep(_) | RunInput::SetKnobs { .. } => None,
+            RunInput::StartStep(_) | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
         }));
         if let Some(update) = self.intercept(&requests, None).or_else(|| self.conceal(&requests)) {
             return update;
@@ -261,7 +261,7 @@ impl Model {
         let scenario = self.run().scenario();
         let is_given = |input: &Input| match input.action {
             RunInput::StartStep(step) => !scenario.steps[step].optional,
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } => false,
+            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
         };
         let first = match self.is_in_course() {
             true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
@@ -331,6 +331,7 @@ impl Model {
                 title.map_or("", |title| title.get(self.lang)).to_owned()
             }
             RunInput::Issue { request, target: _ } => request.to_string(),
+            RunInput::NameCause(_) => self.lang.text("oncall-cause").to_owned(),
             RunInput::SetKnobs { .. } => self.lang.text("behaviors").to_owned(),
         }
     }

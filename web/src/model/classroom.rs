@@ -13,6 +13,7 @@ pub(crate) mod trainer;
 
 use std::rc::Rc;
 
+use course::drill::Number;
 use course::{Course, Handout, Lesson, Part};
 use scenario::{Record, Saved, Scenario, Text};
 use text::text;
@@ -259,8 +260,10 @@ impl Model {
     fn open_named_page(&mut self) -> Result<Update, Text> {
         let room = &self.classroom;
         let link = Some(room.address.fragment.clone()).filter(|it| Saved::is_link(it));
-        let [page, lesson, drill, own] =
-            ["page", "lesson", "drill", "own"].map(|name| room.parameter(name).map(str::to_owned));
+        let [page, lesson, own] =
+            ["page", "lesson", "own"].map(|name| room.parameter(name).map(str::to_owned));
+        let mut forms = ["ticket", "drill"].into_iter();
+        let drill = forms.find_map(|form| Some((form, room.parameter(form)?.to_owned())));
         match page.as_deref() {
             Some("trainer") => return Ok(self.open_trainer(link, own)),
             Some("write") => return Ok(self.open_editor(link, own)),
@@ -288,8 +291,8 @@ impl Model {
                 }
                 Some(_) | None => Err(unknown(&id)),
             },
-            (None, None, Some(seed)) => {
-                let drill = seed.parse().ok().and_then(course::Drill::new);
+            (None, None, Some((form, seed))) => {
+                let drill = Number::parse(form, &seed).and_then(course::Drill::new);
                 Ok(self.open_drill(drill.ok_or_else(|| unknown(&seed))?))
             }
             (None, None, None) => {

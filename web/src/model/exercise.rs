@@ -1,5 +1,6 @@
 //! After the story it is the reader's turn: the exercise, and the moment at which repairs begin.
 
+use course::Status;
 use scenario::{Attempt, Condition, Input, Run, RunInput, Text};
 use sim::{Millis, RegionId, StoreId};
 use view::state::replicas::Replicas;
@@ -52,9 +53,13 @@ impl Model {
                 self.exercise.hints += 1;
                 vec![self.kept_help()]
             }
+            // Comparing one's own solution with the author's is no help.
+            ExerciseMsg::SawSolution if self.is_solved() => Vec::new(),
             ExerciseMsg::SawSolution => {
                 self.exercise.saw_solution = true;
-                vec![self.kept_help()]
+                let mut effects = self.note_status(Status::Shown);
+                effects.push(self.kept_help());
+                effects
             }
             ExerciseMsg::CopyAnswer => self.copy_answer(),
             ExerciseMsg::SaveAnswer => vec![self.save_answer()],
@@ -176,7 +181,7 @@ impl Model {
             RunInput::StartStep(step) => {
                 Some(step < scenario.exercise_step() && !scenario.steps[step].optional)
             }
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } => None,
+            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
         };
         let steps = inputs.iter().rposition(|input| shown(input) == Some(true));
         let steps = steps.map_or(0, |last| last + 1);

@@ -1,7 +1,7 @@
 //! The end of an exercise: the progress that it makes, the help that was taken, and the answer that
 //! a learner hands in.
 
-use course::HandIn;
+use course::{HandIn, Status};
 
 use super::classroom::lesson::STAGE;
 use super::share::file_name;
@@ -14,18 +14,48 @@ impl Model {
     /// The effects of a solved exercise. In the lab, the address bar then holds the answer.
     pub(super) fn note_solved(&mut self) -> Vec<Effect> {
         let Some(attempt) = self.attempt() else { return Vec::new() };
-        if let Some(sitting) = self.sitting() {
+        if self.sitting().is_some() {
             // The keyboard is in the picture or the console, far from "Next lesson".
             let mut effects = vec![Effect::Focus(STAGE.into())];
-            if let Some(key) = sitting.key.clone() {
-                self.classroom.learners.note(|progress| progress.finish(&key, attempt.is_played));
-                self.claim_attempts();
-                effects.push(Effect::KeepProgress);
-            }
+            let status = if attempt.is_played { Status::Played } else { self.status_if_solved() };
+            effects.extend(self.note_status(status));
             return effects;
         }
         let link = (!self.is_in_course()).then(|| self.answer_link().ok()).flatten();
         Vec::from_iter(link.map(Effect::SetAddress))
+    }
+
+    /// The name under which the progress of the open lesson is kept.
+    fn lesson_key(&self) -> Option<&str> {
+        self.sitting()?.key.as_deref()
+    }
+
+    /// Notes a result of the open lesson or drill in the learner's progress.
+    pub(super) fn note_status(&mut self, status: Status) -> Vec<Effect> {
+        if let Some(number) = self.on_call().map(|on_call| on_call.drill.number) {
+            self.classroom.learners.note(|progress| progress.finish_drill(number, status));
+        } else if let Some(key) = self.lesson_key().map(str::to_owned) {
+            self.classroom.learners.note(|progress| progress.finish(&key, status));
+        } else {
+            return Vec::new();
+        }
+        self.claim_attempts();
+        vec![Effect::KeepProgress]
+    }
+
+    /// Whether the learner has seen the solution: in this sitting, or before, as the progress says.
+    pub(crate) fn is_assisted(&self) -> bool {
+        let progress = self.classroom.learners.progress();
+        let status = match (self.on_call(), self.lesson_key()) {
+            (Some(on_call), _) => progress.drill(on_call.drill.number),
+            (None, Some(key)) => progress.lesson(key).status,
+            (None, None) => Status::New,
+        };
+        self.exercise.saw_solution || status.is_helped()
+    }
+
+    pub(super) fn status_if_solved(&self) -> Status {
+        if self.is_assisted() { Status::Assisted } else { Status::Solved }
     }
 
     fn help_subject(&self) -> String {
@@ -57,7 +87,7 @@ impl Model {
     fn hand_in(&self) -> HandIn {
         let room = &self.classroom;
         let learner = if self.is_in_course() { room.learners.name() } else { &room.name };
-        let (hints, saw_solution) = (self.exercise.hints, self.exercise.saw_solution);
+        let (hints, saw_solution) = (self.exercise.hints, self.is_assisted());
         HandIn { learner: learner.trim().to_owned(), hints, saw_solution }
     }
 
@@ -86,7 +116,9 @@ impl Model {
         let ending = format!("-answer-{}.scn", letters.take(30).collect::<String>());
         let name = match self.on_call() {
             // A drill's ID names its cause.
-            Some(on_call) => format!("regionscope-drill-{}{ending}", on_call.drill.seed),
+            Some(on_call) => {
+                format!("regionscope {}{ending}", on_call.drill.number).replace(' ', "-")
+            }
             None => file_name(&saved, &ending),
         };
         Effect::Save { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }

@@ -4,7 +4,6 @@
 use std::rc::Rc;
 
 use scenario::{Input, Record, Run, RunInput, Saved, Scenario, Text, library, revision};
-use text::text;
 use view::Lang;
 use view::state::timeline::Frame;
 
@@ -87,7 +86,7 @@ impl SavedRun {
     /// What a list of runs calls it. The title of a drill is its cause, so a drill has its number.
     pub(crate) fn name(&self, lang: Lang) -> String {
         if course::drill::is_drill(&self.scenario.id) {
-            text!(lang, "oncall-place", seed = self.scenario.variant)
+            course::drill::Number::of(&self.scenario.id, self.scenario.variant).name(lang)
         } else {
             self.scenario.title.get(lang).to_owned()
         }

@@ -100,7 +100,10 @@ fn copy_actions(record: &mut Record, world: usize, copy: usize) {
                 *one = copy;
                 true
             }
-            RunInput::StartStep(_) | RunInput::Issue { .. } | RunInput::SetKnobs { .. } => false,
+            RunInput::StartStep(_)
+            | RunInput::Issue { .. }
+            | RunInput::SetKnobs { .. }
+            | RunInput::NameCause(_) => false,
         };
         inputs.push(input);
         inputs.extend(is_its_own.then_some(twin));
@@ -125,7 +128,9 @@ fn forget_actions(record: &mut Record, world: usize) {
             *one -= usize::from(world < *one);
             is_kept
         }
-        RunInput::StartStep(_) | RunInput::Issue { target: Target::All, .. } => true,
+        RunInput::StartStep(_)
+        | RunInput::Issue { target: Target::All, .. }
+        | RunInput::NameCause(_) => true,
     });
 }
 

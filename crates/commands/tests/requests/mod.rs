@@ -466,6 +466,8 @@ pub(crate) fn requests() -> Vec<Request> {
         Condition::Within(Measure::Regions(StoreId(5)), Bound::AtLeast(3)),
         Condition::Within(Measure::Disk(StoreId(5)), Bound::AtMost(80)),
         Condition::Within(Measure::Replicas("test.t".to_owned()), Bound::AtLeast(3)),
+        Condition::Within(Measure::TiflashReplicas("test.t".to_owned()), Bound::AtLeast(2)),
+        Condition::Within(Measure::SlowLeaders, Bound::AtMost(0)),
         Condition::Within(Measure::Zones("test.t".to_owned()), Bound::AtLeast(3)),
         Condition::Within(Measure::Starts(StoreId(5)), Bound::AtLeast(1)),
         Condition::Within(Measure::Operators, Bound::AtMost(0)),

@@ -25,6 +25,11 @@ pub fn headings(lang: Lang) -> [String; COLUMNS] {
 }
 
 impl Row {
+    /// The result in a few words, which also tell an assisted solution from the learner's own.
+    pub fn result_text(&self, lang: Lang) -> &'static str {
+        if self.is_assisted { lang.text("class-assisted") } else { self.result.text(lang) }
+    }
+
     /// The row as text.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
         let is_read = self.result != Assessment::Unreadable;
@@ -36,7 +41,7 @@ impl Row {
             self.number.to_string(),
             self.name.clone(),
             self.exercise.get(lang).to_owned(),
-            self.result.text(lang).to_owned(),
+            self.result_text(lang).to_owned(),
             if is_checked { count(self.commands.len()) } else { String::new() },
             count(self.hints),
             self.duplicate_of.map(|first| first.to_string()).unwrap_or_default(),

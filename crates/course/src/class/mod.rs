@@ -6,25 +6,23 @@
 mod chat;
 mod export;
 mod original;
-mod replay;
 
 use std::collections::VecDeque;
 
-use scenario::{Opened, Outcome, Record, Run, Saved, Text};
+use scenario::{Opened, Outcome, Record, Saved, Text};
 use text::{Lang, text};
-use view::words::phrases;
 
 use crate::course::at_line;
-use crate::variant_of;
+use crate::replay::{Replaying, Stepped};
+use crate::{shortcoming, variant_of};
 pub use chat::split;
 pub use export::{COLUMNS, headings};
 pub use original::Lessons;
-use replay::{Replaying, Stepped};
 
-/// The [`Run::work`] that one answer may take. A lesson's cluster needs hours to use it up.
+/// The [`scenario::Run::work`] that one answer may take. A lesson needs hours to use it up.
 pub const BUDGET: u64 = 3_000_000;
-/// The [`Run::work`] of one call of [`Table::work`]: about a frame of the page.
-const SLICE: u64 = 20_000;
+/// The [`scenario::Run::work`] of one call of [`Table::work`]: about a frame of the page.
+pub(crate) const SLICE: u64 = 20_000;
 
 /// One answer, before it is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,6 +87,8 @@ pub struct Row {
     pub exercise: Text,
     /// The result.
     pub result: Assessment,
+    /// Whether it was solved after the solution had been shown.
+    pub is_assisted: bool,
     /// Why it is not solved or not checked, or that the solution was shown.
     pub reason: Text,
     /// The commands that were carried out.
@@ -108,7 +108,7 @@ pub struct Row {
 /// The results of a class.
 pub struct Table {
     lessons: Lessons,
-    /// The [`Run::work`] after which an answer is given up; `None` for no limit.
+    /// The [`scenario::Run::work`] after which an answer is given up; `None` for no limit.
     budget: Option<u64>,
     rows: Vec<Row>,
     /// The variant and record of each answer, with the number of its row.
@@ -255,11 +255,12 @@ impl Pending {
         row.commands = done.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
         let harms = attempt.iter().flat_map(|attempt| &attempt.harms);
-        row.harms = harms.map(|harm| Text::of(|lang| harm.text(lang))).collect();
+        row.harms = harms.map(|harm| Text::of(|lang| run.explain(0, harm, lang))).collect();
         (row.result, row.reason) = match shortcoming(&run) {
             Some(reason) => (Assessment::NotSolved, reason),
             None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
             None if saw_solution => {
+                row.is_assisted = true;
                 (Assessment::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
             }
             None => (Assessment::Solved, Text::default()),
@@ -280,28 +281,4 @@ fn name(learner: &str, sender: &str) -> String {
     } else {
         format!("{learner} ({sender})")
     }
-}
-
-/// The first reason why a run does not solve its exercise; `None` if it does.
-pub(crate) fn shortcoming(run: &Run) -> Option<Text> {
-    let Some(exercise) = &run.scenario().exercise else {
-        return Some(Text::of(|lang| text!(lang, "class-no-exercise")));
-    };
-    let Some(attempt) = run.attempt(0) else {
-        return Some(Text::of(|lang| text!(lang, "class-not-begun")));
-    };
-    let open = attempt.met.iter().position(|met| !met);
-    let harm = attempt.harms.first().filter(|harm| harm.is_final() || open.is_none());
-    let reason = |lang| match (&attempt.foul, harm, open) {
-        (Some(foul), ..) => foul.text(lang),
-        (None, Some(harm), _) => harm.text(lang),
-        (None, None, Some(open)) => {
-            let check = &exercise.goals[open];
-            let goal = exercise.wording(open).map(|wording| wording.get(lang).to_owned());
-            let goal = goal.unwrap_or_else(|| phrases::goal(&check.condition, check.holds, lang));
-            text!(lang, "class-open-goal", goal)
-        }
-        (None, None, None) => text!(lang, "class-not-held"),
-    };
-    (!attempt.is_solved()).then(|| Text::of(reason))
 }

@@ -74,6 +74,10 @@ pub struct Rules {
     pub hold_ms: Option<u64>,
     /// The longest total time in which some table may be unwritable.
     pub downtime_ms: Option<u64>,
+    /// The longest total time for which the learner's commands may interrupt what still worked.
+    pub outage_ms: Option<u64>,
+    /// Whether the learner has to name the cause before changing the cluster.
+    pub asks_cause: bool,
     /// The most writes that clients may give up.
     pub failures: Option<u64>,
 }
@@ -154,6 +158,15 @@ impl Reader {
             "downtime" => {
                 words.keyword("at most", "downtime at most 30s")?;
                 (&mut rules.downtime_ms, words.span()?)
+            }
+            "outage" => {
+                words.keyword("at most", "outage at most 5s")?;
+                (&mut rules.outage_ms, words.span()?)
+            }
+            "ask" => {
+                words.keyword("cause", "ask cause")?;
+                rules.asks_cause = true;
+                return words.finish();
             }
             "failures" => {
                 words.keyword("at most", "failures at most 0")?;
@@ -260,11 +273,15 @@ impl fmt::Display for Rules {
             ("within", self.within_ms),
             ("hold", self.hold_ms),
             ("downtime at most", self.downtime_ms),
+            ("outage at most", self.outage_ms),
         ];
         for (keyword, ms) in spans {
             ms.map_or(Ok(()), |ms| writeln!(f, "{keyword} {}", Span(ms)))?;
         }
         self.failures.map_or(Ok(()), |most| writeln!(f, "failures at most {most}"))?;
+        if self.asks_cause {
+            writeln!(f, "ask cause")?;
+        }
         for (ban, reason) in &self.bans {
             match ban {
                 Ban::Command(words) => writeln!(f, "forbid {words}")?,

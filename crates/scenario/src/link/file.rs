@@ -12,6 +12,7 @@
 //!     at 61500ms stop store 6
 //!     at 62s in b stop store 6       # in the second cluster only
 //!     at 70s knobs of a 8.5.5
+//!     at 80s cause drill-partition   # the learner's diagnosis in a drill
 //!     until 90s
 //!     look at 75s                    # where it is not the end
 //! ```
@@ -35,6 +36,9 @@ use commands::{ParseError, Problem};
 
 /// The line that parts a scenario from what was done.
 const RUN: &str = "run";
+
+/// The word of the input that names a cause.
+const CAUSE: &str = "cause";
 
 /// The names of the clusters of a run, as the page shows them but in small letters.
 const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
@@ -80,6 +84,7 @@ impl Saved {
                 RunInput::Issue { request, target: Target::One(world) } => {
                     out.push_str(&format!("in {} {request}\n", WORLDS[*world]));
                 }
+                RunInput::NameCause(cause) => out.push_str(&format!("{CAUSE} {cause}\n")),
                 RunInput::SetKnobs { world, release, knobs } => {
                     let printed = world_words(&(*release, *knobs));
                     out.push_str(&format!("knobs of {} {printed}\n", WORLDS[*world]));
@@ -111,6 +116,12 @@ impl Opened {
         let (opened, notices) = migration::read(file, text, read)?;
         Ok(Opened { notices: [notices, opened.notices].concat(), ..opened })
     }
+}
+
+/// Whether the text of a run file has an input that names a cause.
+pub(super) fn names_cause(text: &str) -> bool {
+    let mut run = text.lines().skip_while(|line| line.trim_end() != RUN);
+    run.any(|line| matches!(Vec::from_iter(line.split_whitespace())[..], ["at", _, CAUSE, _]))
 }
 
 fn read(text: &str) -> Result<Opened, ParseError> {
@@ -244,7 +255,8 @@ impl Section {
         if is_new { Ok(()) } else { Err(first.error(twice())) }
     }
 
-    /// `at SPAN step N`, `at SPAN knobs of CLUSTER …`, `at SPAN [in CLUSTER] COMMAND`.
+    /// `at SPAN step N`, `at SPAN cause ID`, `at SPAN knobs of CLUSTER …`,
+    /// `at SPAN [in CLUSTER] COMMAND`.
     fn action(
         &mut self,
         number: usize,
@@ -260,6 +272,11 @@ impl Section {
                 let step = words.count(what)?.checked_sub(1).ok_or_else(|| step.expected(what))?;
                 words.finish()?;
                 RunInput::StartStep(usize::try_from(step).unwrap_or(usize::MAX - 1))
+            }
+            CAUSE => {
+                let cause = words.word("expect-incident")?.text.to_owned();
+                words.finish()?;
+                RunInput::NameCause(cause)
             }
             "knobs" => {
                 words.keyword("of", "knobs of a 8.5.5")?;

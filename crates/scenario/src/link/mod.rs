@@ -3,7 +3,8 @@
 //! A link is `#v2.` and a text, compressed by zlib and written as base64url. The text is the run
 //! file, which names a library scenario by ID and revision, and then the outcome. It is read as
 //! strictly as a file: the first error is reported, and nothing is opened. Links of every earlier
-//! version open too: see `docs/compatibility.md`. A `#v3.` link holds the file of a course instead.
+//! version open too: see `docs/compatibility.md`. A `#v3.` link holds the file of a course instead,
+//! and a `#v4.` link a run in which the learner has named a drill's cause.
 
 mod address;
 mod error;
@@ -31,8 +32,11 @@ pub use query::QueryError;
 
 /// The version of the links to runs that are written.
 const VERSION: u64 = 2;
-/// The version of the links to courses. The next format of either kind is 4.
+/// The version of the links to courses.
 const COURSE_VERSION: u64 = 3;
+/// The version of the links to runs that name a cause, so that a program which cannot read that
+/// input asks for a newer one. The next format of any kind is 5.
+const CAUSE_VERSION: u64 = 4;
 /// The longest link that is read, in characters: browsers take more, but e-mail does not.
 pub const MAX_LINK_CHARS: usize = 131_072;
 /// The longest text that a link may hold, in bytes. Some kilobytes could stand for gigabytes.
@@ -191,7 +195,7 @@ pub fn course_in_link(link: &str) -> Option<Result<String, LinkError>> {
 }
 
 fn encode(text: &str) -> String {
-    pack(VERSION, text)
+    pack(if file::names_cause(text) { CAUSE_VERSION } else { VERSION }, text)
 }
 
 fn pack(version: u64, text: &str) -> String {
@@ -204,7 +208,7 @@ fn decode(link: &str) -> Result<String, LinkError> {
     let (version, code) = address::link(link).ok_or(LinkError::NotALink)?;
     match version {
         0 => Err(LinkError::NotALink),
-        1..=VERSION => unpack(version, &code),
+        1..=VERSION | CAUSE_VERSION => unpack(version, &code),
         COURSE_VERSION => Err(LinkError::Course),
         _ => Err(LinkError::Newer(version)),
     }

@@ -88,7 +88,7 @@ fn damaged_links_are_refused() {
         assert_eq!(Saved::from_link(&changed), Err(LinkError::Damaged), "changed at {at}");
     }
     assert_eq!(Saved::from_link(&link.replacen("v2", "v3", 1)), Err(LinkError::Course));
-    assert_eq!(Saved::from_link(&link.replacen("v2", "v4", 1)), Err(LinkError::Newer(4)));
+    assert_eq!(Saved::from_link(&link.replacen("v2", "v5", 1)), Err(LinkError::Newer(5)));
     for other in ["", "#", "v.", "vx.AAAA", "top", "v1", "-v1.AAA"] {
         assert_eq!(Saved::from_link(other), Err(LinkError::NotALink), "{other}");
     }

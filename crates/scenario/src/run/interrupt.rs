@@ -28,7 +28,7 @@ impl Run {
         }
         let steps = self.record.inputs.iter().filter_map(|input| match input.action {
             RunInput::StartStep(step) => Some(step),
-            RunInput::Issue { .. } | RunInput::SetKnobs { .. } => None,
+            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
         });
         self.started = steps.collect();
         self.unfinished.clear();
@@ -42,7 +42,9 @@ impl Run {
             let lines = match self.record.inputs[position].action {
                 RunInput::StartStep(step) => self.scenario.steps[step].lines.len(),
                 RunInput::Issue { request: Request::Wait(_), .. } => 1,
-                RunInput::Issue { .. } | RunInput::SetKnobs { .. } => continue,
+                RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => {
+                    continue;
+                }
             };
             self.record.inputs.remove(position);
             if queued < lines {

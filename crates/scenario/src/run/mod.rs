@@ -25,7 +25,7 @@ use commands::{ConditionStatus, status};
 use commands::{Problem, Request, Wait};
 pub use commands::{holds, measured};
 use judge::Watch;
-pub use judge::{Attempt, Foul, Harm, Settling};
+pub use judge::{Attempt, Blame, Foul, Harm, Settling, is_change};
 pub use limit::RunLimit;
 use record::{Input, Record, RunInput};
 
@@ -50,6 +50,8 @@ pub struct Run {
     right_choices: SortedMap<usize, Vec<usize>>,
     /// The judge's observations, from the start of the exercise on.
     watch: Option<Watch>,
+    /// See [`Run::named_cause`].
+    named_cause: Option<String>,
     /// The first world with each other one; of worlds that part, one parts with the first.
     comparisons: Vec<Comparison>,
     /// The moment that the worlds are on their way to, once some of what is due has happened.
@@ -215,6 +217,7 @@ impl Run {
             dequeued: 0,
             right_choices: SortedMap::new(),
             watch: None,
+            named_cause: None,
             comparisons,
             under_way: None,
             observer: None,
@@ -423,6 +426,12 @@ impl Run {
                 }
                 self.carry_out(Origin::Console, request, target);
                 Some(self.issued.len() - 1)
+            }
+            RunInput::NameCause(cause) => {
+                if !self.is_repair_begun() {
+                    self.named_cause = Some(cause);
+                }
+                None
             }
             RunInput::SetKnobs { world, release, knobs } => {
                 self.worlds[world].release = release;

@@ -45,6 +45,8 @@ pub enum RunInput {
         /// Of which worlds.
         target: Target,
     },
+    /// Named the cause of a drill's fault, by the ID of the drill that has it.
+    NameCause(String),
     /// Changed a world's knobs.
     SetKnobs {
         /// Which world.
@@ -171,7 +173,10 @@ pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem>
             {
                 return Err(Problem::NoSuchCluster(world));
             }
-            RunInput::StartStep(_) | RunInput::Issue { .. } | RunInput::SetKnobs { .. } => {}
+            RunInput::StartStep(_)
+            | RunInput::Issue { .. }
+            | RunInput::SetKnobs { .. }
+            | RunInput::NameCause(_) => {}
         }
     }
     Ok(())

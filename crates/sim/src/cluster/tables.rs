@@ -212,7 +212,7 @@ impl Cluster {
     }
 
     /// The store that leads a region, if what it proposes is committed soon.
-    pub(crate) fn able_leader(&self, region: RegionId) -> Option<StoreId> {
+    pub fn able_leader(&self, region: RegionId) -> Option<StoreId> {
         let leader = self.leader_of(region)?;
         let (store, silent) = (leader.store(), self.silent_members(leader));
         let is_able = has_quorum_without(leader.region(), &silent) && !silent.contains(&store);

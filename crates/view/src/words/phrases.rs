@@ -85,6 +85,8 @@ fn bounded(measure: &Measure, bound: Bound, lang: Lang) -> String {
         Measure::PdMembers => text!(lang, "goal-pd-members", bound),
         Measure::LostWrites => text!(lang, "goal-lost-writes", bound),
         Measure::Replicas(table) => text!(lang, "goal-replicas", table, bound),
+        Measure::TiflashReplicas(table) => text!(lang, "goal-tiflash-replicas", table, bound),
+        Measure::SlowLeaders => text!(lang, "goal-slow-leaders", bound),
         Measure::Zones(table) => text!(lang, "goal-zones", table, bound),
         Measure::Starts(store) => text!(lang, "goal-starts", store, bound),
         Measure::Operators => text!(lang, "goal-operators", bound),

@@ -1,10 +1,11 @@
 //! The first half of the trainer's page: what is handed out, and the lessons of an own course.
 
+use course::drill::{FINAL, Number};
 use course::{Course, Entry, Handout};
 use text::text;
 use yew::{Callback, Event, Html, InputEvent, html};
 
-use super::{file_button, link_field};
+use super::{file_button, link_field, select};
 use crate::components::{sends, when, with_code};
 use crate::effects;
 use crate::model::classroom::trainer::{Choice, Trainer, TrainerMsg, newer_text};
@@ -13,14 +14,17 @@ use crate::model::{ClassroomMsg, Model, Msg};
 /// The section.
 pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
     let (lang, room, link) = (model.lang, &model.classroom, trainer.link(&model.share.page));
-    let seed = room.memory.seed;
     let mut choices = vec![(Choice::All, text!(lang, "trainer-whole-course"))];
     let courses = room.shelf.items().iter().filter(|item| item.is_course());
     choices.extend(courses.map(|item| {
         (Choice::Own(item.id.clone()), text!(lang, "trainer-course", title = item.title(lang)))
     }));
     choices.extend(lessons(model));
-    choices.push((Choice::Drill(seed), text!(lang, "oncall-place", seed)));
+    choices.extend(FINAL.into_iter().zip(1..).map(|(number, place): (_, usize)| {
+        (Choice::Drill(number), text!(lang, "oncall-final-place", place))
+    }));
+    let unseen = Number::Ticket(room.memory.seed);
+    choices.push((Choice::Drill(unseen), unseen.name(lang)));
     let chosen = trainer.chosen(&room.shelf);
     let pasted = send.reform(|event: Event| TrainerMsg::Own(Ok(effects::value_of(&event))).into());
     let opened = send.reform(|(_, text)| TrainerMsg::Own(text).into());
@@ -84,30 +88,6 @@ fn lessons(model: &Model) -> Vec<(Choice, String)> {
     let built_in =
         built_in.map(|it| (Choice::Lesson(it.id.clone()), it.title.get(lang).replace('`', "")));
     own.chain(built_in).collect()
-}
-
-fn select(
-    id: &'static str,
-    label: &'static str,
-    choices: Vec<(Choice, String)>,
-    chosen: &Choice,
-    choose: Callback<Choice>,
-) -> Html {
-    let options = Html::from_iter(choices.iter().enumerate().map(|(at, (choice, name))| {
-        let selected = choice == chosen;
-        html! {
-            <option key={format!("{choice:?} {selected}")} value={at.to_string()} {selected}>
-                { name.clone() }
-            </option>
-        }
-    }));
-    let onchange = move |event: Event| {
-        let at = effects::value_of(&event).parse::<usize>().ok();
-        if let Some((choice, _)) = at.and_then(|at| choices.get(at)) {
-            choose.emit(choice.clone());
-        }
-    };
-    html! { <select {id} {onchange} aria-label={label} data-testid={id}>{ options }</select> }
 }
 
 /// The course's title, and its lessons with the buttons that order them.

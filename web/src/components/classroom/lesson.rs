@@ -313,7 +313,7 @@ pub(in crate::components) fn next_lesson(model: &Model) -> Html {
     let (href, label) = match lessons.skip_while(|entry| entry.id != *key).nth(1) {
         Some(next) => (room.href(Some(&next.id)), "lesson-next"),
         None if room.is_own_course => (room.href(None), "overview-all"),
-        None => (format!("?drill={}", room.memory.seed), "oncall-start"),
+        None => (course::drill::FINAL[0].query(), "oncall-start"),
     };
     html! { <a class="go-on" {href} data-testid="next-lesson">{ model.lang.text(label) }</a> }
 }

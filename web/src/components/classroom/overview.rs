@@ -1,6 +1,7 @@
 //! The course's first page: that of the built-in course, or of a trainer's own.
 
-use course::{Entry, Status};
+use course::drill::{FINAL, Number};
+use course::{Drill, Entry, Status};
 use figure::header::folder;
 use scenario::library;
 use text::text;
@@ -56,6 +57,7 @@ pub(super) fn overview(model: &Model, send: &Callback<Msg>) -> Html {
                         }) }</ol>
                     </section>
                 }) }
+                if !room.is_own_course { { final_drills(model) } }
             </div>
             <div class="parts">
                 if !room.is_own_course { { drills(model) } }
@@ -72,8 +74,9 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     let status = model.classroom.learners.progress().lesson(&entry.id).status;
     let (sign, word) = match status {
         Status::New => (number.to_string(), None),
-        Status::Begun => (number.to_string(), Some("overview-begun")),
+        Status::Begun | Status::Shown => (number.to_string(), Some("overview-begun")),
         Status::Played => (number.to_string(), Some("overview-played")),
+        Status::Assisted => (number.to_string(), Some("overview-assisted")),
         Status::Solved => ("✓".to_owned(), Some("overview-done")),
     };
     html! {
@@ -92,16 +95,47 @@ fn lesson(model: &Model, entry: &Entry, number: usize) -> Html {
     }
 }
 
+/// The drills that end the course, each by the title of its ticket.
+fn final_drills(model: &Model) -> Html {
+    let (lang, progress) = (model.lang, model.classroom.learners.progress());
+    let drills = FINAL.into_iter().filter_map(Drill::new).zip(1..).map(|(drill, place)| {
+        let status = progress.drill(drill.number);
+        let (sign, word): (String, _) = match status {
+            Status::New | Status::Begun => (usize::to_string(&place), None),
+            Status::Shown | Status::Played => (place.to_string(), Some("overview-failed")),
+            Status::Assisted => (place.to_string(), Some("overview-assisted")),
+            Status::Solved => ("✓".to_owned(), Some("overview-done")),
+        };
+        let title = drill.scenario.exercise.unwrap_or_default().title;
+        html! {
+            <li class={classes!((status == Status::Solved).then_some("done"))}>
+                <span class="sign" aria-hidden="true">{ sign }</span>
+                <a href={drill.number.query()}>{ title.get(lang) }</a>
+                <small>{ for word.map(|word| lang.text(word)) }</small>
+            </li>
+        }
+    });
+    let solved = FINAL.iter().filter(|it| progress.drill(**it) == Status::Solved).count();
+    html! {
+        <section data-testid="final-drills">
+            <h2>{ lang.text("oncall-final") }</h2>
+            <ol>{ for drills }</ol>
+            <p class="mute">{ text!(lang, "oncall-final-solved", solved, all = FINAL.len()) }</p>
+        </section>
+    }
+}
+
 fn drills(model: &Model) -> Html {
     let (lang, room) = (model.lang, &model.classroom);
     let all = room.learners.progress().drills().count();
-    let solved = room.learners.progress().drills().filter(|(_, is_solved)| *is_solved).count();
+    let solved = room.learners.progress().drills().filter(|it| it.1 == Status::Solved).count();
     html! {
         <section>
             <h2>{ lang.text("oncall-title") }</h2>
             <p>{ lang.text("oncall-intro") }</p>
             <div class="button-row">
-                <a class="go-on" href={format!("?drill={}", room.memory.seed)} data-testid="drill">
+                <a class="go-on" href={Number::Ticket(room.memory.seed).query()}
+                    data-testid="drill">
                     { lang.text("oncall-start") }
                 </a>
                 if 0 < all { <span>{ text!(lang, "overview-solved", solved, all) }</span> }

@@ -1,12 +1,20 @@
 //! An on-call drill. Until its debrief the page shows the symptom and what the real tools would
 //! show, and nothing that only a simulator can know.
 
-use course::{Debrief, Drill};
-use scenario::{Query, Request, Saved, Text};
+use course::drill::Review;
+use course::{Debrief, Drill, Status};
+use scenario::{Query, Request, Run, RunInput, Saved, Text, is_change};
+use sim::ids::SECOND;
+use sim::{Command, Millis};
+use text::Lang;
 
 use super::lesson::STAGE;
 use super::{ClassroomMsg, Page};
-use crate::model::{Effect, Model, Msg, Update};
+use crate::model::console::answers;
+use crate::model::{Effect, Model, Msg, Seek, Update};
+
+/// How long before a command its replay begins, so that the state before it can be seen.
+const LEAD_IN_MS: u64 = 3 * SECOND;
 
 /// A message of a drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,16 +23,55 @@ pub(crate) enum DrillMsg {
     Name(&'static str),
     /// End the drill, and show the debrief.
     Finish,
+    /// Do a slice of the review of the commands.
+    Review,
+    /// Play the run in the picture, from just before this moment.
+    Replay(Millis),
     Restart,
 }
 
 /// The state of a drill beside its run.
 pub(crate) struct OnCall {
     pub(crate) drill: Drill,
+    pub(crate) opening: Opening,
     /// The causes to choose from.
     pub(crate) causes: Vec<(&'static str, Text)>,
-    pub(crate) named: Option<&'static str>,
-    pub(crate) debrief: Option<Debrief>,
+    pub(crate) debrief: Option<(Debrief, Review)>,
+}
+
+/// What reaches the operator when the drill begins. All of it comes from the simulated cluster.
+pub(crate) struct Opening {
+    /// The names of the alerts that fire, gravest first.
+    pub(crate) alerts: Vec<&'static str>,
+    /// What a user has pasted into the ticket: the query with which the story ends, or one that
+    /// TiFlash cannot answer, and its answer.
+    pub(crate) pasted: Option<(String, String)>,
+}
+
+impl Opening {
+    fn of(run: &Run) -> Opening {
+        let cluster = &run.worlds()[0].cluster;
+        let mut alerts = Vec::from_iter(cluster.monitor().alerts().map(|alert| alert.rule.name()));
+        // A rule fires once for each instance.
+        alerts.dedup();
+        let mut pasted = None;
+        if let Some(last) = run.issued().last()
+            && let Request::Query(_) = last.request
+            // Real tools answer in English.
+            && let Some(answer) = answers(run, run.issued().len() - 1, Lang::En).pop()
+        {
+            pasted = Some((run.scenario().named(&last.request), answer.text));
+        }
+        // The console has no session variables, so the story cannot end with this statement.
+        for table in cluster.tidb().tables().filter(|table| table.awaits_tiflash()) {
+            if let Err(error) = cluster.query_tiflash(table.id) {
+                let engines = "SET tidb_isolation_read_engines = 'tiflash';";
+                let query = format!("{engines} SELECT COUNT(*) FROM {};", table.name);
+                pasted.get_or_insert((query, error.to_string()));
+            }
+        }
+        Opening { alerts, pasted }
+    }
 }
 
 fn reveals_faults(query: &Query) -> bool {
@@ -45,8 +92,11 @@ impl Model {
     }
 
     pub(super) fn open_drill(&mut self, drill: Drill) -> Update {
-        self.resume(Saved::task(drill.scenario.clone()));
-        let on_call = OnCall { drill, causes: course::drill::causes(), named: None, debrief: None };
+        let start = Run::at_task(drill.scenario.clone());
+        let (scenario, record) = (drill.scenario.clone(), start.record().clone());
+        self.resume(Saved { scenario, record, looked_at: None });
+        let (opening, causes) = (Opening::of(&start), course::drill::causes());
+        let on_call = OnCall { drill, opening, causes, debrief: None };
         self.classroom.page = Some(Page::Drill(Box::new(on_call)));
         self.play_freely();
         Update::redraw()
@@ -54,42 +104,84 @@ impl Model {
 
     pub(super) fn use_drill(&mut self, msg: DrillMsg) -> Update {
         let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
-        let mut effects = vec![Effect::Focus(STAGE.into())];
-        match msg {
-            DrillMsg::Name(cause) => {
-                on_call.named = Some(cause);
-                return Update::redraw();
-            }
-            DrillMsg::Finish if self.runs.shown.is_replaying() => return Update::nothing(),
-            DrillMsg::Finish => {
-                self.runs.shown.capture();
-                on_call.debrief = on_call.drill.debrief(self.runs.shown.run(), on_call.named);
-                if let Some(debrief) = &on_call.debrief {
-                    let is_solved = debrief.own.is_solved && debrief.is_named;
-                    let seed = on_call.drill.seed;
-                    self.classroom.learners.note(|it| it.finish_drill(seed, is_solved));
-                    self.exercise.saw_solution |= !debrief.own.is_solved;
-                    effects.extend([Effect::KeepProgress, self.kept_help()]);
+        match (msg, &mut on_call.debrief) {
+            (DrillMsg::Name(cause), None) => self.perform(RunInput::NameCause(cause.to_owned())),
+            (DrillMsg::Finish, None) => self.finish_drill(),
+            (DrillMsg::Review, Some((_, review))) => {
+                review.work();
+                if review.is_done() {
+                    return Update::redraw();
                 }
-                effects.extend(self.pause().effects);
+                Update { redraw: false, effects: vec![Effect::Later(DrillMsg::Review.into())] }
             }
-            DrillMsg::Restart => {
+            (DrillMsg::Replay(moment), Some(_)) => self.replay_from(moment),
+            (DrillMsg::Restart, debrief) => {
                 // The debrief has shown the solution.
-                self.exercise.saw_solution |= on_call.debrief.take().is_some();
+                self.exercise.saw_solution |= debrief.take().is_some();
                 let start = Saved::task(on_call.drill.scenario.clone());
                 self.begin_with(start);
                 self.play_freely();
-                effects.extend([self.kept(), self.kept_help()]);
+                let effects = vec![Effect::Focus(STAGE.into()), self.kept(), self.kept_help()];
+                Update { redraw: true, effects }
             }
+            (DrillMsg::Name(_) | DrillMsg::Finish, Some(_))
+            | (DrillMsg::Review | DrillMsg::Replay(_), None) => Update::nothing(),
+        }
+    }
+
+    /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
+    fn finish_drill(&mut self) -> Update {
+        let own_status = self.status_if_solved();
+        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
+        if self.runs.shown.is_replaying() {
+            return Update::nothing();
+        }
+        self.runs.shown.capture();
+        let run = self.runs.shown.run();
+        let Some(debrief) = on_call.drill.debrief(run) else { return Update::nothing() };
+        let (is_passed, review) = (debrief.is_passed(), Review::begin(run));
+        let first = review.commands().first().map(|command| command.at);
+        on_call.debrief = Some((debrief, review));
+
+        self.exercise.saw_solution |= !is_passed;
+        let mut effects = self.note_status(if is_passed { own_status } else { Status::Shown });
+        effects.extend([Effect::Focus(STAGE.into()), self.kept_help()]);
+        effects.push(Effect::Later(DrillMsg::Review.into()));
+        effects.extend(self.pause().effects);
+        if let Some(first) = first {
+            effects.extend(self.replay_from(first).effects);
         }
         Update { redraw: true, effects }
     }
 
-    /// Refuses the queries that no real cluster answers.
+    fn replay_from(&mut self, moment: Millis) -> Update {
+        let start = self.run().exercise_start().unwrap_or(Millis::ZERO);
+        let update =
+            self.seek(Seek::Moment(start.max(Millis(moment.0.saturating_sub(LEAD_IN_MS)))));
+        self.play_freely();
+        update
+    }
+
+    /// Refuses the queries that no real cluster answers. A drill also refuses a change before its
+    /// cause is named, and the `heal` that ends every fault.
     pub(crate) fn conceal(&mut self, requests: &[&Request]) -> Option<Update> {
-        let reveals = |it: &&&Request| matches!(it, Request::Query(query) if reveals_faults(query));
-        let request = requests.iter().find(reveals).filter(|_| self.is_concealed())?;
-        Some(self.refuse_line(request, "oncall-no-query"))
+        if !self.is_concealed() {
+            return None;
+        }
+        let is_drill = self.on_call().is_some();
+        for request in requests {
+            let key = if matches!(request, Request::Query(query) if reveals_faults(query)) {
+                "oncall-no-query"
+            } else if is_drill && is_change(request) && self.run().named_cause().is_none() {
+                "oncall-name-first"
+            } else if is_drill && **request == Request::Command(Command::Heal(None)) {
+                "oncall-no-heal"
+            } else {
+                continue;
+            };
+            return Some(self.refuse_line(request, key));
+        }
+        None
     }
 }
 

@@ -49,6 +49,7 @@ pub(crate) fn attempt_mark(scenario: &Scenario, record: &Record) -> u64 {
             Some((input.at, step.to_string()))
         }
         RunInput::Issue { request, .. } => Some((input.at, request.to_string())),
+        RunInput::NameCause(cause) => Some((input.at, cause.clone())),
         RunInput::StartStep(_) | RunInput::SetKnobs { .. } => None,
     });
     let (at, action) = first.unwrap_or((record.until, String::new()));

@@ -1,6 +1,7 @@
 //! The trainer's page: what is handed out, the order of an own course, and the answers' check.
 
 use course::class::Lessons;
+use course::drill::Number;
 use course::{Course, Entry, Handout, Lesson};
 use scenario::Text;
 
@@ -18,8 +19,8 @@ pub(crate) enum Choice {
     All,
     /// The built-in lesson of this ID.
     Lesson(String),
-    /// The drill of this seed.
-    Drill(u32),
+    /// The drill of this number.
+    Drill(Number),
     /// The lesson or course of this ID on the shelf.
     Own(String),
 }
@@ -94,7 +95,7 @@ impl Trainer {
         Ok(match (&self.own, &self.built_in) {
             (Some(own), _) => format!("{page}?class#{}", own.link.clone()?),
             (None, Choice::Lesson(id)) => format!("{page}?lesson={id}&class"),
-            (None, Choice::Drill(seed)) => format!("{page}?drill={seed}&class"),
+            (None, Choice::Drill(number)) => format!("{page}{}&class", number.query()),
             (None, Choice::All | Choice::Own(_)) => format!("{page}?class"),
         })
     }

@@ -1,6 +1,7 @@
 //! The course: lessons, progress, drills, a class and the editor.
 
 use course::class::Assessment;
+use course::drill::{Mark, Number};
 use course::{Lesson, Status};
 use scenario::story::InputMode;
 use view::guide::{fitting, switch};
@@ -248,17 +249,70 @@ fn drill_hides_its_cause_until_the_debrief() {
     assert_eq!((model.playback.cursor, model.run().record()), (None, &before));
     assert_eq!((model.overlays.menu.is_some(), model.guide.pace.awaited), (false, None));
 
+    type_line(&mut model, "pd-ctl store delete 1");
+    assert!(last_answer(&model).starts_with("Name the cause"));
+    assert_eq!(model.run().record(), &before);
+    send(&mut model, DrillMsg::Name(Number::Drill(7).kind()).into());
+    type_line(&mut model, "heal");
+    assert!(last_answer(&model).starts_with("Tell the network team"));
+
     solve(&mut model);
-    let id = &model.run().scenario().id;
-    let (cause, _) = course::drill::causes()
-        .into_iter()
-        .find(|(it, _)| it == id)
-        .expect("it is a kind of drill");
-    send(&mut model, DrillMsg::Name(cause).into());
     assert!(model.is_concealed());
     send(&mut model, DrillMsg::Finish.into());
     assert!(!model.is_concealed());
-    assert_eq!(Vec::from_iter(model.classroom.learners.progress().drills()), [(7, true)]);
+    assert_eq!(model.classroom.learners.progress().drill(Number::Drill(7)), Status::Solved);
+    assert!(model.playback.cursor.is_some() && model.playback.clock.is_playing(), "it replays");
+    let marks = |model: &Model| {
+        let (_, review) = model.on_call()?.debrief.as_ref()?;
+        review.is_done().then(|| Vec::from_iter(review.commands().iter().map(|it| it.mark)))
+    };
+    while marks(&model).is_none() {
+        send(&mut model, DrillMsg::Review.into());
+    }
+    assert_eq!(marks(&model), Some(vec![Mark::Useful]));
+}
+
+#[test]
+fn each_drill_opens_with_something_from_its_cluster() {
+    let kinds = (0..60).map(|seed| (Number::Ticket(seed).kind(), seed));
+    let mut quiet = Vec::new();
+    for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
+        let model = opened(&Number::Ticket(seed).query(), "");
+        let opening = &model.on_call().expect("it is a drill").opening;
+        let pasted = opening.pasted.as_ref().map_or("", |(_, answer)| answer);
+        if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
+            assert!(!pasted.is_empty(), "{kind}");
+            quiet.push(kind.trim_start_matches("drill-"));
+        }
+    }
+    // No alert rule of TiDB's documentation notices these, so their tickets quote a tool.
+    assert_eq!(quiet, ["leaders-evicted", "scheduling-off", "tiflash-count", "too-few-stores"]);
+}
+
+#[test]
+fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
+    let number = Number::Ticket(5);
+    let mut first = opened(&number.query(), "");
+    send(&mut first, DrillMsg::Finish.into());
+    visit(&mut first, "?lesson=majority", "");
+    lesson(&mut first, LessonMsg::ToTask);
+    send(&mut first, Msg::Exercise(ExerciseMsg::SawSolution));
+
+    let mut model = opened("", "");
+    let kept = first.classroom.learners.progress().clone();
+    model.classroom.learners.note(|progress| progress.merge(kept));
+    visit(&mut model, &number.query(), "");
+    send(&mut model, DrillMsg::Name(number.kind()).into());
+    solve(&mut model);
+    send(&mut model, DrillMsg::Finish.into());
+    visit(&mut model, "?lesson=majority", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    solve(&mut model);
+    let progress = model.classroom.learners.progress();
+    assert_eq!([progress.drill(number), progress.lesson("majority").status], [Status::Assisted; 2]);
+    send(&mut model, Msg::Exercise(ExerciseMsg::CopyAnswer));
+    let link = model.exercise.answer.clone().and_then(Result::ok).expect("it has a link");
+    assert!(scenario::Opened::from_link(&link).expect("it opens").hand_in.saw_solution);
 }
 
 #[test]
@@ -369,10 +423,4 @@ fn a_typed_wait_is_echoed_and_over_before_the_next_command() {
     assert_eq!(model.console.entries.last().map(|it| it.line.as_str()), Some("wait 35m"));
     (0..10).for_each(|_| tick(&mut model));
     assert!(model.run().is_idle(), "{:?}", model.run().now());
-}
-
-#[test]
-fn the_next_drill_has_another_fault() {
-    let kind = |seed| course::Drill::new(seed).expect("there are drills").scenario.id;
-    assert_ne!(kind(course::drill::other_than(&kind(7), 7)), kind(7));
 }

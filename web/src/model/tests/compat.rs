@@ -156,7 +156,7 @@ fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
         match &model.classroom.page {
             Some(Page::Overview) => "overview".to_owned(),
             Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
-            Some(Page::Drill(on_call)) => format!("drill {}", on_call.drill.seed),
+            Some(Page::Drill(on_call)) => on_call.drill.number.to_string(),
             Some(Page::Name | Page::Cards(_) | Page::Trainer(_) | Page::Editor(_)) | None => {
                 panic!("{query}")
             }
@@ -175,7 +175,10 @@ fn the_progress_file_of_89ff3086_loads() {
     let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
     assert_eq!(lessons.filter(|it| progress.lesson(&it.id).status == Status::Solved).count(), 3);
     assert_eq!(progress.lesson("rolling-restart").status, Status::Begun);
-    assert_eq!(Vec::from_iter(progress.drills()), [(7, true)]);
+    assert_eq!(
+        Vec::from_iter(progress.drills()),
+        [(course::drill::Number::Drill(7), Status::Solved)]
+    );
 }
 
 #[test]
@@ -191,7 +194,8 @@ fn the_drafts_and_the_progress_of_89ff3086_open_whether_or_not_there_is_room_to_
             let (texts, room) = (tab.texts(), &tab.model.classroom);
             assert!(texts.len() == 2 && texts[1].starts_with("scenario earlier-draft"));
             let progress = room.learners.progress().to_string();
-            assert_eq!(progress, fixture!("compat/89ff3086/regionscope-progress.txt"));
+            let saved = fixture!("compat/89ff3086/regionscope-progress.txt");
+            assert_eq!(progress, saved.replace("progress 1", "progress 2"));
             assert!(!room.has_unsaved_work() && room.learners.not_stored.is_none());
         }
         for key in ["course", "lesson-draft", "lesson-draft-before"] {

@@ -11,7 +11,7 @@ use crate::model::classroom::progress::{ProgressMsg, Question};
 use crate::model::storage::Area;
 
 fn file(name: &str, lesson: &str) -> String {
-    format!("regionscope progress 1\nlearner {name}\nlesson {lesson} solved 5\n")
+    format!("regionscope progress 2\nlearner {name}\nlesson {lesson} solved 5\n")
 }
 
 fn with_solved(shared: &MemoryArea, name: &str, lesson: &str) -> CourseTab {
@@ -35,7 +35,7 @@ fn an_older_tab_keeps_its_learner_and_does_not_bring_the_name_back() {
     assert_eq!(lesson.model.classroom.learners.name(), "learner-1");
 
     let mut next = CourseTab::new(&shared, "");
-    assert_eq!(shown(&next), "regionscope progress 1\nlearner learner-2\n");
+    assert_eq!(shown(&next), "regionscope progress 2\nlearner learner-2\n");
     assert_eq!(Vec::from_iter(next.model.classroom.learners.others()), ["learner-1"]);
     next.sign_in("Learner-1 ");
     let progress = next.model.classroom.learners.progress();
@@ -150,7 +150,7 @@ fn progress_that_cannot_be_stored_warns_and_is_stored_once_it_can() {
 #[test]
 fn progress_of_a_later_version_is_left_alone_with_a_warning() {
     let (shared, key, newer) =
-        (MemoryArea::default(), "regionscope.progress.ann", "regionscope progress 2\n");
+        (MemoryArea::default(), "regionscope.progress.ann", "regionscope progress 3\n");
     shared.set(key, newer);
     let tab = with_solved(&shared, "Ann", "majority");
     assert!(

@@ -137,7 +137,9 @@ fn an_input_during_a_replay_is_not_lost_by_starting_again() {
     assert_eq!(model.branch_rows().len(), 3);
     let is_it = |input: &scenario::Input| match &input.action {
         scenario::RunInput::Issue { request, .. } => request.to_string() == "stop store 5",
-        scenario::RunInput::StartStep(_) | scenario::RunInput::SetKnobs { .. } => false,
+        scenario::RunInput::StartStep(_)
+        | scenario::RunInput::SetKnobs { .. }
+        | scenario::RunInput::NameCause(_) => false,
     };
     let mut branches = model.runs.branches();
     let is_done = branches.any(|run| run.record.inputs.iter().any(is_it));

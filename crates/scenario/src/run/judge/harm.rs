@@ -19,6 +19,8 @@ pub enum Harm {
     Late(u64),
     /// Tables were unwritable for more than so many milliseconds.
     Downtime(u64),
+    /// The learner's commands interrupted clients for more than so many milliseconds.
+    Outage(u64),
     /// Clients gave up more than so many writes.
     Failures(u64),
     /// A store that ran at the start is stopped.
@@ -45,6 +47,7 @@ impl Harm {
             Harm::Banned(Ban::State(state), _) => text!(lang, "harm-never", state),
             Harm::Late(ms) => text!(lang, "harm-late", time = Span(*ms)),
             Harm::Downtime(ms) => text!(lang, "harm-downtime", time = Span(*ms)),
+            Harm::Outage(ms) => text!(lang, "harm-outage", time = Span(*ms)),
             Harm::Failures(most) => text!(lang, "harm-failures", most),
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
             Harm::StoppedWrites => text!(lang, "exercise-stopped-writes"),

@@ -2,18 +2,22 @@
 //!
 //! An exercise is solved if the run began as the scenario says, and its goals have held for a
 //! while after the last command without harm. The judge looks at the cluster, not at how the
-//! learner got there; only `forbid` is about commands.
+//! learner got there; only `forbid` is about commands. The cause graph ties each harm to a command.
 
+mod blame;
 mod harm;
+mod outage;
 mod watch;
 
 use commands::Request;
+use sim::file::FileCommand;
 use sim::ids::{MINUTE, SECOND};
-use sim::{Cluster, Command, Millis};
+use sim::{Cluster, Command, Millis, TableCommand};
 
 use super::record::RunInput;
 use super::{Issued, Outcome, Run, holds, met};
 use crate::file::{Ban, Criterion, Exercise, Role, Step, Text};
+pub use blame::Blame;
 pub use harm::{Foul, Harm};
 pub(super) use watch::Watch;
 
@@ -133,6 +137,17 @@ impl Run {
             .filter(move |issued| !self.is_of_story(issued) && issued.outcomes[world].is_some())
     }
 
+    /// The ID of the cause that the learner named last before the repair began.
+    pub fn named_cause(&self) -> Option<&str> {
+        self.named_cause.as_deref()
+    }
+
+    /// Whether the learner has changed the first world. A refused command has not, so it can test
+    /// a suspicion.
+    pub fn is_repair_begun(&self) -> bool {
+        self.tried(0).any(|it| it.outcomes[0] == Some(Outcome::Done) && is_change(&it.request))
+    }
+
     /// Lets the commands of an attempt take effect: time passes until the exercise is solved or
     /// lost, or until PD and TiUP have had nothing to do for a while.
     pub fn settle_attempt(&mut self, world: usize) {
@@ -171,7 +186,7 @@ impl Run {
                 RunInput::StartStep(step) if !scenario.steps[step].optional => {
                     story.push((step, input.at));
                 }
-                RunInput::StartStep(_) | RunInput::Issue { .. } => {}
+                RunInput::StartStep(_) | RunInput::Issue { .. } | RunInput::NameCause(_) => {}
             }
         }
         if is_changed {
@@ -227,6 +242,12 @@ impl Settling {
         run.advance(run.now().after(5 * SECOND));
         true
     }
+}
+
+/// Whether a request can change the cluster. Writing a file and selecting a database only prepare.
+pub fn is_change(request: &Request) -> bool {
+    let Request::Command(command) = request else { return false };
+    !matches!(command, Command::File(FileCommand::Write(..)) | Command::Table(TableCommand::Use(_)))
 }
 
 fn is_at_work(cluster: &Cluster) -> bool {

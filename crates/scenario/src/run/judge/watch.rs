@@ -10,6 +10,8 @@ use sim::store::StoreState;
 use sim::{Cluster, Millis, StoreId, TableId};
 
 use super::Harm;
+use super::blame::Commands;
+use super::outage::Outages;
 use crate::file::{Ban, Check, Exercise};
 use crate::run::{Origin, Run, holds, met};
 
@@ -42,12 +44,21 @@ pub(super) struct Seen {
     running: Vec<StoreId>,
     lost_before: u64,
     failed_before: u64,
-    /// For each ban of the exercise, whether a sample has shown its state.
-    is_broken: Vec<bool>,
+    /// For each ban of the exercise, the first sample that has shown its state.
+    pub(super) broken: Vec<Option<Breach>>,
+    pub(super) commands: Commands,
+    pub(super) outages: Outages,
     /// The downtime up to the latest sample.
     downtime_ms: u64,
     /// The latest sample, if a table was unwritable in it.
     down_at: Option<Millis>,
+}
+
+/// A state that the exercise rules out was seen.
+#[derive(Clone, Copy)]
+pub(super) struct Breach {
+    /// The place in [`Run::issued`] of the command behind the last event before it.
+    pub(super) command: Option<usize>,
 }
 
 struct TableAtStart {
@@ -72,8 +83,12 @@ impl Run {
             self.begin_watch();
         }
         let now = self.now();
+        let is_own = origin.step().is_none_or(|step| self.scenario.steps[step].optional);
         if let Some(watch) = &mut self.watch {
             (watch.active_at, watch.next) = (now, now);
+            for (seen, world) in watch.worlds.iter_mut().zip(&self.worlds) {
+                seen.commands.note(world.cluster.events(), is_own.then_some(self.issued.len()));
+            }
         }
     }
 
@@ -125,7 +140,9 @@ impl Seen {
             running: running.map(|store| store.id()).collect(),
             lost_before: cluster.client_stats().lost(),
             failed_before: cluster.client_stats().given_up(RequestKind::Write),
-            is_broken: vec![false; exercise.rules.bans.len()],
+            broken: vec![None; exercise.rules.bans.len()],
+            commands: Commands::default(),
+            outages: Outages::at_start(cluster),
             downtime_ms: 0,
             down_at: None,
         }
@@ -136,8 +153,12 @@ impl Seen {
         self.downtime_ms = self.downtime_ms(now);
         let is_down = self.kept_tables(cluster).any(|table| !is_writable(cluster, &table.name));
         self.down_at = is_down.then_some(now);
-        for (is_broken, (ban, _)) in self.is_broken.iter_mut().zip(&exercise.rules.bans) {
-            *is_broken = *is_broken || matches!(ban, Ban::State(state) if is_so(state, cluster));
+        self.outages.sample(cluster, is_down, &self.commands);
+        for (breach, (ban, _)) in self.broken.iter_mut().zip(&exercise.rules.bans) {
+            if breach.is_none() && matches!(ban, Ban::State(state) if is_so(state, cluster)) {
+                let command = self.commands.behind_latest(cluster.events(), |_| true);
+                *breach = Some(Breach { command });
+            }
         }
         // TiUP's next steps are commands that have not taken effect yet.
         let is_met = !cluster.tiup().is_busy()
@@ -151,6 +172,12 @@ impl Seen {
 
     pub(super) fn downtime_ms(&self, now: Millis) -> u64 {
         self.downtime_ms + self.down_at.map_or(0, |at| now.since(at))
+    }
+
+    /// Whether the outage with which the exercise began has by itself lasted longer than `most`.
+    pub(super) fn is_slow(&self, most: u64, now: Millis) -> bool {
+        let was_down = self.tables.iter().any(|table| !table.was_writable);
+        was_down && most + self.outages.total_ms() < self.downtime_ms(now)
     }
 
     pub(super) fn lost_writes(&self, cluster: &Cluster) -> u64 {
@@ -173,12 +200,14 @@ impl Seen {
         if rules.lost_writes < self.lost_writes(cluster) {
             harms.push(Harm::LostWrites);
         }
-        let broken = rules.bans.iter().zip(&self.is_broken).filter(|(_, is_broken)| **is_broken);
+        let broken = rules.bans.iter().zip(&self.broken).filter(|(_, breach)| breach.is_some());
         harms.extend(broken.map(|((ban, reason), _)| Harm::Banned(ban.clone(), reason.clone())));
         let failed = cluster.client_stats().given_up(RequestKind::Write) - self.failed_before;
         harms.extend(rules.failures.filter(|most| *most < failed).map(Harm::Failures));
         let downtime = rules.downtime_ms.filter(|most| *most < self.downtime_ms(now));
         harms.extend(downtime.map(Harm::Downtime));
+        let outage = rules.outage_ms.filter(|most| *most < self.outages.total_ms());
+        harms.extend(outage.map(Harm::Outage));
         harms.extend(rules.within_ms.filter(|_| self.is_late(exercise, now)).map(Harm::Late));
         harms
     }

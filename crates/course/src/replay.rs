@@ -4,13 +4,13 @@ use scenario::{Record, RecordedOutcome, Replay, Run, Scenario, Settling, Text};
 use sim::ids::SECOND;
 
 /// An answer on its way to a verdict.
-pub(super) struct Replaying {
-    pub(super) run: Run,
+pub(crate) struct Replaying {
+    pub(crate) run: Run,
     phase: Phase,
     /// The outcome that the answer's link recorded.
     outcome: Option<RecordedOutcome>,
     /// Says that the replay ended with another outcome.
-    pub(super) notice: Option<Text>,
+    pub(crate) notice: Option<Text>,
 }
 
 enum Phase {
@@ -21,7 +21,7 @@ enum Phase {
 }
 
 /// The state of a replay after one step.
-pub(super) enum Stepped {
+pub(crate) enum Stepped {
     Going,
     /// The run can be judged.
     Done,
@@ -32,7 +32,7 @@ pub(super) enum Stepped {
 impl Replaying {
     /// # Errors
     /// If the record does not fit the scenario.
-    pub(super) fn begin(
+    pub(crate) fn begin(
         scenario: Scenario,
         record: &Record,
         outcome: Option<RecordedOutcome>,
@@ -48,7 +48,7 @@ impl Replaying {
     }
 
     /// Simulates a few seconds at most.
-    pub(super) fn step(&mut self) -> Stepped {
+    pub(crate) fn step(&mut self) -> Stepped {
         let (run, soon) = (&mut self.run, |run: &Run| run.now().after(2 * SECOND));
         match &mut self.phase {
             Phase::ToTask if !run.is_idle() && run.limit().is_none() => {

@@ -1,43 +1,53 @@
 //! On-call drills: a seed selects a kind of fault and its variant.
 
-use scenario::variant::mix;
+mod number;
+mod review;
+
 use scenario::{Attempt, Run, Scenario, Text, library};
 
 use crate::check::play;
+use crate::verdict::{flaw_of_cause, flaw_of_repair};
+pub use number::{FINAL, Number};
+pub use review::{Mark, Review, Reviewed};
 
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drill {
     /// The number that selects it.
-    pub seed: u32,
-    /// The scenario; its exercise states the symptom.
+    pub number: Number,
+    /// The scenario; its exercise is the ticket.
     pub scenario: Scenario,
 }
 
 /// The learner's result beside that of the known solution.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Debrief {
-    /// Whether the learner has named the true cause.
-    pub is_named: bool,
+    /// Why the cause that the learner named does not count; `None` if it is the true one.
+    pub flaw_of_cause: Option<Text>,
+    /// Why the repair does not count; `None` if it does.
+    pub flaw_of_repair: Option<Text>,
     /// The name of the true cause.
     pub cause: Text,
     /// The true cause in this cluster.
     pub explanation: Text,
     /// The learner's result.
     pub own: Score,
-    /// The result of the known solution.
+    /// The result of the first known solution.
     pub known: Score,
-    /// The lines of the known solution.
-    pub solution: Vec<String>,
-    /// The explanation of the known solution.
-    pub solution_text: Text,
+    /// The explanation and the lines of each known solution.
+    pub solutions: Vec<(Text, Vec<String>)>,
+}
+
+impl Debrief {
+    /// Whether the learner has named the cause and repaired the cluster without harm.
+    pub fn is_passed(&self) -> bool {
+        self.flaw_of_cause.is_none() && self.flaw_of_repair.is_none()
+    }
 }
 
 /// The cost of a repair, from the start of the drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Score {
-    /// Whether the drill is solved.
-    pub is_solved: bool,
     /// The number of commands that changed the cluster.
     pub commands: usize,
     /// The time in which some table was not writable.
@@ -51,7 +61,7 @@ pub struct Score {
 impl From<Attempt> for Score {
     fn from(attempt: Attempt) -> Score {
         let Attempt { commands, downtime_ms, lost_writes, elapsed_ms, .. } = attempt;
-        Score { is_solved: attempt.is_solved(), commands, downtime_ms, lost_writes, elapsed_ms }
+        Score { commands, downtime_ms, lost_writes, elapsed_ms }
     }
 }
 
@@ -66,43 +76,29 @@ pub fn is_drill(id: &str) -> bool {
     library::DRILLS.iter().any(|(known, _)| *known == id)
 }
 
-/// The first seed from `seed` on whose drill has another ID, so that no fault comes twice in a row.
-pub fn other_than(id: &str, seed: u32) -> u32 {
-    let mut seeds = (0..100).map(|offset| seed.wrapping_add(offset));
-    seeds.find(|seed| kind(*seed) != Some(id)).unwrap_or(seed)
-}
-
-fn kind(seed: u32) -> Option<&'static str> {
-    let at = mix(seed.into()).checked_rem(library::DRILLS.len() as u64)?;
-    Some(library::DRILLS[at as usize].0)
-}
-
 impl Drill {
-    /// The drill of a seed. A version with other kinds of drills may select another one; saved runs
-    /// name their kind.
-    pub fn new(seed: u32) -> Option<Drill> {
-        Some(Drill { seed, scenario: library::load_variant(kind(seed)?, seed)? })
+    /// The drill of a number.
+    pub fn new(number: Number) -> Option<Drill> {
+        Some(Drill { number, scenario: library::load_variant(number.kind(), number.seed())? })
     }
 
-    /// The drill of a saved run, if it is one.
-    pub fn of(scenario: &Scenario) -> Option<Drill> {
-        is_drill(&scenario.id).then(|| Drill { seed: scenario.variant, scenario: scenario.clone() })
-    }
-
-    /// Plays the known solution and compares it with a run. `named` is the ID of the cause that the
-    /// learner chose. `None` before the drill has begun.
-    pub fn debrief(&self, run: &Run, named: Option<&str>) -> Option<Debrief> {
+    /// Plays the first known solution and compares it with a run. `None` before the drill has
+    /// begun.
+    pub fn debrief(&self, run: &Run) -> Option<Debrief> {
         let scenario = &self.scenario;
-        let solution = &scenario.steps[scenario.solution()?];
         let causes = |lang| Vec::from_iter(scenario.causes.iter().map(|it| it.text.get(lang)));
+        let solutions = scenario.steps.iter().filter(|step| step.is_solution()).map(|step| {
+            let lines = step.lines.iter().map(|line| scenario.named(&line.request));
+            (step.text.clone(), lines.collect())
+        });
         Some(Debrief {
-            is_named: named == Some(&scenario.id),
+            flaw_of_cause: flaw_of_cause(run),
+            flaw_of_repair: flaw_of_repair(run),
             cause: scenario.title.clone(),
             explanation: Text::of(|lang| causes(lang).join(" ")),
             own: run.attempt(0)?.into(),
-            known: play(scenario, solution).attempt(0)?.into(),
-            solution: solution.lines.iter().map(|line| line.request.to_string()).collect(),
-            solution_text: solution.text.clone(),
+            known: play(scenario, &scenario.steps[scenario.solution()?]).attempt(0)?.into(),
+            solutions: solutions.collect(),
         })
     }
 }

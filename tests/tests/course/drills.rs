@@ -1,0 +1,331 @@
+//! Drills: their numbers, what passes them, and the review of the commands.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::Write as _;
+
+use anyhow::{Context, Result, ensure};
+use course::class::{Assessment, Lessons, Submission, Table};
+use course::drill::{FINAL, Mark, Number, Review};
+use course::{Drill, HandIn, answer_link, flaw_of_repair, shortcoming};
+use scenario::{Outcome, Request, Run, RunInput, Saved, Scenario, is_change, library, revision};
+use sim::clients::ReadFrom;
+use sim::ids::{MINUTE, SECOND};
+
+use super::{answer, enter, saved};
+
+/// Variant 0 of a kind, in which the stores are 1, 2, 3 and so on, with its cause named.
+fn named(kind: &str) -> Run {
+    let id = format!("drill-{kind}");
+    let mut run = Run::at_task(library::load(&id).expect("it is a kind of drill"));
+    run.perform(RunInput::NameCause(id));
+    run
+}
+
+fn played(kind: &str, lines: &str) -> Run {
+    let mut run = named(kind);
+    enter(&mut run, lines);
+    run.settle_attempt(0);
+    run
+}
+
+fn reason(run: &Run) -> String {
+    shortcoming(run).map(|reason| reason.en).unwrap_or_default()
+}
+
+fn scenario(number: Number) -> Scenario {
+    Drill::new(number).expect("each number has a drill").scenario
+}
+
+/// The title of a drill's ticket, whatever its variant.
+fn ticket(number: Number) -> String {
+    let drill = library::load(number.kind()).expect("it is a kind of drill");
+    let title = drill.exercise.expect("it has a ticket").title.en;
+    title.replace(|c: char| c.is_ascii_digit(), "")
+}
+
+#[test]
+fn links_that_were_handed_out_keep_their_drill() {
+    for (seed, kind) in [
+        (7, "drill-disks-lost"),
+        (101, "drill-dead-learners"),
+        (202, "drill-tiflash-stopped"),
+        (303, "drill-too-few-stores"),
+        (404, "drill-still-copying"),
+        (505, "drill-disks-lost"),
+    ] {
+        assert_eq!(Number::Drill(seed).kind(), kind);
+    }
+    let seeds = BTreeMap::from_iter((1..=100).map(|seed| (Number::Drill(seed).kind(), seed)));
+    assert_eq!(seeds.len(), 11);
+    let fault = |scenario: Scenario| {
+        let lines = scenario.steps[0].lines.iter().map(|line| line.request.clone());
+        let lines = Vec::from_iter(lines.filter(|line| !matches!(line, Request::Query(_))));
+        (scenario.setup, scenario.seed, scenario.releases, lines)
+    };
+    for (kind, seed) in seeds {
+        let before = revision::load_variant(kind, 2, seed).expect("it is kept");
+        assert_eq!(revision::original(&before).as_ref(), Some(&before), "answers keep its rules");
+        assert_eq!(fault(scenario(Number::Drill(seed))), fault(before), "{kind}");
+    }
+}
+
+#[test]
+fn neighbors_have_different_tickets_and_reach_every_kind() {
+    let tickets = Vec::from_iter((0..60).map(|seed| ticket(Number::Ticket(seed))));
+    assert!(tickets.windows(2).all(|pair| pair[0] != pair[1]), "{tickets:?}");
+    let kinds = BTreeSet::from_iter((0..60).map(|seed| Number::Ticket(seed).kind()));
+    assert_eq!(kinds, library::DRILLS.iter().map(|(id, _)| *id).collect());
+    assert_eq!(BTreeSet::from(FINAL.map(ticket)).len(), FINAL.len());
+    assert_eq!(FINAL[0].next(7), FINAL[1]);
+    assert_ne!(ticket(Number::Drill(7).next(40)), ticket(Number::Drill(7)));
+}
+
+const RESTART: &str = "tiup cluster restart regionscope";
+const STRATEGIES: [(&str, &str, u64); 4] = [
+    ("restart everything", RESTART, 3),
+    (
+        "start and heal everything",
+        "heal / tiup cluster start regionscope / pd-ctl config set replica-schedule-limit 64",
+        3,
+    ),
+    (
+        "add every spare host",
+        "echo 'tikv_servers: [{host: new-1}]' > a.yml / tiup cluster scale-out regionscope a.yml \
+         / echo 'tiflash_servers: [{host: new-2}]' > b.yml \
+         / tiup cluster scale-out regionscope b.yml",
+        3,
+    ),
+    ("only wait", "", 10),
+];
+
+/// Waits, and counts the seconds in which a table that has answered `SELECT` does not. This sees
+/// an outage without the judge.
+fn seconds_of_outage(run: &mut Run, mut has_answered: bool, minutes: u64) -> u64 {
+    let (end, mut seconds) = (run.now().after(minutes * MINUTE), 0);
+    while run.now() < end {
+        let answers = answers_select(run);
+        has_answered |= answers;
+        seconds += u64::from(has_answered && !answers);
+        run.advance(run.now().after(SECOND));
+    }
+    seconds
+}
+
+fn answers_select(run: &Run) -> bool {
+    let cluster = &run.worlds()[0].cluster;
+    let mut tables = cluster.tidb().tables();
+    tables.all(|table| matches!(cluster.count_rows(&table.name, ReadFrom::TiKv), Some(Ok(_))))
+}
+
+/// Plays a strategy with a wrong cause, and returns whether the right one would have passed.
+fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result<bool> {
+    let mut run = Run::at_task(scenario.clone());
+    let has_answered = answers_select(&run);
+    let mut others = library::DRILLS.iter().filter(|(id, _)| *id != scenario.id);
+    let (wrong, _) = others.nth(scenario.variant as usize % 13).context("there are 14 kinds")?;
+    run.perform(RunInput::NameCause((*wrong).to_owned()));
+    enter(&mut run, lines);
+    let is_restarted = lines == RESTART && run.is_repair_begun();
+    let seconds = seconds_of_outage(&mut run, has_answered, minutes);
+    run.settle_attempt(0);
+    if run.is_repair_begun() {
+        // Whoever has seen what helped must not be able to correct the cause.
+        run.perform(RunInput::NameCause(scenario.id.clone()));
+    }
+    ensure!(shortcoming(&run).is_some(), "it passes with a wrong cause");
+    let is_repaired = flaw_of_repair(&run).is_none();
+    ensure!(!is_repaired || !is_restarted && seconds <= 5, "it passes after an outage");
+    Ok(is_repaired)
+}
+
+/// Plays one drill of each kind. `TICKETS=1..1000` plays those tickets instead, and prints the
+/// table.
+#[test]
+fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Result<()> {
+    let range = std::env::var("TICKETS").ok();
+    let seeds: Vec<u32> = match &range {
+        Some(range) => {
+            let (first, last) = range.split_once("..").context("TICKETS is FIRST..LAST")?;
+            (first.parse()?..=last.parse()?).collect()
+        }
+        None => {
+            let kinds = (0..60).map(|seed| (Number::Ticket(seed).kind(), seed));
+            BTreeMap::from_iter(kinds).into_values().collect()
+        }
+    };
+    ensure!(!seeds.is_empty(), "TICKETS selects no drill");
+    let mut table: BTreeMap<(String, &str), (usize, usize)> = BTreeMap::new();
+    for seed in seeds {
+        let scenario = scenario(Number::Ticket(seed));
+        for (name, lines, minutes) in STRATEGIES {
+            let is_repaired = is_repaired_blindly(&scenario, lines, minutes)
+                .with_context(|| format!("ticket {seed}, {name}"))?;
+            let (repaired, all) = table.entry((scenario.id.clone(), name)).or_default();
+            (*repaired, *all) = (*repaired + usize::from(is_repaired), *all + 1);
+        }
+    }
+    let mut printed = String::new();
+    for ((kind, name), (repaired, all)) in table {
+        if 0 < repaired {
+            printed += &format!("{kind}, {name}: {repaired} of {all} pass with the right cause\n");
+        }
+    }
+    match range {
+        Some(_) => std::io::stdout().write_all(printed.as_bytes())?,
+        None => super::assert_recorded("blind", &printed),
+    }
+    Ok(())
+}
+
+/// `regionscope check` plays every solution of a file.
+#[test]
+fn each_kind_accepts_two_repairs() {
+    let mut single = Vec::new();
+    for (id, _) in library::DRILLS {
+        let steps = library::load(id).expect("it is listed").steps;
+        let repairs = steps.iter().filter(|step| step.is_solution()).map(|step| {
+            let changes = step.lines.iter().filter(|line| is_change(&line.request));
+            Vec::from_iter(changes.map(|line| line.request.to_string()))
+        });
+        if BTreeSet::from_iter(repairs).len() < 2 {
+            single.push(*id);
+        }
+    }
+    // Lost disks leave only unsafe recovery. The other repairs below are too long for a debrief.
+    assert_eq!(single, ["drill-disks-lost", "drill-scheduling-off", "drill-too-few-stores"]);
+
+    let in_order = "pd-ctl store cancel-delete 1 / echo 'tikv_servers: [{host: new-2}]' > a.yml \
+                    / tiup cluster scale-out regionscope a.yml / wait 1m / pd-ctl store delete 1";
+    assert_eq!(reason(&played("too-few-stores", in_order)), "");
+
+    let mut by_hand = named("scheduling-off");
+    let regions = by_hand.worlds()[0].cluster.pd().regions().map(|info| info.region.clone());
+    for region in Vec::from_iter(regions) {
+        let is_free = |store: &u64| region.peer_on(sim::StoreId(*store)).is_none();
+        if let Some(free) = (2..=4).find(is_free) {
+            let id = region.id;
+            enter(&mut by_hand, &format!("pd-ctl operator add transfer-peer {id} 1 {free}"));
+            assert_eq!(
+                by_hand.issued().last().map(|it| &it.outcomes[0]),
+                Some(&Some(Outcome::Done))
+            );
+            enter(&mut by_hand, "wait 1m");
+        }
+    }
+    by_hand.settle_attempt(0);
+    assert_eq!(reason(&by_hand), "");
+}
+
+#[test]
+fn any_state_that_satisfies_the_ticket_counts() {
+    let spare = "echo 'tiflash_servers: [{host: new-2}]' > s.yml \
+                 / tiup cluster scale-out regionscope s.yml / wait 6m";
+    assert_eq!(reason(&played("still-copying", spare)), "");
+    assert_eq!(
+        reason(&played("pd-member-lost", "start pd 1 / tiup cluster reload regionscope")),
+        ""
+    );
+    let fewer =
+        played("tiflash-stopped", "start store 7 / ALTER TABLE shop.orders SET TIFLASH REPLICA 1;");
+    assert!(reason(&fewer).contains("as many TiFlash replicas"), "{}", reason(&fewer));
+}
+
+#[test]
+fn an_outage_is_the_learners_only_where_clients_were_still_served() {
+    let start = "tiup cluster start regionscope -N tikv-1:20160,tikv-2:20160";
+    assert_eq!(reason(&played("stores-crashed", &format!("wait 5m / {start}"))), "");
+    let careless =
+        played("stores-crashed", &format!("stop store 4 / wait 30s / start store 4 / {start}"));
+    let told = reason(&careless);
+    assert!(told.contains("`stop store 4` stopped store 4, which left Region"), "{told}");
+}
+
+#[test]
+fn a_harm_in_a_lesson_names_its_command() {
+    for (lesson, lines, told) in [
+        (
+            "rolling-restart",
+            "start store 2 / wait 20s / stop store 3 / pd-ctl store limit all 20 / wait 30s",
+            "`stop store 3` stopped store 3, and Region",
+        ),
+        ("address-cache", "tiup cluster restart regionscope / wait 1m", "`tiup cluster restart"),
+        ("rolling-restart", "DROP TABLE shop.orders; / heal", "The cause was `DROP TABLE shop.o"),
+    ] {
+        let reason = reason(&answer(library::load(lesson).expect("it is a lesson"), lines));
+        assert!(reason.contains(told), "{reason}");
+    }
+}
+
+#[test]
+fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
+    let mut run = named("disks-unmounted");
+    let name = |run: &mut Run, id: &str| run.perform(RunInput::NameCause(id.to_owned()));
+    enter(&mut run, "start store 1 / echo 'tikv_servers: [{host: new-1}]' > a.yml");
+    name(&mut run, "drill-disks-lost");
+    enter(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
+    name(&mut run, "drill-disks-unmounted");
+    assert_eq!(run.named_cause(), Some("drill-disks-lost"));
+    assert!(reason(&run).contains("The cause was `pd-ctl unsafe"), "{}", reason(&run));
+}
+
+#[test]
+fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
+    let id = "drill-tiflash-stopped";
+    let start = "tiup cluster start regionscope -N tiflash-7:9000";
+    let mut wrong = Run::at_task(library::load(id).context("it is listed")?);
+    wrong.perform(RunInput::NameCause("drill-partition".to_owned()));
+    enter(&mut wrong, start);
+    let unnamed = answer(library::load(id).context("it is listed")?, start);
+    let earlier = answer(revision::load(id, 2).context("it is kept")?, RESTART);
+    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
+    for (run, mark, result, reason) in [
+        (played("tiflash-stopped", start), "v4.", Assessment::Solved, ""),
+        (
+            wrong,
+            "v4.",
+            Assessment::NotSolved,
+            "The wrong cause was named: The network is partitioned",
+        ),
+        (unnamed, "v2.", Assessment::NotSolved, "No cause was named before the repair"),
+        (earlier, "v2.", Assessment::Solved, ""),
+    ] {
+        let link = answer_link(&saved(&run), &HandIn::default()).ok().context("it is short")?;
+        assert!(link.starts_with(mark), "{link}");
+        assert_eq!(&Saved::from_link(&link)?.record, run.record());
+        table.add(&Submission::file("", &link));
+        let row = table.rows().last().context("it has a row")?;
+        assert_eq!((row.result, row.reason.en.as_str()), (result, reason));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_review_marks_each_command() {
+    use Mark::{Harmful, Needless, Refused, Useful};
+    let marks = |run: &Run| {
+        let mut review = Review::begin(run);
+        while !review.is_done() {
+            review.work();
+        }
+        Vec::from_iter(review.commands().iter().map(|command| command.mark))
+    };
+    let extra = "start store 1 / stop store 6 / wait 5s / start store 6 / start store 7 \
+                 / tiup cluster start regionscope";
+    let run = played("tiflash-stopped", extra);
+    assert_eq!(reason(&run), "");
+    assert_eq!(marks(&run), [Refused, Needless, Needless, Useful, Needless]);
+
+    let run =
+        played("tiflash-stopped", &format!("start store 7 / {RESTART} / wait 2s / heal / wait 2m"));
+    assert!(reason(&run).contains("`tiup cluster restart"), "{}", reason(&run));
+    assert_eq!(marks(&run), [Needless, Harmful, Needless]);
+}
+
+#[test]
+fn a_debrief_compares_a_slow_repair_with_the_known_one() {
+    let run = played("stores-crashed", "wait 5m / start store 1,2");
+    let drill = Drill { number: Number::Ticket(0), scenario: run.scenario().clone() };
+    let debrief = drill.debrief(&run).expect("it has begun");
+    assert!(debrief.is_passed());
+    assert!(debrief.known.downtime_ms + 280_000 < debrief.own.downtime_ms, "{debrief:?}");
+}

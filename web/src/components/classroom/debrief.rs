@@ -1,0 +1,133 @@
+//! The debrief of a drill: the verdict with its reasons, each command, and the known solutions.
+
+use course::drill::{Mark, Number, Review, Reviewed};
+use course::{Debrief, Score};
+use view::words::clock::minutes;
+use yew::{Callback, Html, classes, html};
+
+use super::has_site;
+use crate::components::exercise::hand_in;
+use crate::components::{sends, with_code};
+use crate::model::classroom::drill::DrillMsg;
+use crate::model::{Model, Msg};
+
+/// The content of the drill's panel once it is finished.
+pub(super) fn debrief(
+    model: &Model,
+    number: Number,
+    debrief: &Debrief,
+    review: &Review,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    let (class, verdict) = match (debrief.is_passed(), model.is_assisted()) {
+        (true, false) => ("met", "oncall-passed"),
+        (true, true) => ("open", "oncall-assisted"),
+        (false, _) => ("bad", "oncall-failed"),
+    };
+    let line = |is_good: bool, shown: &str| {
+        html! {
+            <p class={classes!("answered", is_good.then_some("met"))}>
+                <b aria-hidden="true">{ if is_good { "✓" } else { "✗" } }</b>{ with_code(shown) }
+            </p>
+        }
+    };
+    let findings =
+        [(&debrief.flaw_of_cause, "oncall-named"), (&debrief.flaw_of_repair, "oncall-repaired")];
+    html! {
+        <>
+            <p class={classes!("alarm", class)} data-testid="debrief">{ lang.text(verdict) }</p>
+            { for findings.map(|(flaw, praise)| match flaw {
+                Some(flaw) => line(false, flaw.get(lang)),
+                None => line(true, lang.text(praise)),
+            }) }
+            if !review.commands().is_empty() {
+                <h2>{ lang.text("oncall-yours") }</h2>
+                <ol class="reviewed" data-testid="reviewed">
+                    { for review.commands().iter().map(|command| {
+                        reviewed(model, command, debrief, review.is_done(), send)
+                    }) }
+                </ol>
+            }
+            <h2>{ with_code(debrief.cause.get(lang)) }</h2>
+            <p>{ with_code(debrief.explanation.get(lang)) }</p>
+            { scores(model, debrief) }
+            { for debrief.solutions.iter().enumerate().map(|(at, (text, lines))| html! {
+                <>
+                    <h2>{ lang.text(if at == 0 { "oncall-known" } else { "oncall-other" }) }</h2>
+                    <p>{ with_code(text.get(lang)) }</p>
+                    <pre>{ lines.join("\n") }</pre>
+                </>
+            }) }
+            { hand_in(model, send) }
+            if has_site(model) {
+                <div class="in-sight">
+                    <a class="go-on" href={number.next(model.classroom.memory.seed).query()}>
+                        { lang.text("oncall-next") }
+                    </a>
+                </div>
+            }
+        </>
+    }
+}
+
+/// A command with its mark, and the button that replays the run from there.
+fn reviewed(
+    model: &Model,
+    command: &Reviewed,
+    debrief: &Debrief,
+    is_done: bool,
+    send: &Callback<Msg>,
+) -> Html {
+    let lang = model.lang;
+    let (class, mark) = match command.mark {
+        Mark::Useful => ("met", "oncall-useful"),
+        Mark::Needless => ("mute", "oncall-needless"),
+        Mark::Harmful => ("bad", "oncall-harmful"),
+        Mark::Refused => ("mute", "oncall-refused"),
+        Mark::Unknown if is_done => ("mute", "class-not-checked"),
+        Mark::Unknown => ("mute", "editor-checking"),
+    };
+    // The verdict above has told the first harm.
+    let harms = command.harms.iter().filter(|harm| debrief.flaw_of_repair.as_ref() != Some(harm));
+    html! {
+        <li>
+            <strong {class}>{ lang.text(mark) }</strong>
+            <button type="button" class="screen-link"
+                onclick={sends(send, DrillMsg::Replay(command.at).into())}>
+                { text::text!(lang, "oncall-replay", time = minutes(command.at.0)) }
+            </button>
+            <code>{ &command.command }</code>
+            { for harms.map(|harm| html! { <p>{ with_code(harm.get(lang)) }</p> }) }
+        </li>
+    }
+}
+
+fn scores(model: &Model, debrief: &Debrief) -> Html {
+    let lang = model.lang;
+    let row = |key: &'static str, cell: &dyn Fn(&Score) -> String| {
+        html! {
+            <tr>
+                <th scope="row">{ lang.text(key) }</th>
+                <td>{ cell(&debrief.own) }</td><td>{ cell(&debrief.known) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <table class="scores">
+            <thead>
+                <tr>
+                    <td></td>
+                    <th scope="col">{ lang.text("oncall-you") }</th>
+                    <th scope="col">{ lang.text("oncall-known") }</th>
+                </tr>
+            </thead>
+            <tbody>
+                { row("oncall-downtime", &|score| minutes(score.downtime_ms)) }
+                { row("oncall-lost", &|score| score.lost_writes.to_string()) }
+                { row("oncall-commands", &|score| score.commands.to_string()) }
+                { row("oncall-time", &|score| minutes(score.elapsed_ms)) }
+            </tbody>
+        </table>
+    }
+}
