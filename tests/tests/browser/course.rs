@@ -82,7 +82,7 @@ fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
     browser.press(ENTER)?;
     solve()?;
     press(&browser, &id("next-lesson"))?;
-    wait_for_text(&browser, ".kicker", "lesson 3")?;
+    wait_for_text(&browser, ".kicker", "lesson 4")?;
 
     browser.resize(390, 844)?;
     browser.visit("../zh/course/")?;

@@ -6,6 +6,7 @@ use course::{Lesson, Status};
 use scenario::story::InputMode;
 use view::guide::{fitting, switch};
 use view::picture::Target as Part;
+use view::scene::Layer;
 
 use super::*;
 use crate::model::classroom::Page;
@@ -15,6 +16,7 @@ use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field
 use crate::model::classroom::lesson::{LessonMsg, Stage};
 use crate::model::classroom::progress::ProgressMsg;
 use crate::model::classroom::trainer::TrainerMsg;
+use crate::model::viewing::ViewMsg;
 
 pub(super) fn visit(model: &mut Model, query: &str, fragment: &str) {
     (model.mode, model.classroom.page) = (Mode::Course, Some(Page::Overview));
@@ -120,6 +122,21 @@ fn step_is_predicted_played_and_explained_and_then_comes_the_task() {
     assert!(model.classroom.learners.progress().is_empty(), "it is no lesson of the course");
 }
 
+#[test]
+fn each_step_that_looks_at_the_monitoring_opens_it_whatever_the_learner_chose_before() {
+    let shows = |model: &Model| model.viewing.scene.layers.has(Layer::Monitoring);
+    let mut model = opened("?lesson=first-five-minutes", "");
+    assert!(shows(&model));
+    send(&mut model, ViewMsg::WholeCluster.into());
+    assert!(!shows(&model), "a distance brings the picture back");
+    for msg in [LessonMsg::Predict(0), LessonMsg::Continue] {
+        lesson(&mut model, msg);
+    }
+    assert!(!shows(&model), "the choice holds for the step");
+    lesson(&mut model, LessonMsg::Continue);
+    assert!(shows(&model));
+}
+
 /// Whether a switch, a menu of the picture or the action bar offers a request.
 fn is_clickable(model: &Model, request: &Request) -> bool {
     let (view, allowed, lang) = (model.world(0), model.allowed, model.lang);
@@ -168,7 +185,7 @@ fn each_lesson_of_the_course_can_be_taken_in_the_page() {
         assert_eq!(model.classroom.learners.progress().lesson(id).status, Status::Played, "{id}");
         count += 1;
     }
-    assert!(16 <= count, "{count}");
+    assert!(18 <= count, "{count}");
 }
 
 #[test]
