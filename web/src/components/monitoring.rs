@@ -100,7 +100,7 @@ fn chart(chart: &Chart, edges: Option<&[String; 2]>) -> Html {
                 <svg viewBox="0 0 16 4" aria-hidden="true">
                     <path class="series" data-style={line.style.to_string()} d="M1 2h14" />
                 </svg>
-                { &line.label }{ " " }<b>{ &line.now }</b>
+                { &line.label }{ ": " }<b>{ &line.now }</b>
             </li>
         }
     };

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use sim::monitor::{Alert, AlertRule};
+use sim::monitor::{Alert, AlertRule, Reading};
 use text::text;
 
 use super::with_unit;
@@ -70,11 +70,12 @@ impl Alerts {
     }
 }
 
-/// `tikv-4:20160 1.21 s · since 10:05:15`.
+/// `tikv-4:20160 (1.21 s) · since 10:05:15`.
 fn facts(alerts: &[&Alert], lang: Lang) -> String {
-    let one = |alert: &&Alert| {
-        let node = alert.instance.as_deref().unwrap_or(lang.text("alerts-value"));
-        format!("{node} {}", with_unit(alert.reading)).trim_end().to_owned()
+    let one = |alert: &&Alert| match &alert.instance {
+        Some(node) if alert.reading == Reading::Failed => node.clone(),
+        Some(node) => format!("{node} ({})", with_unit(alert.reading)),
+        None => format!("{} {}", lang.text("alerts-value"), with_unit(alert.reading)),
     };
     let mut nodes: Vec<String> = alerts.iter().take(MOST_NODES).map(one).collect();
     if MOST_NODES < alerts.len() {
