@@ -93,7 +93,7 @@ fn label(
     notes: &[String],
     (name_color, note_color): (Color, Color),
 ) {
-    let (em, (x, y), room) = (pen.em, area.center(), area.span.width - 0.2 * pen.em);
+    let (em, (x, y), room) = (pen.em, area.center(), 0.9 * area.span.width);
     let (bold, small) = (Font::small(name_color).bold(), Font::small(note_color));
     if area.band.height < TWO_LINES * em {
         let lines = notes.iter().map(|note| format!("{name} {note}")).chain([name.to_owned()]);
