@@ -8,6 +8,7 @@ use figure::{Half, Moment, Story, Task};
 use scenario::story::{Health, Look, Subject};
 use scenario::{Run, Saved, Scenario, Text, library};
 use view::guide::{self, Verdict};
+use view::scene::Layer;
 use view::state::replicas::Mark;
 use view::{Lang, Projector};
 
@@ -136,7 +137,7 @@ fn check_live(moment: &Moment, address: &str, place: &str, faults: &mut Vec<Stri
 }
 
 /// Every step can be read in every format and language, shows the Region that it names, and can be
-/// told from the step before it by its picture alone.
+/// told from the step before it by its picture alone, unless charts take the picture's place.
 fn check_scenes(story: &Story, faults: &mut Vec<String>) {
     for format in Format::ALL {
         let mut before: Option<Drawing> = None;
@@ -152,7 +153,8 @@ fn check_scenes(story: &Story, faults: &mut Vec<String>) {
             {
                 faults.push(format!("{place}: {fault}"));
             }
-            if before.is_some_and(|before| !is_told_apart(&before, &drawing)) {
+            let is_shown = !moment.scene.layers.has(Layer::Monitoring);
+            if is_shown && before.is_some_and(|before| !is_told_apart(&before, &drawing)) {
                 faults.push(format!("{place}: looks like the step before"));
             }
             before = Some(drawing);
