@@ -6,8 +6,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
 use clap::Args;
-use course::Lesson;
 use course::drill::Number;
+use course::{Course, Lesson};
 use scenario::{Run, Saved, library};
 
 use crate::terminal::{self, BAD, GOOD};
@@ -17,7 +17,8 @@ use crate::{Ending, run, source};
 /// The lessons to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Scenario files, links, or IDs of lessons [default: all lessons and drills of the course]
+    /// Files or links of lessons and courses, or IDs of lessons [default: all lessons and drills
+    /// of the course]
     lessons: Vec<String>,
     /// How many variants to check, from variant 0 on
     #[arg(long, value_name = "N", default_value_t = 3)]
@@ -84,9 +85,28 @@ impl Options {
             let drills = library::DRILLS.iter().map(|(id, _)| (*id).to_owned());
             selected.extend(lessons.map(|it| it.id).chain(drills).map(|id| (id, variants.clone())));
         }
-        let opened = |(name, variants): (String, _)| Ok((name.clone(), open(&name)?, variants));
-        selected.into_iter().map(opened).collect()
+        let mut opened = Vec::new();
+        for (name, variants) in selected {
+            match course(&name)? {
+                Some(course) => opened.extend(
+                    course
+                        .lessons
+                        .into_iter()
+                        .map(|lesson| (lesson.id().to_owned(), lesson, variants.clone())),
+                ),
+                None => opened.push((name.clone(), open(&name)?, variants)),
+            }
+        }
+        Ok(opened)
     }
+}
+
+/// The course that a file or a link holds; `None` if it holds anything else.
+fn course(name: &str) -> Result<Option<Course>> {
+    let text = if Path::new(name).is_file() { source::file_text(name)? } else { name.to_owned() };
+    Course::read(&text)
+        .transpose()
+        .map_err(|error| anyhow!("the course cannot be opened: {}", error.en))
 }
 
 /// The failures that `run --strict` would report for the steps and the first solution. They need

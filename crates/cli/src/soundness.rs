@@ -5,7 +5,7 @@ use scenario::story::{Look, Subject};
 use scenario::{Origin, Outcome, Run, Scenario};
 use sim::{Cluster, Release};
 
-use crate::run::failed_lines;
+use crate::run::{failed_lines, other_cluster_names};
 use crate::terminal;
 use crate::transcript::Transcript;
 
@@ -61,11 +61,7 @@ pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
 fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     let mut run = Run::of_releases(scenario.clone(), &[release], None)?;
     let transcript = Transcript::of(&mut run);
-    let mut flaws = Flaws::default();
-    for (line, name) in scenario.other_cluster_names() {
-        let first = scenario.cluster_name.as_deref().unwrap_or_default();
-        flaws.all.push(format!("line {line}: the cluster is called {first} before, not {name}"));
-    }
+    let mut flaws = Flaws { all: other_cluster_names(scenario), refusals: Vec::new() };
     while let Some(step) = run.start_next_step() {
         run.finish_script();
         for exchange in transcript.take() {

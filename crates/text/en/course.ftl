@@ -106,3 +106,4 @@ class-open-goal = Not reached: { $goal }
 class-not-held = The goals were met, but did not keep holding
 class-no-cause = No cause was named before the repair
 class-wrong-cause = The wrong cause was named: { $cause }
+expect-drill = the ID of a drill, such as `drill-dead-learners`

@@ -106,3 +106,4 @@ class-open-goal = 未达成：{ $goal }
 class-not-held = 目标曾经达成，但未能保持
 class-no-cause = 修复之前没有指出原因
 class-wrong-cause = 指出的原因有误：{ $cause }
+expect-drill = 演练的 ID，例如 `drill-dead-learners`

@@ -37,7 +37,8 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
     let stage = "const { stage } = document.querySelector('[data-stage]')?.dataset ?? {};
         if (stage === 'playing') document.querySelector('[data-testid=lesson-skip]').click();
         return ['before', 'after', 'task'].includes(stage) ? stage : '';";
-    loop {
+    // A button that does not respond must fail the test, not keep it running.
+    for _ in 0..100 {
         let mut name = json!("");
         browser.wait_until("a stage that waits for the learner", || {
             browser.settle()?;
@@ -53,6 +54,7 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
         }
         select("#act button")?;
     }
+    panic!("the lesson does not reach its task");
 }
 
 #[test]

@@ -67,11 +67,16 @@ pub(crate) enum Page {
     Editor(Box<Editor>),
 }
 
+/// The key under which a tab keeps the query of its page and, on a second line, who works there.
+pub(crate) const TAB_LEARNER: &str = "regionscope.tab-learner";
+
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
 pub(crate) struct Memory {
     /// The help that was taken in the last exercise.
     pub(crate) help: String,
+    /// The content of [`TAB_LEARNER`].
+    pub(crate) learner: Option<String>,
     /// The trainer's answers from before a reload.
     pub(crate) answers: Answers,
     /// The seed of a drill that the learner is unlikely to have seen.
@@ -157,7 +162,10 @@ impl Classroom {
     ) -> Update {
         let mut update = Update::redraw();
         match (effect, &mut self.page) {
-            (Effect::KeepProgress, _) => self.learners.sync(shared),
+            (Effect::KeepProgress, _) => {
+                self.learners.sync(shared);
+                tab.set(TAB_LEARNER, &format!("{}\n{}", self.address.query, self.learners.name()));
+            }
             (Effect::ReadLearner, _) => self.read_learner(shared),
             (Effect::KeepAnswers, Some(Page::Trainer(trainer))) => trainer.answers.store(tab),
             (Effect::KeepOwn, page) => {
@@ -250,6 +258,16 @@ impl Model {
     pub(super) fn open_classroom(&mut self, address: Address) -> Update {
         self.share.page.clone_from(&address.page);
         let room = &mut self.classroom;
+        // A lesson that is loaded again stays with its learner, whoever another tab has selected.
+        if let Some((query, name)) =
+            room.memory.learner.take().as_ref().and_then(|it| it.split_once('\n'))
+            && query == address.query
+            && query.contains("lesson=")
+            && !name.is_empty()
+        {
+            room.learners.continue_as(name);
+            room.name = name.to_owned();
+        }
         (room.address, room.parts, room.is_own_course) = (address, course::parts(), false);
         self.open_named_page().unwrap_or_else(|why| {
             (self.classroom.page, self.classroom.problem) = (Some(Page::Overview), Some(why));
@@ -324,7 +342,13 @@ impl Model {
         (self.classroom.parts, self.classroom.is_own_course) = (vec![course.part()], true);
         let Some(key) = key else {
             self.classroom.page = Some(Page::Overview);
-            return Ok(self.pause());
+            let mut update = self.pause();
+            // The header leads to the built-in course, which then lists this one.
+            if self.classroom.is_handed_out() {
+                self.classroom.shelf.add(course.to_string());
+                update.effects.push(Effect::KeepOwn);
+            }
+            return Ok(update);
         };
         let lesson = course.lessons.iter().find(|lesson| lesson.key() == key);
         self.open_lesson(lesson.ok_or_else(|| unknown(&key))?, Some(key))

@@ -88,7 +88,9 @@ fn is_store(line: &str, at: usize) -> bool {
     if is_prose(line) {
         let is_list = |c: char| c.is_ascii_digit() || " ,、和与".contains(c);
         let before = before.to_lowercase().replace(" and ", ",");
-        return before.trim_end_matches(is_list).trim_end_matches('s').ends_with("store");
+        let word = before.trim_end_matches(is_list).trim_end_matches('s');
+        // The picture labels a store by its engine.
+        return ["store", "tikv", "tiflash"].iter().any(|name| word.ends_with(name));
     }
     let is_member = ["voters ", "learners "].iter().any(|it| line.trim_start().starts_with(it));
     if is_member || !line.starts_with(' ') {
@@ -104,4 +106,14 @@ fn is_store(line: &str, at: usize) -> bool {
     let as_wait = format!("wait until {}", typed.trim_start().trim_start_matches("not "));
     let read = commands::parse(&typed).or_else(|_| commands::parse(&as_wait));
     read.is_ok_and(|read| format!("{read:?}").contains(&format!("{:?}", sim::StoreId(987_654_321))))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_store_varies_under_the_label_that_the_picture_gives_it() {
+        let draft = "seed 1\nstore 2,8 tikv\nhint en TiKV 2 runs TiKV 8.5.2, and has 2 leaders\n";
+        let varied = super::with_varied_stores(draft);
+        assert!(varied.contains("TiKV {S2} runs TiKV 8.5.2, and has 2 leaders"), "{varied}");
+    }
 }

@@ -40,6 +40,10 @@ pub fn split(pasted: &str) -> Vec<Submission> {
                 sender = name_in(&rest);
             }
         }
+        // The link of a course is the trainer's own message, and nobody's answer.
+        if scenario::course_in_link(&address).is_some() {
+            continue;
+        }
         let missing = || Err(Text::of(|lang| text!(lang, "class-no-run")));
         let opened = Opened::from_address(&address).unwrap_or_else(missing);
         submissions.push(Submission { line: word.line, sender, opened });

@@ -1,7 +1,6 @@
 //! The cards of real commands: one at the end of each lesson, and all of them on a page to print.
 
 use course::Card;
-use text::text;
 use yew::{Html, html};
 
 use super::{all_lessons, has_site};
@@ -45,7 +44,7 @@ pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
             <div class="card-list">
                 { for numbered.map(|(number, card): (usize, _)| html! {
                     <section class="command-card" data-testid="command-card">
-                        <h2>{ with_code(&text!(lang, "cards-lesson", number, title = card.title.get(lang))) }</h2>
+                        <h2>{ number }{ ". " }{ with_code(card.title.get(lang)) }</h2>
                         { commands(model, card) }
                     </section>
                 }) }

@@ -105,7 +105,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
                     }
                     <p class="what-next">{ lang.text(next) }</p>
                 </div>
-                { causes(model, on_call, send) }
+                { causes(model, &on_call.causes, |id| DrillMsg::Name(id).into(), send) }
                 <div class="button-row">
                     { hint_button(model, &attempt, send) }
                     <button type="button" class={classes!(is_over.then_some("primary"))}
@@ -119,13 +119,18 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
 }
 
 /// The choice of the cause, which the first change of the cluster makes final.
-fn causes(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
+pub(super) fn causes(
+    model: &Model,
+    causes: &[(&'static str, scenario::Text)],
+    name: fn(&'static str) -> Msg,
+    send: &Callback<Msg>,
+) -> Html {
     let (lang, run) = (model.lang, model.run());
     let label = lang.text("oncall-cause");
-    let named = on_call.causes.iter().map(|(id, _)| *id).find(|id| run.named_cause() == Some(id));
+    let named = causes.iter().map(|(id, _)| *id).find(|id| run.named_cause() == Some(id));
     let mut choices = if named.is_none() { vec![(None, label.to_owned())] } else { Vec::new() };
-    choices.extend(on_call.causes.iter().map(|(id, title)| (Some(*id), title.get(lang).into())));
-    let choose = when(send, |id: Option<&'static str>| Some(DrillMsg::Name(id?).into()));
+    choices.extend(causes.iter().map(|(id, title)| (Some(*id), title.get(lang).into())));
+    let choose = when(send, move |id: Option<&'static str>| id.map(name));
     html! {
         <fieldset disabled={run.is_repair_begun()}>
             { select("cause", label, choices, &named, choose) }

@@ -86,8 +86,30 @@ fn task(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
     html! {
         <>
             if !is_solved { { for asked.map(|asked| checklist(model, asked, send)) } }
-            { exercise(model, send) }
+            { exercise(model, cause(model, sitting, is_solved, send), send) }
         </>
+    }
+}
+
+/// In a task that is played like a drill: the choice of the cause, and in the end the right one.
+fn cause(model: &Model, sitting: &Sitting, is_solved: bool, send: &Callback<Msg>) -> Html {
+    let (lang, run) = (model.lang, model.run());
+    if model.is_like_drill() {
+        return super::drill::causes(model, &sitting.causes, |id| LessonMsg::Name(id).into(), send);
+    }
+    let right = run.scenario().exercise.as_ref().and_then(|task| task.cause.as_deref());
+    let Some((id, title)) = sitting.causes.iter().find(|(id, _)| Some(*id) == right) else {
+        return Html::default();
+    };
+    let is_right = run.named_cause() == Some(id);
+    let key = if is_right { "lesson-right" } else { "lesson-cause" };
+    html! {
+        if is_solved {
+            <p class={classes!("answered", is_right.then_some("met"))}>
+                <b aria-hidden="true">{ if is_right { "✓" } else { "✗" } }</b>
+                <strong>{ lang.text(key) }</strong>{ " " }{ with_code(title.get(lang)) }
+            </p>
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use super::{all_lessons, file_button, problem};
 use crate::components::sends;
 use crate::effects::share as files;
 use crate::model::classroom::answers::{Answers, Budget};
-use crate::model::classroom::trainer::{Trainer, TrainerMsg};
+use crate::model::classroom::trainer::{RESULTS, Trainer, TrainerMsg};
 use crate::model::{Model, Msg};
 
 /// The page.
@@ -81,7 +81,7 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
     let (lang, table, lab) = (model.lang, answers.table.as_ref(), model.lab_address());
     let rows = table.map(Table::rows).unwrap_or_default();
     html! {
-        <section>
+        <section id={RESULTS} class={table.map(|_| "class-results")} tabindex="-1">
             <div class="button-row">
                 <strong role="status" data-testid="class-status">
                     { for table.map(|table| summary(table, lang)) }

@@ -168,7 +168,7 @@ impl Model {
         if !self.is_concealed() {
             return None;
         }
-        let is_drill = self.on_call().is_some();
+        let is_drill = self.on_call().is_some() || self.is_like_drill();
         for request in requests {
             let key = if matches!(request, Request::Query(query) if reveals_faults(query)) {
                 "oncall-no-query"

@@ -165,10 +165,15 @@ impl Learners {
     /// Reads the storage, and goes on as the learner who was last selected in any tab.
     pub(crate) fn open(&mut self, area: &impl Area) {
         self.sync(area);
-        if let Some(name) = &self.records.current {
-            self.progress = Progress::of(name);
-            self.refresh();
+        if let Some(name) = self.records.current.clone() {
+            self.continue_as(&name);
         }
+    }
+
+    /// Goes on as a learner in this tab alone.
+    pub(super) fn continue_as(&mut self, name: &str) {
+        self.progress = Progress::of(name);
+        self.refresh();
     }
 
     /// Stores this tab's changes, and takes over the results of other tabs.

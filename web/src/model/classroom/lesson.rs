@@ -33,6 +33,8 @@ pub(crate) enum LessonMsg {
     ToConsole,
     /// Tick this item of the checklist, or take the tick back.
     Tick(usize),
+    /// Take the drill of this ID for the cause of a task that is played like one.
+    Name(&'static str),
     /// Show the picture of a task that hides it.
     Reveal,
     Restart,
@@ -84,6 +86,8 @@ pub(crate) struct Sitting {
     pub(crate) is_hurried: bool,
     /// `None` in an own lesson, whose author did not ask for one.
     pub(crate) checklist: Option<Checklist>,
+    /// The causes to choose from, if the task is played like a drill.
+    pub(crate) causes: Vec<(&'static str, Text)>,
     /// Whether a task that hides the picture shows it now.
     is_revealed: bool,
     read: Read,
@@ -218,8 +222,16 @@ impl Model {
         let is_task_begun =
             is_at_task && Saved::task((**scenario).clone()).record.is_within(&record);
         let checklist = lesson.is_built_in().then(Checklist::default);
-        let sitting =
-            Sitting { key, checklist, read, is_at_task: is_task_begun, ..Sitting::default() };
+        let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
+        let causes = if has_cause { course::drill::causes() } else { Vec::new() };
+        let sitting = Sitting {
+            key,
+            checklist,
+            causes,
+            read,
+            is_at_task: is_task_begun,
+            ..Sitting::default()
+        };
         self.classroom.page = Some(Page::Lesson(sitting));
         self.play_freely();
         Ok(Update { redraw: true, effects: self.follow_lesson() })
@@ -245,6 +257,13 @@ impl Model {
             }
             Some(Stage::Loading | Stage::Task | Stage::End) | None => true,
         }
+    }
+
+    /// Whether the task is played like a drill, and is not over yet.
+    pub(crate) fn is_like_drill(&self) -> bool {
+        let has_cause =
+            self.run().scenario().exercise.as_ref().is_some_and(|it| it.cause.is_some());
+        has_cause && self.stage() == Some(Stage::Task) && self.is_finding_out()
     }
 
     /// Shows the picture of such a task once it is solved, or its solution was read.
@@ -298,13 +317,16 @@ impl Model {
                     checklist.ticked[item] = !checklist.ticked[item];
                 }
             }
+            (LessonMsg::Name(cause), _) => return self.perform(RunInput::NameCause(cause.into())),
             (LessonMsg::Reveal, _) => {
                 sitting.is_revealed = true;
                 effects.push(Effect::Focus(STAGE.into()));
             }
             (LessonMsg::Restart, _) => {
                 let (key, checklist) = (sitting.key.take(), sitting.checklist);
-                *sitting = Sitting { key, checklist, is_touched: true, ..Sitting::default() };
+                let causes = std::mem::take(&mut sitting.causes);
+                *sitting =
+                    Sitting { key, checklist, causes, is_touched: true, ..Sitting::default() };
                 self.begin_with(beginning((*scenario).clone()));
                 self.exercise.answer = None;
             }

@@ -4,12 +4,16 @@ use course::class::Lessons;
 use course::drill::Number;
 use course::{Course, Entry, Handout, Lesson};
 use scenario::Text;
+use text::{Lang, text};
 
 use super::answers::{Answers, Budget};
 use super::shelf::{Shelf, is_same_text};
 use super::{ClassroomMsg, Page};
 use crate::model::file::FileText;
 use crate::model::{Effect, Model, Msg, Update};
+
+/// The ID of the section with the table, which may be below the window's edge.
+pub(crate) const RESULTS: &str = "class-results";
 
 /// What can be handed out. Its lessons can also be added to an own course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -146,10 +150,17 @@ impl Trainer {
         Ok(())
     }
 
-    fn renew(&mut self, at: usize, shelf: &mut Shelf) -> Result<(), Text> {
+    fn renew(&mut self, at: usize, shelf: &mut Shelf, lang: Lang) -> Result<(), Text> {
         let old = self.own.as_ref().and_then(|own| own.handout.lessons().get(at));
         let Some(newer) = old.and_then(|old| newer_text(old, shelf)) else { return Ok(()) };
         let newer = Handout::read(newer)?;
+        // Answers are judged by the exercise that was handed out, so that stays on the shelf.
+        if let Some(Own { handout: Handout::Course(course), .. }) = &self.own
+            && newer.lessons().first().map(Lesson::key) != old.map(Lesson::key)
+        {
+            let title = text!(lang, "trainer-earlier-version", title = course.title);
+            shelf.add(Course { title, ..course.clone() }.to_string());
+        }
         self.edit_course(shelf, |course| {
             let mut lessons = std::mem::take(&mut course.lessons);
             lessons.splice(at..=at, newer.lessons().to_vec());
@@ -274,7 +285,7 @@ impl Model {
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
             TrainerMsg::Renew(at) => {
-                trainer.refused = trainer.renew(at, shelf).err();
+                trainer.refused = trainer.renew(at, shelf, self.lang).err();
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
             TrainerMsg::Input(text) => trainer.answers.pasted = text,
@@ -285,7 +296,10 @@ impl Model {
                 }
                 trainer.check(Budget::Usual, shelf);
             }
-            TrainerMsg::Check(budget) => trainer.check(budget, shelf),
+            TrainerMsg::Check(budget) => {
+                trainer.check(budget, shelf);
+                effects.push(Effect::Focus(RESULTS.into()));
+            }
             TrainerMsg::Judge => return trainer.judge(),
             TrainerMsg::ClearAnswers => {
                 trainer.answers = Answers::default();
