@@ -2,6 +2,7 @@
 // Security Policy allows no inline script.
 import init, * as page from "./regionscope.js";
 import * as crashGuard from "./crash.js";
+import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
 
@@ -25,7 +26,7 @@ if (window.name === "stage") {
 }
 
 // The module calls these.
-Object.assign(window, { crashGuard, filterJson });
+Object.assign(window, { crashGuard, filterJson, startExploring, stopExploring });
 
 // An embed loads the simulation at the first touch, and the playground after its first picture.
 const { dataset } = document.documentElement;

@@ -12,7 +12,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreState;
 use sim::{Cluster, Command, EventKind, Millis, PdCommand, RegionId, Release, Setup, StoreId};
-use sim_checks::sweep::{Plan, SweepAction};
+use sim_checks::sweep::{Action, Plan};
 
 /// So many moments of each incident, each twice as late as the one before: most happens early.
 const MOMENTS: u32 = 8;
@@ -205,13 +205,13 @@ fn advice_in_random_runs_keeps_its_promise() {
         let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
         for (done, action) in (1..).zip(&actions) {
             match action {
-                SweepAction::Command(command) => {
+                Action::Command(command) => {
                     let _refused = cluster.apply(command).is_err();
                 }
-                SweepAction::Wait(ms) => {
+                Action::Wait(ms) => {
                     cluster.advance(cluster.now().after(*ms));
                 }
-                SweepAction::Upgrade(_) => unreachable!("the sweep stays on one release"),
+                Action::Upgrade(_) => unreachable!("the sweep stays on one release"),
             }
             if done % EVERY == 0 {
                 let copy = || copy(&setup, release, seed, &cluster);

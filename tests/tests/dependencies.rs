@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project;
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 19] = [
+const MAY_KNOW: [(&str, &[&str]); 20] = [
     ("server", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
@@ -17,16 +17,19 @@ const MAY_KNOW: [(&str, &[&str]); 19] = [
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "diagnosis", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
-    ("site", &["figure", "scenario", "sim", "text", "view"]),
-    ("figure", &["scenario", "sim", "text", "view"]),
+    ("explore", &["commands", "scenario", "sim", "text", "view"]),
+    ("site", &["explore", "figure", "scenario", "sim", "text", "view"]),
+    ("figure", &["explore", "scenario", "sim", "text", "view"]),
     ("cluster-files", &["sim", "text"]),
     ("diagnosis", &["cluster-files", "commands", "sim", "text"]),
-    ("sim-checks", &["scenario", "sim"]),
+    ("sim-checks", &["explore", "scenario", "sim"]),
     (
         "regionscope",
         &[
             "commands",
             "course",
+            "diagnosis-page",
+            "explore",
             "figure",
             "jq",
             "cluster-files",
@@ -43,7 +46,7 @@ const MAY_KNOW: [(&str, &[&str]); 19] = [
         "diagnosis-page",
         &["figure", "cluster-files", "diagnosis", "scenario", "sim", "text", "view"],
     ),
-    ("web", &["course", "figure", "scenario", "sim", "text", "view"]),
+    ("web", &["course", "explore", "figure", "scenario", "sim", "text", "view"]),
     ("xtask", &["server"]),
     (
         "tests",
@@ -51,6 +54,7 @@ const MAY_KNOW: [(&str, &[&str]); 19] = [
             "commands",
             "course",
             "diagnosis-page",
+            "explore",
             "figure",
             "jq",
             "cluster-files",

@@ -9,6 +9,7 @@ mod course;
 mod dependencies;
 mod determinism;
 mod diagnosis;
+mod exploring;
 mod exports;
 mod faults;
 mod exercises;

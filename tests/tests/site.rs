@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use figure::Story;
 use scenario::library;
 use sim::Release;
-use site::sides::{self, Side};
+use site::sides;
 use site::{Bundle, Files};
 use tests::project;
 
@@ -180,23 +180,27 @@ fn the_site_of_an_own_scenario_has_its_story_in_front_and_simulates_its_sides() 
 #[test]
 fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
     const STALE: &str = "run `cargo run -p regionscope-site -- --sides`";
-    for (id, release, side) in [
+    for (id, release, is_like_second) in [
         // Older than the bug.
-        ("tikv-18872", Release::V8_5_0, Side::Second),
+        ("tikv-18872", Release::V8_5_0, true),
         // The fix was reverted.
-        ("tikv-17875", Release::V8_5_8, Side::First),
+        ("tikv-17875", Release::V8_5_8, false),
         // A higher number, but branched before the fix.
-        ("pd-9624", Release::V9_0_0Beta1, Side::First),
+        ("pd-9624", Release::V9_0_0Beta1, false),
         // No online recovery yet.
-        ("live-store-tombstone", Release::V5_4_3, Side::Neither),
+        ("live-store-tombstone", Release::V5_4_3, false),
     ] {
-        assert_eq!(sides::recorded(id, release), Some(side), "{id} in {release}");
+        let pair = library::load(id).and_then(|it| it.releases.pair()).expect("it has two");
+        let recorded = sides::recorded(id).expect(STALE);
+        assert_eq!(sides::is_like_second(&recorded, pair, release), is_like_second, "{id}");
     }
     for (id, sample) in library::ids().zip(Release::ALL.into_iter().cycle().step_by(7)) {
-        let is_listed = |release| sides::recorded(id, release).is_some();
-        assert!(Release::ALL.into_iter().all(is_listed), "{id}: {STALE}");
+        let recorded = sides::recorded(id).expect(STALE);
+        assert!(Release::ALL.iter().all(|it| recorded.group(*it).is_some()), "{id}: {STALE}");
         let scenario = library::load(id).expect("it is in the library");
-        let simulated = sides::simulate(&scenario, &[sample]).pop();
-        assert_eq!(sides::recorded(id, sample), simulated, "{id} in {sample}: {STALE}");
+        let simulated = explore::Rerun::of(scenario::Saved::opening(scenario)).outcome(sample);
+        let group = recorded.group(sample).expect(STALE);
+        let certain = |outcome: &explore::Outcome| outcome.facts().map(|it| it - &group.by_luck);
+        assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
     }
 }

@@ -30,7 +30,7 @@ const BANNED: [(&str, &str, &[&str]); 6] = [
 const REPLACED: [(&str, &str); 20] = [
     ("Agenda", "EventQueue"),
     ("Ailment", "HealthIssue"),
-    ("Deed", "RunInput or SweepAction"),
+    ("Deed", "RunInput or Action"),
     ("Denial", "RequestError"),
     ("Drafter", "SetupGenerator"),
     ("Fate", "Delivery"),

@@ -13,10 +13,13 @@ use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
 use crate::model::classroom::editor::EditorMsg;
 use crate::model::clock::LONGEST_FRAME_MS;
+use crate::model::exploring::Task;
+use crate::model::hunt::HuntMsg;
 use crate::model::keys::key_msg;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::storage::RunStorage;
+use crate::model::strip::StripMsg;
 use crate::model::{
     AddressMsg, ClassroomMsg, ConsoleMsg, Effect, Mode, Model, Msg, SavingMsg, ScreenMsg, ShareMsg,
     Update, journal,
@@ -271,6 +274,14 @@ impl App {
                     let packed = self.send.reform(|html| EditorMsg::Packed(html).into());
                     editor::pack(&run, &title, move |html| packed.emit(html));
                 }
+                Effect::Explore(task, run) => {
+                    let reported = self.send.reform(move |batch| match task {
+                        Task::Releases => StripMsg::Reports(batch).into(),
+                        Task::Search => HuntMsg::Reports(batch).into(),
+                    });
+                    effects::exploring::start(task, &run, move |batch| reported.emit(batch));
+                }
+                Effect::StopExploring(task) => effects::exploring::stop(task),
                 Effect::FocusPicture => _ = effects::deferred(0, screen::focus_picture).forget(),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),

@@ -36,6 +36,8 @@ mod time_bar;
 mod time_line;
 mod time_tools;
 mod time_marks;
+mod hunt;
+mod strip;
 mod tour;
 mod why;
 mod world;

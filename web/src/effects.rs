@@ -12,6 +12,7 @@ use web_sys::{
 
 pub(crate) mod crash;
 pub(crate) mod editor;
+pub(crate) mod exploring;
 pub(crate) mod history;
 mod overlays;
 pub(crate) mod share;

@@ -18,3 +18,9 @@ pub fn start(tag: &str) {
     effects::crash::report_panics();
     opening::begin(Lang::from_tag(tag));
 }
+
+/// Does a task of `explore-worker.js` on a run file, and posts its reports to the page.
+#[wasm_bindgen]
+pub fn explore(task: &str, run: &str, seed: u32) {
+    effects::exploring::work(task, run, seed);
+}

@@ -10,7 +10,10 @@ pub(crate) mod clock;
 pub(crate) mod console;
 pub(crate) mod exercise;
 pub(crate) mod file;
+pub(crate) mod exploring;
 pub(crate) mod graph;
+pub(crate) mod hunt;
+pub(crate) mod strip;
 pub(crate) mod guide;
 pub(crate) mod hand_in;
 mod history;
@@ -145,6 +148,10 @@ pub(crate) enum Msg {
     View(ViewMsg),
     /// A control of the tour.
     Tour(TourMsg),
+    /// Something about the run in every release.
+    Strip(strip::StripMsg),
+    /// Something about the search for a difference.
+    Hunt(hunt::HuntMsg),
     /// Something about the page's address.
     Address(AddressMsg),
     /// Something about sharing.
@@ -294,6 +301,10 @@ pub(crate) enum Effect {
         /// The document's title.
         title: String,
     },
+    /// Give a run file to workers, in place of those that have this task now.
+    Explore(exploring::Task, String),
+    /// End the workers of a task.
+    StopExploring(exploring::Task),
     /// Move the focus into the picture.
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
@@ -387,6 +398,12 @@ pub(crate) struct Model {
     pub(crate) screen: Screen,
     pub(crate) viewing: Viewing,
     pub(crate) tour: Tour,
+    /// The run in every release.
+    pub(crate) strip: strip::Strip,
+    /// The search for a difference, while its dialog is open.
+    pub(crate) hunt: Option<hunt::Hunt>,
+    /// The number of searches that were begun.
+    hunts: u32,
     pub(crate) pictures: Pictures,
     /// What lies over the page.
     pub(crate) sheet: Option<Sheet>,
@@ -473,6 +490,9 @@ impl Model {
             screen: Screen::default(),
             viewing: Viewing::default(),
             tour: Tour::default(),
+            strip: strip::Strip::default(),
+            hunt: None,
+            hunts: 0,
             pictures: Pictures::default(),
             sheet: None,
             guide: Guide::default(),

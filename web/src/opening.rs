@@ -11,12 +11,12 @@ use crate::effects::screen::setting;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::classroom::answers::Answers;
-use crate::model::classroom::{Memory, Page};
+use crate::model::classroom::{Memory, Page, TAB_LEARNER};
 use crate::model::hand_in::HELP;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::stage::StoryFrame;
-use crate::model::storage::RunStorage;
+use crate::model::storage::{Area, RunStorage};
 use crate::model::{
     AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme, ViewForm, journal,
 };
@@ -155,6 +155,7 @@ impl Opened {
         self.model.settings.view_form = ViewForm::from_name(&kept("form"));
         self.model.classroom.memory = Memory {
             help: kept(HELP),
+            learner: storage::tab().get(TAB_LEARNER),
             answers: Answers::load(&storage::tab()),
             seed: (storage::unix_ms() % SEEDS) as u32,
         };

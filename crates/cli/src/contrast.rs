@@ -68,7 +68,7 @@ struct Difference {
 /// Carries it out.
 pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     let mut saved = options.source.load()?;
-    source::keep_clusters(&mut saved.record, 2);
+    saved.record.keep_clusters(2);
     let [faulty, fixed] = saved.scenario.releases.compared().map(source::world);
     let mut worlds = saved.record.worlds.into_iter();
     let (a, b) = (worlds.next().unwrap_or(faulty), worlds.next().unwrap_or(fixed));

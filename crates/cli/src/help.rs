@@ -33,6 +33,15 @@ pub(crate) const CONTRAST: Examples = &[
     ("regionscope contrast 18440", "the release with the fault, and the one with the fix"),
     ("regionscope contrast mine.scn --a 7.5.0 --b 8.5.8", "two releases of your choice"),
 ];
+pub(crate) const RELEASES: Examples = &[
+    ("regionscope releases 18440", "which releases have this bug, and which behavior fixes it"),
+    ("regionscope releases mine.scn --tikv 7.5.2", "and which upgrade from your release helps"),
+];
+pub(crate) const SEARCH: Examples = &[
+    ("regionscope search playground --a 8.5.2 --b 8.5.8 --time 10s", "differences between two"),
+    ("regionscope search cluster --a 7.5.2", "the fewest failures that harm a real cluster"),
+    ("regionscope search mine.scn --tries 500 --seed 7 --json", "the same findings each time"),
+];
 pub(crate) const PRECHECK: Examples = &[
     ("regionscope precheck 18440 tpcc.stock", "at the end of the incident"),
     ("regionscope precheck 18440 tpcc.stock --at 3m --tikv 8.5.8", "in the midst of it"),
@@ -103,7 +112,12 @@ pub(crate) fn examples(examples: Examples) -> StyledStr {
     listed(examples).into()
 }
 
-/// The same, and what the exit code of a command that judges says.
+/// The examples of `search`, and its exit codes.
+pub(crate) fn search_status() -> StyledStr {
+    with_codes(SEARCH, "0   nothing was found\n  1   something was found\n  64  wrong usage")
+}
+
+/// The examples, and what the exit code of a command that judges says.
 pub(crate) fn exit_status(examples: Examples) -> StyledStr {
     let codes = "0   as expected\n  1   not as expected\n  64  wrong usage, or a file with errors";
     with_codes(examples, codes)

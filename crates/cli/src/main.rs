@@ -5,6 +5,7 @@ mod checks;
 mod conformance;
 mod console;
 mod contrast;
+mod cores;
 mod diagnose;
 mod figure;
 mod folder;
@@ -19,9 +20,11 @@ mod output;
 mod plan;
 mod precheck;
 mod progress;
+mod releases;
 mod render;
 mod report;
 mod run;
+mod search;
 mod serve;
 mod site;
 mod pd;
@@ -63,6 +66,12 @@ enum What {
     /// Run a scenario in two releases, and print both outcomes and the first difference
     #[command(after_help = help::exit_status(help::CONTRAST))]
     Contrast(contrast::Options),
+    /// Run a scenario in every release, and group the releases by how it ends
+    #[command(after_help = help::examples(help::RELEASES))]
+    Releases(releases::Options),
+    /// Search for steps after which two releases end differently, or one loses data or availability
+    #[command(after_help = help::search_status())]
+    Search(search::Options),
     /// Check whether the TiFlash replicas of a table can be changed safely
     #[command(after_help = help::exit_status(help::PRECHECK))]
     Precheck(precheck::Options),
@@ -164,7 +173,7 @@ fn main() -> ExitCode {
 
 impl What {
     fn perform(&self) -> Result<Ending> {
-        if !matches!(self, What::Console(_)) {
+        if !matches!(self, What::Console(_) | What::Search(_)) {
             output::finish_writes_on_ctrl_c()?;
         }
         match self {
@@ -172,6 +181,8 @@ impl What {
             What::Site(options) => site::site(options),
             What::Run(options) => run::run(options),
             What::Contrast(options) => contrast::contrast(options),
+            What::Releases(options) => releases::releases(options),
+            What::Search(options) => search::search(options),
             What::Precheck(options) => precheck::precheck(options),
             What::Diagnose(options) => diagnose::diagnose(options),
             What::Plan(options) => plan::plan(options),

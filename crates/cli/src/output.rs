@@ -20,7 +20,7 @@ static IS_IDLE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(AtomicBool
 static IS_INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// From now on, Ctrl-C during a write ends the program only after that file, so that no temporary
-/// file stays behind. The console has its own use for Ctrl-C, and does not call this.
+/// file stays behind. The console and the search have their own use for Ctrl-C.
 pub(crate) fn finish_writes_on_ctrl_c() -> io::Result<()> {
     flag::register_conditional_default(SIGINT, Arc::clone(&IS_IDLE))?;
     flag::register(SIGINT, Arc::clone(&IS_INTERRUPTED)).map(drop)

@@ -50,11 +50,17 @@ impl Progress {
         self.tell(|waited_ms| format!("{what}  {} s", waited_ms / 1_000));
     }
 
-    fn tell(&mut self, text: impl FnOnce(u128) -> String) {
+    /// The time since it began.
+    pub(crate) fn waited_ms(&self) -> u128 {
+        self.began.elapsed().as_millis()
+    }
+
+    /// Shows a text, which is made from the milliseconds so far, if the line is due to be drawn.
+    pub(crate) fn tell(&mut self, text: impl FnOnce(u128) -> String) {
         if !self.is_terminal {
             return;
         }
-        let waited = self.began.elapsed().as_millis();
+        let waited = self.waited_ms();
         if self.drawn_at_ms.map_or(PATIENCE_MS, |at| at + REDRAWN_EVERY_MS) <= waited {
             self.drawn_at_ms = Some(waited);
             self.draw(&text(waited));

@@ -86,6 +86,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     let mut failures = failed_lines(&commands, options.strict);
     if options.strict {
         failures.extend(substitutions(&run, options));
+        failures.extend(other_cluster_names(run.scenario()));
         let broken = world.invariants.broken.first();
         failures.extend(broken.map(|broken| format!("broken invariant: {broken}")));
         let is_checked = !expected.is_empty() || commands.iter().any(|at| !at.checks.is_empty());
@@ -115,6 +116,17 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
     out.flush()?;
     let failed = (!failures.is_empty()).then_some(Ending::NotAsExpected);
     Ok(cut_short.or(failed).unwrap_or(Expected::ending(&expected)))
+}
+
+/// A sentence for each TiUP command that names another cluster than the first one does.
+pub(crate) fn other_cluster_names(scenario: &scenario::Scenario) -> Vec<String> {
+    let first = scenario.cluster_name.as_deref().unwrap_or_default();
+    let names = scenario.other_cluster_names().into_iter();
+    names
+        .map(|(line, name)| {
+            format!("line {line}: the cluster is called {first} before, not {name}")
+        })
+        .collect()
 }
 
 /// The checks that were not met and, if `strict`, the requests that failed unexpectedly.

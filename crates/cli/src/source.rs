@@ -8,8 +8,8 @@ use anyhow::{Context, Result, anyhow, bail};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
-    FileError, Input, Opened, Outcome, Record, RecordedOutcome, Replay, Run, RunInput, Saved,
-    Scenario, Target, library, release_named, release_note,
+    FileError, Input, Opened, Outcome, RecordedOutcome, Replay, Run, RunInput, Saved, Scenario,
+    library, release_named, release_note,
 };
 use sim::ids::SECOND;
 use sim::{Knobs, Millis, Release};
@@ -70,24 +70,11 @@ impl Source {
 
 /// A run in one cluster: of this release, or else of the first one that it has.
 pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
-    keep_clusters(&mut saved.record, 1);
+    saved.record.keep_clusters(1);
     if let Some(release) = release {
         saved.record.worlds = vec![world(release)];
     }
     saved
-}
-
-/// Drops all but the first `count` clusters of a run, with the inputs that were only for them.
-pub(crate) fn keep_clusters(record: &mut Record, count: usize) {
-    record.worlds.truncate(count);
-    record.inputs.retain(|input| match input.action {
-        RunInput::Issue { target: Target::One(world), .. } | RunInput::SetKnobs { world, .. } => {
-            world < count
-        }
-        RunInput::Issue { target: Target::All, .. }
-        | RunInput::StartStep(_)
-        | RunInput::NameCause(_) => true,
-    });
 }
 
 /// A run on its way to where it ends.
@@ -104,19 +91,13 @@ impl Playback {
     /// that is not optional, and ends where it says. Either ends at `until` where that is given.
     pub(crate) fn begin(saved: Saved, until: Option<Millis>) -> Result<Playback> {
         let Saved { scenario, mut record, .. } = saved;
-        let is_begun = !record.inputs.is_empty() || Millis::ZERO < record.until;
-        if !is_begun {
-            let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
-            let start = |(step, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(step) };
-            record.inputs = steps.map(start).collect();
-            record.until = scenario.end;
-        }
+        let is_whole = record.begin_all(&scenario);
         if let Some(until) = until {
             record = record.cut(until);
             record.until = until;
         }
         let (run, replay) = Replay::begin(scenario, record)?;
-        Ok(Playback { run, replay, awaits_script: !is_begun && until.is_none() })
+        Ok(Playback { run, replay, awaits_script: is_whole && until.is_none() })
     }
 
     /// Plays it to its end, and looks at it once a simulated second.

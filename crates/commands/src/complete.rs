@@ -48,7 +48,7 @@ pub struct Candidate {
 }
 
 /// The most candidates that are told: nobody reads ten thousand regions.
-const MOST: usize = 50;
+const MOST: usize = 64;
 
 /// Words in sketches that stand for something.
 const SLOTS: [&str; 35] = [

@@ -13,6 +13,7 @@ pub mod screen;
 pub mod slides;
 pub mod staging;
 pub mod story;
+pub mod strip;
 pub mod terms;
 mod typed;
 

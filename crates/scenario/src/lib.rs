@@ -28,7 +28,7 @@ pub use divergence::{Comparison, Divergence};
 pub mod story {
     //! The parts of a scenario that tell a story or teach: see `docs/scenario-format.md`.
     pub use crate::file::{Ban, Choice, Criterion, InputMode, Prediction, Response, Role, Rules};
-    pub use crate::file::{Cause, Exercise, Health, Look, Subject};
+    pub use crate::file::{Cause, Exercise, Expectation, Health, Look, Subject};
 }
 pub mod variant {
     //! The variants of a scenario file that has `vary` lines.

@@ -11,9 +11,11 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
+use explore::{Comparison, Goal, OneCore, Rerun, Search};
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
+use scenario::{Saved, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
@@ -37,6 +39,27 @@ fn main() {
     println!("incident\t{ratio:.2} x bare raft-rs ({messages} messages)");
     println!("native-ms\t{}", cluster.as_millis());
     large();
+    exploring();
+}
+
+/// Both on one core, so that the figures do not depend on how many a machine has.
+fn exploring() {
+    let mut run = Saved::opening(library::load("tikv-18440").expect("it is an incident"));
+    run.record.begin_all(&run.scenario);
+    run.record.until = Millis(10 * MINUTE);
+    let all = time(|| drop(Comparison::of(&Rerun::of(run), &OneCore)));
+    println!("releases\t{:.1} s", all.as_secs_f64());
+
+    const TRIES: u64 = 960;
+    let cluster = library::load(library::PLAYGROUND).expect("it is in the library");
+    let goal = Goal::Difference(Release::V8_5_2, Release::V8_5_8);
+    let mut search = Search::new(cluster, goal, 1).expect("the playground has a cluster");
+    let all = time(|| {
+        while search.tries() < TRIES {
+            search.round(TRIES, &OneCore);
+        }
+    });
+    println!("tries\t{:.0} a second, with its findings", TRIES as f64 / all.as_secs_f64());
 }
 
 /// Raft groups with nothing around them: tick, write, pass messages, until as many have passed.

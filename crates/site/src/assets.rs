@@ -14,6 +14,7 @@ pub(crate) const FIGURE_CSS: &str = concat!(
     include_str!("../../figure/assets/tokens.css"),
     include_str!("../../figure/assets/picture.css"),
     include_str!("../../figure/assets/header.css"),
+    include_str!("../../figure/assets/strip.css"),
     include_str!("../assets/figure.css"),
     include_str!("../assets/story.css"),
     include_str!("../assets/embed-dialog.css"),

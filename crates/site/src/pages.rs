@@ -12,6 +12,7 @@ use crate::assets::{Assets, PLAN_EXAMPLE};
 use crate::live_pages::{LivePage, Mode};
 use crate::poster::Poster;
 use crate::{Files, embedding, incidents_page, layout, plan_page, sides, story_page};
+use explore::Comparison;
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
@@ -91,7 +92,7 @@ pub(crate) fn all(
     let acts: Vec<Story> =
         library::tour().filter_map(library::load).map(|it| Story::tell(&it)).collect();
     let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
-    let sides: Vec<_> = stories.iter().map(|story| sides::attribute(&story.scenario)).collect();
+    let sides: Vec<_> = stories.iter().map(|story| sides::of(&story.scenario)).collect();
     let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
     let place =
         |lang, root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
@@ -170,13 +171,20 @@ fn incidents(stories: &[Story], place: Place<'_>) -> String {
 }
 
 /// A story's page, its page for frames, and its pictures.
-fn add_story(files: &mut Files, story: &Story, moments: &[Html], sides: &str, place: Place<'_>) {
+fn add_story(
+    files: &mut Files,
+    story: &Story,
+    moments: &[Html],
+    sides: &Comparison,
+    place: Place<'_>,
+) {
     let (id, lang) = (&story.id, place.lang);
     let name = format!("incidents/{id}.html");
     put(files, &name, &whole_story(story, moments, sides, &name, place));
     let name = format!("embed/{id}.html");
     let body = story_page::alone(story, moments, Place { is_embedded: true, ..place });
-    put(files, &name, &page(place, about(story, lang), &name, Some(sides), body));
+    let sides = sides::attribute(&story.scenario, sides);
+    put(files, &name, &page(place, about(story, lang), &name, Some(&sides), body));
     for (at, moment) in story.moments.iter().enumerate() {
         let name = format!("pictures/{id}-{}.svg", at + 1);
         put(files, &name, &moment::svg_file(moment, lang));
@@ -186,12 +194,19 @@ fn add_story(files: &mut Files, story: &Story, moments: &[Html], sides: &str, pl
 fn whole_story(
     story: &Story,
     moments: &[Html],
-    sides: &str,
+    sides: &Comparison,
     name: &str,
     place: Place<'_>,
 ) -> String {
-    let body = layout::around(story_page::whole(story, moments, place), name, Some(story), place);
-    page(place, about(story, place.lang), name, Some(sides), body)
+    let body =
+        layout::around(story_page::whole(story, moments, sides, place), name, Some(story), place);
+    page(
+        place,
+        about(story, place.lang),
+        name,
+        Some(&sides::attribute(&story.scenario, sides)),
+        body,
+    )
 }
 
 fn about(story: &Story, lang: Lang) -> [&str; 2] {
@@ -225,7 +240,7 @@ fn add_map(files: &mut Files, stories: &[Story], address: &str) {
 pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place =
         Place { lang, assets, root: "", address: None, has_site: false, is_embedded: false };
-    let sides = sides::attribute(&story.scenario);
+    let sides = sides::attribute(&story.scenario, &sides::of(&story.scenario));
     let body = story_page::alone(story, &story_page::moments(story, lang), place);
     page(place, about(story, lang), "", Some(&sides), body)
 }

@@ -3,6 +3,10 @@
 mod ending;
 mod steps;
 
+use explore::Comparison;
+use figure::strip::{self, Choice};
+use scenario::Saved;
+use sim::Release;
 use text::Lang;
 use yew::{Html, html};
 
@@ -13,9 +17,15 @@ pub(crate) use steps::moments;
 use steps::steps;
 
 /// The page of an incident.
-pub(crate) fn whole(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
+pub(crate) fn whole(
+    story: &Story,
+    moments: &[Html],
+    releases: &Comparison,
+    place: Place<'_>,
+) -> Html {
     html! {
-        <main>{ steps(story, moments, place) }{ ending(story, place) }
+        <main>{ steps(story, moments, place) }{ every_release(story, releases, place) }
+            { ending(story, place) }
             { crate::embedding::section(story, place) }{ glossary(place.lang) }</main>
     }
 }
@@ -25,6 +35,30 @@ pub(crate) fn alone(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
     html! {
         <main>{ steps(story, moments, place) }{ ending(story, place) }
             { glossary(place.lang) }</main>
+    }
+}
+
+/// The strip. A release leads to the end of the story in the lab, beside the story's first release.
+fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Html {
+    if comparison.groups.is_empty() {
+        return Html::default();
+    }
+    let (lang, first) = (place.lang, story.releases[0]);
+    let mut ending = Saved::opening(story.scenario.clone());
+    ending.record.begin_all(&story.scenario);
+    ending.record.until = story.moments.last().map_or(ending.record.until, |moment| moment.at);
+    let address = |release: Release| {
+        let mut saved = ending.clone();
+        saved.record.worlds = [first, release].map(|it| (Some(it), it.knobs())).into();
+        saved.record.worlds.dedup();
+        Some(place.lab_at(&saved.query()?))
+    };
+    html! {
+        <section id="releases">
+            <h2>{ lang.text("releases-of-story") }</h2>
+            { strip::cells(comparison, &story.releases, &Choice::Link(&address), lang) }
+            { strip::legend(comparison, Some(first), lang) }
+        </section>
     }
 }
 

@@ -82,6 +82,7 @@ impl Lang {
                     include_str!(concat!("../", $folder, "/course.ftl")),
                     include_str!(concat!("../", $folder, "/diagnosis.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),
+                    include_str!(concat!("../", $folder, "/explore.ftl")),
                     include_str!(concat!("../", $folder, "/findings.ftl")),
                     include_str!(concat!("../", $folder, "/guide.ftl")),
                     include_str!(concat!("../", $folder, "/health.ftl")),

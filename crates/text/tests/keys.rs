@@ -74,7 +74,7 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 36] = [
+const NOT_OURS: [&str; 39] = [
     // What the real tools print and log.
     "view/src/tools/answer/",
     "view/src/tools/log",
@@ -102,12 +102,16 @@ const NOT_OURS: [&str; 36] = [
     "sim/src/base/limits.rs",
     "sim/src/proto/config_fault.rs",
     "sim/src/proto/fault.rs",
+    "sim/src/proto/host.rs",
     "sim/src/proto/refusal.rs",
     "sim/src/proto/tiup.rs",
     // The words of a command.
+    "commands/src/host.rs",
     "commands/src/waits.rs",
     "scenario/src/file/check.rs",
     "scenario/src/migration/phrases.rs",
+    // The titles of Grafana's panels.
+    "view/src/monitoring/mod.rs",
     // Errors of the build and the command line, which are in English.
     "site/src/assets.rs",
     "site/src/manifest.rs",
@@ -127,6 +131,7 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/commands",
         "crates/scenario",
         "crates/course",
+        "crates/explore",
         "crates/view",
         "crates/figure",
         "crates/site",

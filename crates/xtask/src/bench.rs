@@ -25,7 +25,7 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 21] = [
+const BUDGETS: [Budget; 23] = [
     Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
     Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
     Budget {
@@ -33,6 +33,8 @@ const BUDGETS: [Budget; 21] = [
         what: "the incident, 10 min, one cluster, native",
         limit: "2.5 x bare raft-rs",
     },
+    Budget { row: "releases", what: "the same in all releases, one core", limit: "about 3 s" },
+    Budget { row: "tries", what: "tries of a search, one core", limit: "" },
     Budget { row: "wasm", what: "wasm against native, same run", limit: "2.0 x" },
     Budget { row: "frame", what: "a frame with messages, two clusters, p95", limit: "16 ms" },
     Budget { row: "frame-lab", what: "the same in the lab, in the incident", limit: "16 ms" },

@@ -11,6 +11,7 @@ mod deck;
 mod determinism;
 mod embeds;
 mod exercise;
+mod exploring;
 mod exported;
 mod failures;
 mod input;

@@ -18,8 +18,8 @@ use crate::model::classroom::progress::ProgressMsg;
 use crate::model::exercise::ExerciseMsg;
 use crate::model::{Model, Msg};
 
-/// The panel, from the end of the steps on.
-pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
+/// The panel, from the end of the steps on. `cause` stands below the task.
+pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html {
     let (lang, scenario) = (model.lang, model.runs.on_screen().run().scenario());
     let Some(exercise) = &scenario.exercise else { return Html::default() };
     let heading = html! {
@@ -39,12 +39,15 @@ pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
         };
     };
     let is_solved = is_settled(model, &attempt);
+    let has_all_hints = exercise.hints.len() <= model.exercise.hints;
+    let can_reveal = model.is_finding_out() && has_all_hints && !model.is_like_drill();
     html! {
         <section class={classes!("turn", is_solved.then_some("solved"))} data-testid="exercise"
             aria-labelledby="turn">
             { heading }
             <div class="goals">
                 <p>{ with_code(exercise.text.get(lang)) }</p>
+                { cause }
                 <ul>{ goals(model, exercise, &attempt) }{ harms(model, &attempt) }</ul>
                 if 1 < model.frame.worlds.len() {
                     <p data-testid="exercise-target">
@@ -58,7 +61,7 @@ pub(crate) fn exercise(model: &Model, send: &Callback<Msg>) -> Html {
                 <div class="button-row">
                     if is_solved { { next_lesson(model) } }
                     { hint_button(model, &attempt, send) }
-                    if model.is_finding_out() && exercise.hints.len() <= model.exercise.hints {
+                    if can_reveal {
                         <button type="button" data-testid="reveal"
                             onclick={sends(send, LessonMsg::Reveal.into())}>
                             { lang.text("lesson-reveal") }
@@ -104,6 +107,10 @@ fn item(
 }
 
 fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
+    // The goals would name the cause.
+    if model.is_like_drill() {
+        return Html::default();
+    }
     let (lang, replicas) = (model.lang, Replicas::of(model.world(0)));
     let goals = exercise.goals.iter().zip(&attempt.met).enumerate();
     let items = goals.map(|(at, (goal, met))| {

@@ -47,7 +47,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
             <h2 class="unseen">{ lang.text("instruments") }</h2>
             <div class="instrument-list">
                 { why(model, send) }
-                if has_exercise(model) { { exercise(model, send) } }
+                if has_exercise(model) { { exercise(model, Html::default(), send) } }
                 if is_lab {
                     <Deferred may_wait={model.playback.is_scrubbed}>
                         { setup(model, send) }

@@ -9,16 +9,19 @@ use yew::{Callback, Html, classes, html};
 use super::above::above;
 use super::deferred::Deferred;
 use super::header::header;
+use super::hunt::{hunt_button, hunt_dialog};
 use super::instruments::{has_panel, instruments};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
 use super::settings::settings;
 use super::share::{share_button, share_dialog};
 use super::steps::next_button;
+use super::strip::strip;
 use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::{regions, release_name, releases, view_choices};
 use super::{classroom, guide, sends, tour};
+use crate::model::strip::StripMsg;
 use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
 /// The page as the model has it.
@@ -48,6 +51,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             { above(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
+                { hunt_dialog(model, send) }
                 { settings(model, send) }
                 <Deferred may_wait={false} after=4>
                     <Glossary {lang} is_lab={model.mode == Mode::Lab} />
@@ -58,7 +62,11 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
-        if model.shows_ending() { { tour::ending(model, send) } }
+        if model.shows_ending() {
+            { tour::ending(model, send) }
+        } else if model.shows_strip() {
+            <div class="tour-ending">{ strip(model, send) }</div>
+        }
         </>
     }
 }
@@ -123,7 +131,17 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
                 disabled={!model.can_undo()} onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
                 { lang.text("pace-undo") }
             </button>
-            if matches!(model.mode, Mode::Playground | Mode::Lab) { { share_button(model, send) } }
+            if matches!(model.mode, Mode::Playground | Mode::Lab) {
+                // The tour has both at its ending.
+                if !model.is_on_tour() {
+                    <button type="button" class="screen-link" data-testid="all-releases"
+                        onclick={sends(send, StripMsg::Open.into())}>
+                        { lang.text("releases-open") }
+                    </button>
+                    { hunt_button(model, "screen-link", send) }
+                }
+                { share_button(model, send) }
+            }
             if let Some((key, msg, is_open)) = way {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
                     aria-expanded={is_open} onclick={sends(send, msg.into())}>

@@ -76,7 +76,9 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
+            { super::strip::strip(model, send) }
             <div class="tour-links">
+                { super::hunt::hunt_button(model, "primary", send) }
                 <button type="button" data-testid="without-slow-link"
                     onclick={sends(send, TourMsg::WithoutSlowLink.into())}>
                     { lang.text("tour-without-link") }

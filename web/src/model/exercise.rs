@@ -8,7 +8,6 @@ use view::state::replicas::Replicas;
 use super::classroom::lesson::Stage;
 use super::clock::Playing;
 use super::session::OnReady;
-use super::worlds::keep_first;
 use super::{Mode, Model, Seek, Update};
 
 /// Something about the exercise.
@@ -163,7 +162,7 @@ impl Model {
         let mut record = self.runs.shown.record().into_owned();
         let scenario = self.run().scenario();
         if scenario.exercise_step() < scenario.steps.len() {
-            keep_first(&mut record);
+            record.keep_clusters(1);
         }
         let shown = self.story_inputs(&record.inputs, start);
         if (record.inputs.len(), record.until) == (shown, start) {

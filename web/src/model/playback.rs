@@ -229,7 +229,8 @@ impl Model {
     /// Ends a frame: shows what came of it. What was not done in time is not owed.
     pub(crate) fn end_frame(&mut self) -> Update {
         let mut update = self.show_frame();
-        let effects = self.follow_lesson();
+        let mut effects = self.follow_lesson();
+        effects.extend(self.follow_strip());
         update.redraw |= !effects.is_empty();
         update.effects.extend(effects);
         update

@@ -373,6 +373,17 @@ impl Model {
         Some(self.open_saved(saved.into(), RunKind::Viewed))
     }
 
+    /// Opens a scenario as the visitor's own run, and plays all its steps.
+    pub(super) fn open_and_play(&mut self, saved: Saved) -> Update {
+        let mut update = self.open_saved(saved.into(), RunKind::Own);
+        while self.runs.shown.is_replaying() {
+            self.replay();
+        }
+        self.notice = None;
+        update.effects.push(Effect::Then(super::Msg::PlayAll));
+        update
+    }
+
     /// Replays a run that was opened, then shows the moment that was looked at.
     fn open_saved(
         &mut self,

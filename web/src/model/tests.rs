@@ -344,6 +344,7 @@ mod course_tab;
 mod learners;
 mod own_lessons;
 mod exercise;
+mod exploring;
 mod fading;
 mod gone;
 mod guide;

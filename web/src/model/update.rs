@@ -95,6 +95,8 @@ impl Model {
             Msg::Screen(msg) => self.use_screen(msg),
             Msg::View(msg) => self.use_view(msg),
             Msg::Tour(msg) => self.use_tour(msg),
+            Msg::Strip(msg) => self.use_strip(msg),
+            Msg::Hunt(msg) => self.use_hunt(msg),
             Msg::Guide(msg) => self.use_guide(msg),
             Msg::Address(msg) => self.use_address(msg),
             Msg::Share(msg) => self.use_share(msg),

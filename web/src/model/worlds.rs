@@ -111,14 +111,6 @@ fn copy_actions(record: &mut Record, world: usize, copy: usize) {
     record.inputs = inputs;
 }
 
-/// Leaves only the first world, and what was done there.
-pub(super) fn keep_first(record: &mut Record) {
-    while 1 < record.worlds.len() {
-        record.worlds.pop();
-        forget_actions(record, record.worlds.len());
-    }
-}
-
 /// Takes out what was done in `world` alone; the worlds behind it move up.
 fn forget_actions(record: &mut Record, world: usize) {
     record.inputs.retain_mut(|input| match &mut input.action {

@@ -6,6 +6,7 @@ mod course;
 mod ctrl_c;
 mod diagnose;
 mod diagnose_flags;
+mod exploring;
 mod failed_output;
 mod images;
 mod jq_limits;

@@ -8,10 +8,10 @@ mod state;
 
 use diagnosis::Report;
 use diagnosis::report::sheet::advice;
-use scenario::{Saved, Scenario};
+use scenario::{Request, Saved, Scenario};
 use sim::diagnosis::quorum::{self, Standing};
 use sim::region::{Peer, PeerRole, Region};
-use sim::{Release, StoreId};
+use sim::{Command, Release, Setup, StoreId};
 use text::{Lang, text};
 
 pub use cures::CureId;
@@ -52,6 +52,24 @@ pub fn cluster(report: &Report<'_>) -> Option<String> {
         steps.extend(lines.into_iter().map(indented));
     }
     run(report, &regions, &releases, &steps)
+}
+
+/// All Regions of the cluster, unchecked and however many, and the commands that bring about the
+/// rest of its state. `None` if the files lack something that a scenario needs.
+pub fn start(report: &Report<'_>) -> Option<(Setup, Vec<Command>)> {
+    let input = report.input;
+    if !input.is_complete() || input.without_range != 0 || input.has_keyspaces {
+        return None;
+    }
+    let mut setup = state::setup(report, &Vec::from_iter(input.with_ranges()));
+    for store in &mut setup.stores {
+        store.running &= !report.plan.failed.contains(&store.meta.id);
+    }
+    let command = |line: &String| {
+        let Ok(Request::Command(command)) = scenario::parse(line) else { return None };
+        Some(command)
+    };
+    Some((setup, state::commands(report).iter().map(command).collect::<Option<_>>()?))
 }
 
 /// The cluster in its own release at the moment of the files. The next step is the cure with this

@@ -42,6 +42,9 @@ pub struct Exercise {
     pub responses: Vec<Response>,
     /// `find out`: the learner has only an operator's tools, because the picture shows the answer.
     pub is_without_picture: bool,
+    /// `find out DRILL`: the ID of the drill that has its cause. The task is then played like that
+    /// drill: without a list of goals, and the learner names the cause before the repair.
+    pub cause: Option<String>,
     /// Deviations from the usual rules of the judge.
     pub rules: Rules,
 }
@@ -150,6 +153,12 @@ impl Reader {
             "find" => {
                 words.keyword("out", "find out")?;
                 self.exercise.is_without_picture = true;
+                if let Some(drill) = words.next() {
+                    if crate::library::DRILLS.iter().all(|(id, _)| *id != drill.text) {
+                        return Err(drill.expected("expect-drill"));
+                    }
+                    self.exercise.cause = Some(drill.text.to_owned());
+                }
                 return words.finish();
             }
             "allow" => return rules.allow(words),
@@ -241,7 +250,8 @@ impl fmt::Display for Exercise {
         write_text(f, "title", &self.title)?;
         write_text(f, "text", &self.text)?;
         if self.is_without_picture {
-            writeln!(f, "find out")?;
+            let drill = self.cause.as_ref().map(|id| format!(" {id}"));
+            writeln!(f, "find out{}", drill.unwrap_or_default())?;
         }
         self.hints.iter().try_for_each(|hint| write_text(f, "hint", hint))?;
         for Response { criteria, text } in &self.responses {

@@ -68,6 +68,30 @@ impl Record {
         cut
     }
 
+    /// Makes a run that has not begun take every step that is not optional, and end where its
+    /// scenario says. Returns whether it had not begun.
+    pub fn begin_all(&mut self, scenario: &Scenario) -> bool {
+        if !self.inputs.is_empty() || Millis::ZERO < self.until {
+            return false;
+        }
+        let steps = scenario.steps.iter().enumerate().filter(|(_, step)| !step.optional);
+        let start = |(step, _)| Input { at: Millis::ZERO, action: RunInput::StartStep(step) };
+        (self.inputs, self.until) = (steps.map(start).collect(), scenario.end);
+        true
+    }
+
+    /// Drops all but the first `count` clusters, with the inputs that were only for them.
+    pub fn keep_clusters(&mut self, count: usize) {
+        self.worlds.truncate(count);
+        self.inputs.retain(|input| match input.action {
+            RunInput::Issue { target: Target::One(world), .. }
+            | RunInput::SetKnobs { world, .. } => world < count,
+            RunInput::Issue { target: Target::All, .. }
+            | RunInput::StartStep(_)
+            | RunInput::NameCause(_) => true,
+        });
+    }
+
     /// Whether it can be replayed with this scenario.
     pub fn fits(&self, scenario: &Scenario) -> bool {
         check(scenario, self).is_ok()

@@ -19,7 +19,7 @@ use sim::{Cluster, Command, Halt, PdCommand, ScheduleConfig, Scheduler, Setting,
 
 use super::anomaly::{Anomaly, Found, judge, recovery_counts_on_the_past};
 use super::detection::misled_recovery;
-use super::{Plan, SweepAction, advance};
+use super::{Action, Plan, advance};
 
 /// How long a cluster may take to converge: PD waits half an hour for a store and ten minutes for a
 /// peer; a sleeper wakes at the second of its stale checks; a leader reports each minute; and an
@@ -45,7 +45,7 @@ pub struct SweepRun {
     /// What was found, in order: safety first.
     pub found: Vec<Found>,
     /// All that was done: the plan's actions and the operators'.
-    pub actions: Vec<SweepAction>,
+    pub actions: Vec<Action>,
     /// The digest of the whole run.
     pub fingerprint: u64,
 }
@@ -72,7 +72,7 @@ impl SweepRun {
 
 struct Convergence {
     cluster: Cluster,
-    actions: Vec<SweepAction>,
+    actions: Vec<Action>,
     /// Stores that were started again; one that ends again is given up.
     started: SortedSet<StoreId>,
     failures: Vec<Found>,
@@ -154,7 +154,7 @@ impl Convergence {
     fn ask(&mut self, command: Command) -> bool {
         let done = self.cluster.apply(&command).is_ok();
         if done {
-            self.actions.push(SweepAction::Command(command));
+            self.actions.push(Action::Command(command));
         }
         done
     }
@@ -162,9 +162,9 @@ impl Convergence {
     fn wait(&mut self, ms: u64) {
         advance(&mut self.cluster, ms, SECOND);
         match self.actions.last_mut() {
-            Some(SweepAction::Wait(before)) => *before += ms,
-            Some(SweepAction::Command(_) | SweepAction::Upgrade(_)) | None => {
-                self.actions.push(SweepAction::Wait(ms))
+            Some(Action::Wait(before)) => *before += ms,
+            Some(Action::Command(_) | Action::Upgrade(_)) | None => {
+                self.actions.push(Action::Wait(ms))
             }
         }
     }
@@ -243,7 +243,7 @@ impl Convergence {
             let cannot_name = named.is_empty() || self.has_forgotten_one();
             let auto_detect = if is_second { cannot_name } else { auto_detect };
             let stores = if auto_detect { Vec::new() } else { named };
-            let asked = super::script::remove_failed_stores(stores, auto_detect, None);
+            let asked = explore::script::remove_failed_stores(stores, auto_detect, None);
             if !self.ask(asked) || self.await_recovery() != RecoveryStage::Failed {
                 return;
             }

@@ -12,7 +12,6 @@ mod setup_generator;
 pub mod anomaly;
 pub mod limits;
 pub mod convergence;
-mod script;
 pub mod shrink;
 pub mod summary;
 
@@ -21,13 +20,13 @@ mod tests;
 
 use std::fmt;
 
-use scenario::{Request, Wait};
+pub use explore::script::Action;
+use explore::script::Script;
 use sim::ids::SECOND;
 use sim::invariants::Broken;
 use sim::prng::Prng;
-use sim::{Cluster, Command, Millis, Release, Setup};
+use sim::{Cluster, Millis, Release, Setup};
 
-use script::Script;
 use setup_generator::{Beginning, SetupGenerator};
 
 /// How a random run ended.
@@ -63,34 +62,14 @@ pub struct Plan {
     /// The release it begins with.
     pub release: Release,
     /// What happens, one after the other.
-    pub actions: Vec<SweepAction>,
-}
-
-/// One thing that happens to a cluster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SweepAction {
-    /// A command, which may be refused.
-    Command(Command),
-    /// So many milliseconds pass.
-    Wait(u64),
-    /// Every store and PD change to another release at once.
-    Upgrade(Release),
+    pub actions: Vec<Action>,
 }
 
 /// Writes the actions as lines of a scenario, where the grammar has them.
 impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "# seed {}, {}", self.seed, self.release)?;
-        for action in &self.actions {
-            match action {
-                SweepAction::Command(command) => {
-                    writeln!(f, "{}", Request::Command(command.clone()))?
-                }
-                SweepAction::Wait(ms) => writeln!(f, "{}", Request::Wait(Wait::For(*ms)))?,
-                SweepAction::Upgrade(release) => writeln!(f, "# every knob as in {release}")?,
-            }
-        }
-        Ok(())
+        self.actions.iter().try_for_each(|action| writeln!(f, "{action}"))
     }
 }
 
@@ -134,15 +113,9 @@ impl Plan {
         let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");
         for action in &self.actions {
             match action {
-                SweepAction::Command(command) => {
-                    // Refused commands are part of the plan; what they may not do is tested.
-                    let _refused = cluster.apply(command).is_err();
-                }
-                SweepAction::Wait(ms) => advance(&mut cluster, *ms, slice_ms),
-                SweepAction::Upgrade(release) => {
-                    let upgraded = cluster.apply(&Command::SetKnobs(release.knobs()));
-                    upgraded.expect("a change of knobs is never refused");
-                }
+                Action::Wait(ms) => advance(&mut cluster, *ms, slice_ms),
+                // Refused commands are part of the plan; what they may not do is tested.
+                Action::Command(_) | Action::Upgrade(_) => _ = action.apply(&mut cluster),
             }
         }
         cluster

@@ -1,18 +1,14 @@
 //! Looks for less that fails the same way: fewer actions, then fewer stores, tables and regions.
-//!
-//! Actions are left out by delta debugging (Zeller, Hildebrandt 2002): first large parts of the
-//! plan, then ever smaller ones, as long as the finding stays.
 
-use scenario::{Line, Request, Scenario, Step, Text, Wait};
-use sim::command::MachineCommand;
-use sim::fault::{Links, Node};
+use explore::shrink::{leave_out, without};
+use scenario::{Line, Scenario, Step, Text};
 use sim::region::Key;
 use sim::setup::RegionSetup;
-use sim::{Command, Millis, PdCommand, Release, Setup, StoreId, TableId};
+use sim::{Command, Millis, Release, Setup, TableId};
 
 use super::anomaly::Anomaly;
 use super::convergence::{CONVERGENCE_MS, SweepRun};
-use super::{Plan, SweepAction};
+use super::{Action, Plan};
 
 /// How many shorter plans are tried at most.
 const TRIES: usize = 600;
@@ -55,19 +51,10 @@ impl Shrinker {
     }
 
     fn leave_out_actions(&mut self) {
-        let mut length = self.best.actions.len().div_ceil(2);
-        while 0 < length {
-            let mut at = 0;
-            while at < self.best.actions.len() {
-                let mut plan = self.best.clone();
-                let end = (at + length).min(plan.actions.len());
-                plan.actions.drain(at..end);
-                if !self.offer(plan) {
-                    at += length;
-                }
-            }
-            length /= 2;
-        }
+        let plan = self.best.clone();
+        leave_out(&mut plan.actions.clone(), |rest| {
+            self.offer(Plan { actions: rest.to_vec(), ..plan.clone() })
+        });
     }
 
     fn leave_out_stores(&mut self) {
@@ -127,69 +114,15 @@ fn is_aligned(setup: &Setup) -> bool {
     !setup.regions.iter().any(straddles)
 }
 
-/// The action without a store, unless nothing is left of it.
-fn without(action: SweepAction, gone: StoreId) -> Option<SweepAction> {
-    let SweepAction::Command(command) = &action else { return Some(action) };
-    let rest = |stores: &[StoreId]| -> Option<Vec<StoreId>> {
-        let rest: Vec<StoreId> = stores.iter().copied().filter(|store| *store != gone).collect();
-        (!rest.is_empty()).then_some(rest)
-    };
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other commands name no group of stores")]
-    let command = match command {
-        Command::StopStores(stores) => Command::StopStores(rest(stores)?),
-        Command::StartStores(stores) => Command::StartStores(rest(stores)?),
-        Command::Machine(MachineCommand::Pause(stores)) => {
-            Command::Machine(MachineCommand::Pause(rest(stores)?))
-        }
-        Command::Machine(MachineCommand::Resume(stores)) => {
-            Command::Machine(MachineCommand::Resume(rest(stores)?))
-        }
-        Command::Cut(links) => Command::Cut(around(links, gone)?),
-        Command::Delay { links, by_ms } => {
-            Command::Delay { links: around(links, gone)?, by_ms: *by_ms }
-        }
-        Command::SetMessageFaults { links, message_faults, percent } => {
-            let links = around(links, gone)?;
-            Command::SetMessageFaults { links, message_faults: *message_faults, percent: *percent }
-        }
-        Command::Pd(PdCommand::RemoveFailedStores {
-            stores,
-            auto_detect: false,
-            timeout_s,
-            options,
-        }) => {
-            let (stores, timeout_s, options) = (rest(stores)?, *timeout_s, *options);
-            Command::Pd(PdCommand::RemoveFailedStores {
-                stores,
-                auto_detect: false,
-                timeout_s,
-                options,
-            })
-        }
-        other => other.clone(),
-    };
-    Some(SweepAction::Command(command))
-}
-
-/// The links without those of a store, unless none are left.
-fn around(links: &Links, gone: StoreId) -> Option<Links> {
-    let rest = |nodes: &[Node]| -> Vec<Node> {
-        nodes.iter().copied().filter(|node| *node != Node::Store(gone)).collect()
-    };
-    let (from, to) = (rest(&links.from), rest(&links.to));
-    let has_both = !from.is_empty() && !to.is_empty();
-    has_both.then_some(Links { from, to, both_ways: links.both_ways })
-}
-
-fn names(action: &SweepAction, table: &str) -> bool {
+fn names(action: &Action, table: &str) -> bool {
     match action {
-        SweepAction::Command(Command::SetTiflashReplica { table: named, .. }) => named == table,
-        SweepAction::Command(
+        Action::Command(Command::SetTiflashReplica { table: named, .. }) => named == table,
+        Action::Command(
             Command::SetLoad { tables, .. }
             | Command::SetReads { tables, .. }
             | Command::SetQueries { tables, .. },
         ) => tables.iter().any(|t| t == table),
-        SweepAction::Command(_) | SweepAction::Wait(_) | SweepAction::Upgrade(_) => false,
+        Action::Command(_) | Action::Wait(_) | Action::Upgrade(_) => false,
     }
 }
 
@@ -197,19 +130,15 @@ fn names(action: &SweepAction, table: &str) -> bool {
 /// A change to another release on the way has no words there and is left out.
 pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
     let sweep_run = SweepRun::of(plan);
-    let of = |actions: &[SweepAction]| -> Vec<Line> {
-        let requests = actions.iter().filter_map(|action| match action {
-            SweepAction::Command(command) => Some(Request::Command(command.clone())),
-            SweepAction::Wait(ms) => Some(Request::Wait(Wait::For(*ms))),
-            SweepAction::Upgrade(_) => None,
-        });
+    let of = |actions: &[Action]| -> Vec<Line> {
+        let requests = actions.iter().filter_map(Action::request);
         requests
             .map(|request| Line { number: 0, written: String::new(), request, checks: Vec::new() })
             .collect()
     };
     let length = sweep_run.actions.iter().map(|action| match action {
-        SweepAction::Wait(ms) => *ms,
-        SweepAction::Command(_) | SweepAction::Upgrade(_) => 0,
+        Action::Wait(ms) => *ms,
+        Action::Command(_) | Action::Upgrade(_) => 0,
     });
     let both = |en: &str, zh: &str| Text { en: en.to_owned(), zh: zh.to_owned() };
     let name = finding.name();
@@ -220,7 +149,7 @@ pub fn as_scenario(plan: &Plan, finding: Anomaly) -> Scenario {
         false => Release::V8_5_8,
     };
     let at = plan.actions.len().min(sweep_run.actions.len());
-    let step = |title: Text, text: Text, actions: &[SweepAction]| Step {
+    let step = |title: Text, text: Text, actions: &[Action]| Step {
         title,
         text,
         lines: of(actions),

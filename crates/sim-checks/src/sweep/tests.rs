@@ -10,6 +10,8 @@ use super::convergence::SweepRun;
 use super::limits::{KNOWN_LIMITS, known};
 use super::shrink::{as_scenario, shrink};
 use super::summary::Summary;
+use scenario::Request;
+
 use super::*;
 
 #[test]
@@ -20,7 +22,7 @@ fn every_seed_draws_a_cluster_that_can_be_built_and_enough_to_do() {
             assert_eq!(plan.setup.check(), Ok(()), "seed {seed}");
             assert!((3..=9).contains(&plan.setup.stores.len()), "seed {seed}");
             assert!((1..=16).contains(&plan.setup.regions.len()), "seed {seed}");
-            let is_command = |action: &&SweepAction| matches!(action, SweepAction::Command(_));
+            let is_command = |action: &&Action| matches!(action, Action::Command(_));
             let commands = plan.actions.iter().filter(is_command).count();
             assert!((10..=150).contains(&commands), "seed {seed}: {commands} commands");
         }
@@ -117,8 +119,8 @@ fn a_failing_seed_is_shortened_and_its_scenario_comes_to_the_same_end() {
     let mut run = Run::of_releases(scenario, &[release], None).expect("it can be built");
     run.start_all();
     let length = sweep_run.actions.iter().map(|action| match action {
-        SweepAction::Wait(ms) => *ms,
-        SweepAction::Command(_) | SweepAction::Upgrade(_) => 0,
+        Action::Wait(ms) => *ms,
+        Action::Command(_) | Action::Upgrade(_) => 0,
     });
     run.advance(Millis(length.sum()));
     assert_eq!(run.worlds()[0].cluster.fingerprint(), sweep_run.fingerprint, "{text}");
@@ -140,7 +142,7 @@ fn every_drawn_command_is_read_as_it_was_written() {
     for seed in 0..300 {
         for plan in [Plan::of(seed), Plan::under(seed, Release::V8_5_8)] {
             for action in &plan.actions {
-                let SweepAction::Command(command) = action else { continue };
+                let Action::Command(command) = action else { continue };
                 let line = Request::Command(command.clone()).to_string();
                 let read = scenario::parse(&line);
                 assert_eq!(read, Ok(Request::Command(command.clone())), "seed {seed}: {line}");

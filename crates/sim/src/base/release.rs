@@ -608,7 +608,7 @@ macro_rules! releases {
             }
 
             /// The last patch release that behaves like it, if there are others.
-            fn last_alike(self) -> Option<&'static str> {
+            pub fn last_alike(self) -> Option<&'static str> {
                 let last: &[&str] = match self { $(Release::$release => &[$($last)?],)+ };
                 last.first().copied()
             }
@@ -964,7 +964,9 @@ pub enum Likeness {
 
 /// Releases for which another stands than the first of the line before: PD's recovery or its rule
 /// checker is closer to that one.
-const STAND_INS: [(&str, Release, Likeness); 2] = [
+const STAND_INS: [(&str, Release, Likeness); 3] = [
+    // The cure of tikv-9590 upgrades to it, and saved answers have that line as 5.4.3.
+    ("5.0.0", Release::V5_4_3, Likeness::NotRecorded),
     ("7.6.0", Release::V7_5_1, Likeness::NotRecorded),
     // It has no tag, but saved runs name it.
     ("9.0.0-beta.2", Release::V9_0_0Beta1, Likeness::Same),
@@ -1038,6 +1040,12 @@ impl Release {
     pub fn is_interim(self) -> bool {
         const LTS: [(u32, u32); 7] = [(5, 4), (6, 1), (6, 5), (7, 1), (7, 5), (8, 1), (8, 5)];
         Version::parse(self.name()).is_none_or(|version| !LTS.contains(&version.line))
+    }
+
+    /// The line of a release with long-term support, such as `8.5`.
+    pub fn line(self) -> Option<&'static str> {
+        let (line, _) = self.name().rsplit_once('.')?;
+        (!self.is_interim()).then_some(line)
     }
 
     /// The patch releases that behave so: `8.5.2–8.5.3`.

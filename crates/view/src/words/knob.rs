@@ -354,6 +354,17 @@ pub fn values(knob: Knob, lang: Lang) -> Vec<KnobValue> {
     words(knob).values.iter().map(value).collect()
 }
 
+/// The pull request that lies between two values of a knob, if it is known, and the one of the two
+/// values that has it.
+pub fn pull_request(knob: Knob, one: usize, other: usize) -> Option<(&'static str, usize)> {
+    // The source of a value with a bug is the bug's report. Mostly that is the earlier value.
+    const REGRESSIONS: [Knob; 3] = [Knob::SnapshotCancel, Knob::RestartLabels, Knob::SecondOrphan];
+    const LATER_REPORTS: [&str; 3] = ["pd#6690", "pd#5279", "tikv#18440, proposed"];
+    let value = if REGRESSIONS.contains(&knob) { one.min(other) } else { one.max(other) };
+    let (_, source) = words(knob).values[value];
+    (source.contains('#') && !LATER_REPORTS.contains(&source)).then_some((source, value))
+}
+
 fn words(knob: Knob) -> &'static Words {
     WORDS.iter().find(|words| words.knob == knob).expect("every knob has words, a test says")
 }

@@ -80,3 +80,13 @@ fn each_lesson_has_a_card_with_real_commands_only() {
     let has = |words| card.commands.iter().any(|(line, _)| line.starts_with(words));
     assert!(has("tiup cluster reload") && has("pd-ctl scheduler remove"), "{card:?}");
 }
+
+#[test]
+fn the_last_lesson_asks_for_the_cause_before_the_repair() {
+    let mut model = at_task("missing-tiflash-replica");
+    type_line(&mut model, "pd-ctl operator add remove-peer 110 21");
+    assert_eq!(model.attempt().map(|attempt| attempt.commands), Some(0));
+    send(&mut model, LessonMsg::Name("drill-dead-learners").into());
+    solve(&mut model);
+    assert!(!model.is_like_drill() && model.run().named_cause() == Some("drill-dead-learners"));
+}

@@ -1,7 +1,9 @@
 //! Draws what happens to a cluster: what operators, bad luck and mistakes could bring upon it.
 
+mod action;
 mod machines;
 mod operations;
+mod ordinary;
 mod scheduling;
 
 use sim::prng::Prng;
@@ -15,10 +17,12 @@ use sim::{
     AddOperator, Command, PdCommand, PdMemberId, RecoveryOptions, RegionId, Release, Setup, StoreId,
 };
 
-use super::SweepAction;
+pub use action::Action;
+pub(crate) use ordinary::failures;
 
-/// See the module.
-pub(super) struct Script<'a> {
+/// A sequence that is being drawn. It is made before the run and does not look at it, so it can be
+/// printed, shortened and played in any release.
+pub struct Script<'a> {
     prng: &'a mut Prng,
     setup: &'a Setup,
     /// Stores that were told to stop and not to start again. Operators give up such stores.
@@ -27,7 +31,7 @@ pub(super) struct Script<'a> {
     added: Vec<StoreMeta>,
     /// Whether every store and PD may change to another release on the way.
     upgrades: bool,
-    actions: Vec<SweepAction>,
+    actions: Vec<Action>,
 }
 
 /// No store, region or table of any plan.
@@ -36,16 +40,15 @@ const UNKNOWN: u64 = 9_999;
 impl<'a> Script<'a> {
     /// What happens to a cluster that begins as `setup`. Plans of even seeds mix the faults with
     /// everyday operations; the others keep to faults and recoveries, whose bugs are rarer.
-    pub(super) fn draw(
-        prng: &'a mut Prng,
-        setup: &'a Setup,
-        seed: u64,
-        upgrades: bool,
-    ) -> Vec<SweepAction> {
-        let (stopped, added) = (SortedSet::new(), Vec::new());
-        let mut script = Script { prng, setup, stopped, added, upgrades, actions: Vec::new() };
+    pub fn draw(prng: &'a mut Prng, setup: &'a Setup, seed: u64, upgrades: bool) -> Vec<Action> {
+        let mut script = Script::new(prng, setup, upgrades);
         script.write(seed.is_multiple_of(2));
         script.actions
+    }
+
+    fn new(prng: &'a mut Prng, setup: &'a Setup, upgrades: bool) -> Script<'a> {
+        let (stopped, added, actions) = Default::default();
+        Script { prng, setup, stopped, added, upgrades, actions }
     }
 
     fn write(&mut self, operations: bool) {
@@ -56,7 +59,7 @@ impl<'a> Script<'a> {
         for _ in 0..self.prng.between(10, 30) {
             if self.upgrades && self.prng.once_in(25) {
                 let release = self.prng.one_of(&Release::ALL);
-                self.actions.push(SweepAction::Upgrade(release));
+                self.actions.push(Action::Upgrade(release));
             }
             if operations && self.prng.once_in(4) {
                 self.operate()
@@ -66,18 +69,18 @@ impl<'a> Script<'a> {
             self.wait(MINUTE);
         }
         // Long enough for what was begun to end.
-        self.actions.push(SweepAction::Wait(2 * MINUTE));
+        self.actions.push(Action::Wait(2 * MINUTE));
     }
 
     /// From a tenth of a second to `longest` milliseconds, as often short as long.
     fn wait(&mut self, longest: u64) {
         let longest = if self.prng.once_in(2) { longest } else { 3 * SECOND };
         let ms = self.prng.between(SECOND / 10, longest);
-        self.actions.push(SweepAction::Wait(ms));
+        self.actions.push(Action::Wait(ms));
     }
 
     fn ask(&mut self, command: Command) {
-        self.actions.push(SweepAction::Command(command));
+        self.actions.push(Action::Command(command));
     }
 
     fn command(&mut self) {
@@ -192,14 +195,14 @@ impl<'a> Script<'a> {
         let mut prng = Prng::new(away_ms);
         if prng.once_in(3) {
             self.ask(Command::Pd(PdCommand::StopPd));
-            self.actions.push(SweepAction::Wait(away_ms));
+            self.actions.push(Action::Wait(away_ms));
             return self.ask(Command::Pd(PdCommand::StartPd));
         }
         let count = prng.between(1, 3);
         let members = prng.some_of(&PdMemberId::ALL, count as usize);
         for member in &members {
             self.ask(Command::Pd(PdCommand::StopMembers(vec![*member])));
-            self.actions.push(SweepAction::Wait(away_ms / count));
+            self.actions.push(Action::Wait(away_ms / count));
         }
         let staying_away = usize::from(prng.once_in(3));
         for member in &members[staying_away..] {
@@ -252,7 +255,7 @@ impl<'a> Script<'a> {
         };
         if !self.prng.once_in(4) {
             let ms = self.prng.between(20 * SECOND, 40 * SECOND);
-            self.actions.push(SweepAction::Wait(ms));
+            self.actions.push(Action::Wait(ms));
         }
         let auto_detect = self.prng.once_in(8);
         let stores = if auto_detect { Vec::new() } else { stores };
@@ -260,7 +263,7 @@ impl<'a> Script<'a> {
         self.ask(remove_failed_stores(stores, auto_detect, timeout_s));
         if self.prng.once_in(2) {
             let ms = self.prng.between(30 * SECOND, 2 * MINUTE);
-            self.actions.push(SweepAction::Wait(ms));
+            self.actions.push(Action::Wait(ms));
         }
     }
 
@@ -312,7 +315,7 @@ impl<'a> Script<'a> {
 
     fn pause(&mut self, shortest: u64, longest: u64) {
         let ms = self.prng.between(shortest, longest);
-        self.actions.push(SweepAction::Wait(ms));
+        self.actions.push(Action::Wait(ms));
     }
 
     fn of_engine(&self, among: &[StoreId], engine: Engine) -> Vec<StoreId> {
@@ -385,7 +388,7 @@ impl<'a> Script<'a> {
 }
 
 /// The start of an unsafe recovery, without the flags that only newer releases have.
-pub(super) fn remove_failed_stores(
+pub fn remove_failed_stores(
     stores: Vec<StoreId>,
     auto_detect: bool,
     timeout_s: Option<u64>,

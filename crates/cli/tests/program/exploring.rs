@@ -1,0 +1,56 @@
+//! `regionscope releases` and `search`: their JSON, their exit statuses, and real clusters.
+
+use serde_json::Value;
+
+use crate::{CAPS, outcome, regionscope};
+
+const SCALE_IN: &str = "scenario three\nend 1m\nstore 1,2,3 tikv\ntable a.b\n\
+                        step\n    wait 20s\n    pd-ctl store delete 3\n";
+
+fn json(arguments: &str, input: &str) -> (Option<i32>, Value) {
+    let output = regionscope(CAPS, arguments, input).output().expect("the program starts");
+    (output.status.code(), serde_json::from_slice(&output.stdout).expect("it prints JSON"))
+}
+
+#[test]
+fn releases_are_grouped_by_outcome() {
+    let (status, report) = json("releases - --json --tikv 5.4.3", SCALE_IN);
+    assert_eq!((status, &report["format"]), (Some(0), &1.into()));
+    let [old, new] = [0, 1].map(|at| &report["groups"][at]);
+    assert_eq!(old["releases"], serde_json::json!(["5.0.0-rc", "5.2.4", "5.4.3", "6.0.0"]));
+    assert_eq!(old["outcome"]["facts"][0]["kind"], "stuck-store");
+    assert_eq!(new["outcome"]["facts"][0]["subject"], "pd-ctl store delete 3");
+    assert_eq!(report["boundaries"][0]["behaviors"][0]["name"], "store_delete_check");
+    let upgrades = report["upgrades"].as_array().expect("it is a list");
+    assert_eq!((&upgrades[0], upgrades.last()), (&"6.1.0".into(), Some(&"8.5.8".into())));
+}
+
+#[test]
+fn finding_nothing_is_not_called_safe() {
+    let call = "search - --a 8.5.8 --b 8.5.8 --tries 3";
+    let (status, text) = outcome(&mut regionscope(CAPS, call, SCALE_IN));
+    assert!(status == Some(0) && text.contains("nothing in 3 tries"), "{text}");
+    for wrong in ["--tries 0", "--time 0s", "--a 3.0.0"] {
+        let call = format!("search playground {wrong}");
+        assert_eq!(outcome(&mut regionscope(CAPS, &call, "")).0, Some(64), "{wrong}");
+    }
+}
+
+#[test]
+fn a_finding_is_written_as_a_scenario_that_meets_its_expectations() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let call = format!("search - --a 8.5.8 --tries 8 --json --out {}", folder.path().display());
+    let (status, report) = json(&call, SCALE_IN);
+    assert_eq!((status, &report["tries"]), (Some(1), &8.into()));
+    let file = std::fs::read_dir(&folder).expect("it exists").flatten().next().expect("it has one");
+    let (status, text) =
+        outcome(&mut regionscope(CAPS, &format!("run {}", file.path().display()), ""));
+    assert!(status == Some(0) && text.contains("as expected"), "{text}");
+}
+
+#[test]
+fn the_files_of_a_real_cluster_are_reduced() {
+    let call = "search \"$CLUSTER\" --a 8.5.8 --b 8.5.8 --tries 2";
+    let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
+    assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
+}

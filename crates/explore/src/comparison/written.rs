@@ -1,0 +1,91 @@
+//! A comparison as text, in which a worker hands it to the page and the site keeps those of the
+//! incidents. Both are made by the same version that reads them.
+//!
+//! ```text
+//! group 8.5.2 8.5.4
+//! fact tiflash-missing shop.stock
+//! group 8.5.5
+//! boundary 8.5.4 8.5.5 together learners_on_demotion orphaned_peers
+//! changes tiflash-missing shop.stock
+//! ```
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use sim::Release;
+use sim::release::Knob;
+
+use super::{Boundary, Comparison, Group};
+use crate::{Aspect, Behaviors, Fact, Outcome};
+
+impl fmt::Display for Comparison {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let line = |word, fact: &Fact| {
+            format!("{word} {} {}", fact.aspect.name(), fact.subject).trim_end().to_owned()
+        };
+        for Group { releases, outcome, by_luck } in &self.groups {
+            writeln!(f, "group {}", Vec::from_iter(releases.iter().map(|it| it.name())).join(" "))?;
+            if let Outcome::NotApplicable(command) = outcome {
+                writeln!(f, "lacks {command}")?;
+            }
+            for fact in outcome.facts().into_iter().flatten() {
+                writeln!(
+                    f,
+                    "{}",
+                    line(if by_luck.contains(fact) { "luck" } else { "fact" }, fact)
+                )?;
+            }
+        }
+        for Boundary { from, to, facts, behaviors } in &self.boundaries {
+            let how = if behaviors.are_together { "together" } else { "each" };
+            let knobs = Vec::from_iter(behaviors.knobs.iter().map(|knob| knob.field()));
+            writeln!(f, "boundary {from} {to} {how} {}", knobs.join(" "))?;
+            facts.iter().try_for_each(|fact| writeln!(f, "{}", line("changes", fact)))?;
+        }
+        Ok(())
+    }
+}
+
+impl Comparison {
+    /// Reads what `Display` writes.
+    pub fn parse(text: &str) -> Option<Comparison> {
+        let Comparison { mut groups, mut boundaries } = Comparison::default();
+        for line in text.lines() {
+            let (word, rest) = line.split_once(' ')?;
+            let mut words = rest.split_whitespace();
+            match word {
+                "group" => groups.push(Group {
+                    releases: words.map(Release::from_name).collect::<Option<_>>()?,
+                    outcome: Outcome::Ends(BTreeSet::new()),
+                    by_luck: BTreeSet::new(),
+                }),
+                "lacks" => groups.last_mut()?.outcome = Outcome::NotApplicable(rest.to_owned()),
+                "fact" | "luck" => {
+                    let group = groups.last_mut()?;
+                    let Outcome::Ends(facts) = &mut group.outcome else { return None };
+                    facts.insert(fact(rest)?);
+                    if word == "luck" {
+                        group.by_luck.insert(fact(rest)?);
+                    }
+                }
+                "boundary" => {
+                    let from = Release::from_name(words.next()?)?;
+                    let to = Release::from_name(words.next()?)?;
+                    let are_together = words.next()? == "together";
+                    let knob = |name| Knob::ALL.iter().copied().find(|knob| knob.field() == name);
+                    let knobs = words.map(knob).collect::<Option<_>>()?;
+                    let behaviors = Behaviors { knobs, are_together };
+                    boundaries.push(Boundary { from, to, facts: BTreeSet::new(), behaviors });
+                }
+                "changes" => _ = boundaries.last_mut()?.facts.insert(fact(rest)?),
+                _ => return None,
+            }
+        }
+        Some(Comparison { groups, boundaries })
+    }
+}
+
+fn fact(text: &str) -> Option<Fact> {
+    let (aspect, subject) = text.split_once(' ').unwrap_or((text, ""));
+    Some(Fact { aspect: Aspect::from_name(aspect)?, subject: subject.to_owned() })
+}

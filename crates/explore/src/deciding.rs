@@ -1,0 +1,155 @@
+//! Tells a difference from luck, and finds the behaviors that decide it.
+
+use std::collections::BTreeMap;
+
+use sim::release::Knob;
+use sim::{Knobs, Release};
+use text::{Lang, text};
+use view::words::knob;
+
+use crate::rerun::Playable;
+use crate::{Fact, Host, Outcome};
+
+/// The seeds with which a difference is checked, the run's own among them.
+const SEEDS: usize = 5;
+
+/// The outcomes of a run so far, so that none is played twice.
+pub(crate) struct Plays<'a, P, H> {
+    run: &'a P,
+    host: &'a H,
+    /// By the value of each knob, and the turn of the seed.
+    known: BTreeMap<(Vec<usize>, u64), Outcome>,
+}
+
+fn key((knobs, turn): (Knobs, u64)) -> (Vec<usize>, u64) {
+    (Knob::ALL.iter().map(|knob| knob.get(&knobs)).collect(), turn)
+}
+
+impl<'a, P: Playable, H: Host> Plays<'a, P, H> {
+    pub(crate) fn new(run: &'a P, host: &'a H) -> Self {
+        Plays { run, host, known: BTreeMap::new() }
+    }
+
+    /// Keeps an outcome of the run's own seed.
+    pub(crate) fn note(&mut self, knobs: Knobs, outcome: Outcome) {
+        self.known.insert(key((knobs, 0)), outcome);
+    }
+
+    /// Whether each of these plays ends with a fact. Those that are new run side by side.
+    fn have(&mut self, fact: &Fact, plays: &[(Knobs, u64)]) -> Vec<bool> {
+        let mut new = plays.to_vec();
+        new.retain(|play| !self.known.contains_key(&key(*play)));
+        let run = self.run;
+        let outcomes = self.host.map(&new, |(knobs, turn)| run.play(*knobs, *turn));
+        self.known.extend(new.into_iter().map(key).zip(outcomes));
+        plays.iter().map(|play| self.known[&key(*play)].has(fact)).collect()
+    }
+
+    /// The number of seeds with which a release ends with a fact.
+    pub(crate) fn count(&mut self, fact: &Fact, release: Release) -> Count {
+        let plays = Vec::from_iter((0..SEEDS as u64).map(|turn| (release.knobs(), turn)));
+        Count(self.have(fact, &plays).into_iter().filter(|has| *has).count())
+    }
+
+    /// The behaviors of `to` that change a fact of `from`. The releases must differ in that fact.
+    pub(crate) fn deciding(&mut self, fact: &Fact, from: Release, to: Release) -> Behaviors {
+        let (own, other) = (from.knobs(), to.knobs());
+        let switched = |knobs: &[Knob]| {
+            knobs.iter().fold(own, |switched, knob| knob.set(switched, knob.get(&other)))
+        };
+        let mut knobs = Knob::ALL.to_vec();
+        knobs.retain(|knob| knob.get(&own) != knob.get(&other));
+        let wanted = self.have(fact, &[(other, 0)])[0];
+        let before = self.have(fact, &[(own, 1)])[0];
+
+        // One at a time. A behavior that only shifts the timing changes one seed, and not another.
+        let alone = Vec::from_iter(knobs.iter().map(|knob| (switched(&[*knob]), 0)));
+        let mut each = Vec::new();
+        for (knob, has) in knobs.iter().zip(self.have(fact, &alone)) {
+            let is_luck = |plays: &mut Self| {
+                before != wanted && plays.have(fact, &[(switched(&[*knob]), 1)])[0] != wanted
+            };
+            if has == wanted && !is_luck(self) {
+                each.push(*knob);
+            }
+        }
+        if !each.is_empty() {
+            return Behaviors { knobs: each, are_together: false };
+        }
+
+        // None is enough, so switch them all, and take back each that is not needed.
+        for knob in knobs.clone() {
+            let rest = Vec::from_iter(knobs.iter().copied().filter(|other| *other != knob));
+            if self.have(fact, &[(switched(&rest), 0)])[0] == wanted {
+                knobs = rest;
+            }
+        }
+        Behaviors { are_together: 1 < knobs.len(), knobs }
+    }
+}
+
+/// In how many of [`SEEDS`] plays a release has a fact.
+#[derive(Clone, Copy)]
+pub(crate) struct Count(usize);
+
+impl Count {
+    pub(crate) fn is_mixed(self) -> bool {
+        0 < self.0 && self.0 < SEEDS
+    }
+
+    pub(crate) fn is_majority(self) -> bool {
+        SEEDS < 2 * self.0
+    }
+
+    /// Whether this release has the fact and the other does not, beyond luck: one of them ends
+    /// alike with every seed, and most seeds tell them apart.
+    pub(crate) fn exceeds(self, other: Count) -> bool {
+        let is_steady = !self.is_mixed() || !other.is_mixed();
+        is_steady && Count(self.0.saturating_sub(other.0)).is_majority()
+    }
+}
+
+/// The behaviors that decide a difference.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Behaviors {
+    /// The behaviors, in the order of the lab's list.
+    pub knobs: Vec<Knob>,
+    /// Whether only all of them together decide it. Otherwise each is enough.
+    pub are_together: bool,
+}
+
+impl Behaviors {
+    /// For each, what it is about and how it changes, with its pull request.
+    pub fn changes(&self, from: Release, to: Release, lang: Lang) -> Vec<String> {
+        let change = |knob: &Knob| {
+            let values = knob::values(*knob, lang);
+            let [before, after] = [from, to].map(|it| values[knob.get(&it.knobs())].label);
+            let behavior = knob::question(*knob, lang);
+            let change = text!(lang, "behavior-change", behavior, before, after);
+            let [own, other] = [from, to].map(|it| knob.get(&it.knobs()));
+            match knob::pull_request(*knob, own, other) {
+                Some((source, value)) if value == other => {
+                    text!(lang, "behavior-with", change, source)
+                }
+                Some((source, _)) => text!(lang, "behavior-without", change, source),
+                None => change,
+            }
+        };
+        self.knobs.iter().map(change).collect()
+    }
+
+    /// The pull request that only one of two releases has for a behavior, if that is known.
+    pub fn pull_request(knob: Knob, from: Release, to: Release) -> Option<&'static str> {
+        let (source, _) = knob::pull_request(knob, knob.get(&from.knobs()), knob.get(&to.knobs()))?;
+        Some(source)
+    }
+
+    /// The words before the list of [`Behaviors::changes`].
+    pub fn heading(&self, lang: Lang) -> &'static str {
+        lang.text(match (self.knobs.len(), self.are_together) {
+            (_, true) => "behaviors-together",
+            (1, false) => "behaviors-one",
+            (_, false) => "behaviors-each",
+        })
+    }
+}

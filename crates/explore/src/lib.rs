@@ -1,0 +1,24 @@
+//! Questions that take many runs: how does a run end in every release ([`Comparison`]), and which
+//! run ends differently in two ([`Search`])?
+//!
+//! Both reduce a run to its [`Outcome`], tell a difference from luck by other seeds, and find the
+//! deciding behavior by switching behaviors. The random sweep of `sim-checks` shares the generator
+//! of runs ([`script`]) and the way to shorten them ([`shrink`]).
+
+mod comparison;
+mod deciding;
+mod host;
+mod outcome;
+mod reduce;
+pub mod script;
+mod search;
+pub mod shrink;
+mod rerun;
+
+pub use comparison::{Boundary, Comparison, Group, Standing};
+pub use deciding::Behaviors;
+pub use host::{Host, OneCore, Progress};
+pub use outcome::{Aspect, Fact, Outcome};
+pub use reduce::{MOST_REGIONS, reduce};
+pub use rerun::Rerun;
+pub use search::{Finding, Goal, Search};

@@ -1,0 +1,207 @@
+//! How a run ends, in the terms that an operator cares about. IDs and times are no part of it.
+
+use std::collections::BTreeSet;
+
+use commands::{Condition, holds};
+use sim::event::RecoveryStage;
+use sim::ids::{MINUTE, SECOND};
+use sim::store::StoreState;
+use sim::{Cluster, Millis};
+use text::{Lang, text};
+
+/// A way in which a run can end badly, the most harmful first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Aspect {
+    /// A table has lost acknowledged writes.
+    LostWrites,
+    /// Rows of a table cannot be written.
+    Unavailable,
+    /// Unsafe recovery neither finishes nor fails.
+    RecoveryStuck,
+    /// Unsafe recovery has failed.
+    RecoveryFailed,
+    /// A table lacks TiFlash replicas that it asks for.
+    TiflashMissing,
+    /// A store stays Offline.
+    StuckStore,
+    /// A member on a running store stays behind its leader's log.
+    LaggingMembers,
+    /// Regions list members that cannot answer.
+    DeadMembers,
+    /// Lookups of store addresses keep failing.
+    Lookups,
+    /// A command was refused. Unlike the others, that need not be a harm.
+    Refused,
+}
+
+/// Each aspect with its name in JSON and in recorded comparisons, and the key of its sentence.
+const ASPECTS: [(Aspect, &str, &str); 10] = [
+    (Aspect::LostWrites, "lost-writes", "fact-lost-writes"),
+    (Aspect::Unavailable, "unavailable", "fact-unavailable"),
+    (Aspect::RecoveryStuck, "recovery-stuck", "fact-recovery-stuck"),
+    (Aspect::RecoveryFailed, "recovery-failed", "fact-recovery-failed"),
+    (Aspect::TiflashMissing, "tiflash-missing", "fact-tiflash-missing"),
+    (Aspect::StuckStore, "stuck-store", "fact-stuck-store"),
+    (Aspect::LaggingMembers, "lagging-members", "fact-lagging-members"),
+    (Aspect::DeadMembers, "dead-members", "fact-dead-members"),
+    (Aspect::Lookups, "failing-lookups", "fact-failing-lookups"),
+    (Aspect::Refused, "refused", "fact-refused"),
+];
+
+impl Aspect {
+    /// Its name for programs.
+    pub fn name(self) -> &'static str {
+        ASPECTS[self as usize].1
+    }
+
+    pub(crate) fn from_name(name: &str) -> Option<Aspect> {
+        ASPECTS.iter().find(|(_, known, _)| *known == name).map(|(aspect, ..)| *aspect)
+    }
+
+    /// Whether applications notice it, and not only operators.
+    pub fn is_felt(self) -> bool {
+        self <= Aspect::TiflashMissing
+    }
+}
+
+/// One thing that is so at the end of a run.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Fact {
+    /// Its kind.
+    pub aspect: Aspect,
+    /// The table or the command that it is about; empty if it is about the cluster.
+    pub subject: String,
+}
+
+impl Fact {
+    /// Whether it is bad in itself.
+    pub fn is_harm(&self) -> bool {
+        self.aspect != Aspect::Refused
+    }
+
+    /// A clause that states it.
+    pub fn text(&self, lang: Lang) -> String {
+        Fact::texts([self], lang).concat()
+    }
+
+    /// One clause for each aspect among sorted facts. It names the first three subjects.
+    pub fn texts<'a>(facts: impl IntoIterator<Item = &'a Fact>, lang: Lang) -> Vec<String> {
+        let facts = Vec::from_iter(facts);
+        let clause = |alike: &[&Fact]| {
+            let named = Vec::from_iter(alike.iter().take(3).map(|fact| fact.subject.clone()));
+            let mut subject = lang.list(&named);
+            if named.len() < alike.len() {
+                subject = text!(lang, "fact-more", subject, count = alike.len() - named.len());
+            }
+            lang.format(ASPECTS[alike[0].aspect as usize].2, &[("subject", &subject)])
+        };
+        facts.chunk_by(|one, next| one.aspect == next.aspect).map(clause).collect()
+    }
+}
+
+/// The end of a run in one release.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The run was played, and these facts last.
+    Ends(BTreeSet<Fact>),
+    /// The release lacks this command of the run, or RegionScope does not simulate it there.
+    NotApplicable(String),
+}
+
+impl Outcome {
+    /// Whether the run ends with this fact.
+    pub fn has(&self, fact: &Fact) -> bool {
+        self.facts().is_some_and(|facts| facts.contains(fact))
+    }
+
+    /// `None` if the run does not apply.
+    pub fn facts(&self) -> Option<&BTreeSet<Fact>> {
+        match self {
+            Outcome::Ends(facts) => Some(facts),
+            Outcome::NotApplicable(_) => None,
+        }
+    }
+}
+
+/// The time between two looks at a cluster that settles.
+const LOOK_EVERY_MS: u64 = 30 * SECOND;
+
+/// The looks in a row that have to agree. They span a minute, in which each Region reports once.
+const STEADY_LOOKS: usize = 3;
+
+/// The longest time that a cluster gets to settle. It covers a recovery's timeout, and the ten
+/// minutes after which a leader reports a peer as down.
+pub(crate) const LONGEST_SETTLING_MS: u64 = 12 * MINUTE;
+
+/// Looks at a cluster until it has settled, so that a release that is merely slower ends alike.
+pub(crate) struct Settling {
+    deadline: Millis,
+    failed_resolves: u64,
+    last: BTreeSet<Fact>,
+    /// The facts that both of the last two looks have found.
+    lasting: BTreeSet<Fact>,
+    steady_looks: usize,
+}
+
+impl Settling {
+    /// Begins after the last action of a run.
+    pub(crate) fn begin(cluster: &Cluster) -> Settling {
+        let failed_resolves = cluster.failed_resolves();
+        let deadline = cluster.now().after(LONGEST_SETTLING_MS);
+        let (last, lasting) = Default::default();
+        Settling { deadline, failed_resolves, last, lasting, steady_looks: 0 }
+    }
+
+    /// The moment of the next look; `None` once the cluster has settled.
+    pub(crate) fn next(&self, now: Millis) -> Option<Millis> {
+        (self.steady_looks < STEADY_LOOKS && now < self.deadline).then(|| now.after(LOOK_EVERY_MS))
+    }
+
+    pub(crate) fn look(&mut self, cluster: &Cluster) {
+        let before = std::mem::replace(&mut self.failed_resolves, cluster.failed_resolves());
+        let facts = facts(cluster, before < self.failed_resolves);
+        // An operator may be the repair of what is wrong now.
+        let is_repairing = !facts.is_empty() && cluster.pd().operators().next().is_some();
+        let is_busy = is_repairing || is_recovering(cluster) || cluster.tiup().is_busy();
+        self.steady_looks = if facts == self.last && !is_busy { self.steady_looks + 1 } else { 1 };
+        self.lasting = facts.intersection(&self.last).cloned().collect();
+        self.last = facts;
+    }
+
+    pub(crate) fn finish(self) -> BTreeSet<Fact> {
+        self.lasting
+    }
+}
+
+fn is_recovering(cluster: &Cluster) -> bool {
+    let ended = [RecoveryStage::Idle, RecoveryStage::Finished, RecoveryStage::Failed];
+    !ended.contains(&cluster.pd().recovery().stage())
+}
+
+/// The harms of the present moment, by the conditions that scenario files have for them.
+fn facts(cluster: &Cluster, have_lookups_failed: bool) -> BTreeSet<Fact> {
+    let mut facts = BTreeSet::new();
+    let mut note = |aspect, subject: &str, is_so| {
+        if is_so {
+            facts.insert(Fact { aspect, subject: subject.to_owned() });
+        }
+    };
+    let stats = cluster.client_stats();
+    for table in cluster.tidb().tables() {
+        let name = &table.name;
+        note(Aspect::LostWrites, name, 0 < stats.lost_in(table.id));
+        note(Aspect::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
+        note(Aspect::TiflashMissing, name, table.awaits_tiflash());
+    }
+    let pd = cluster.pd();
+    note(Aspect::RecoveryStuck, "", is_recovering(cluster));
+    note(Aspect::RecoveryFailed, "", holds(&Condition::RecoveryFailed, cluster));
+    note(Aspect::StuckStore, "", pd.stores().values().any(|it| it.state == StoreState::Offline));
+    let is_lagging = pd.regions().any(|info| {
+        info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
+    });
+    note(Aspect::LaggingMembers, "", is_lagging);
+    note(Aspect::DeadMembers, "", holds(&Condition::DeadPeers { at_least: 1 }, cluster));
+    note(Aspect::Lookups, "", have_lookups_failed);
+    facts
+}

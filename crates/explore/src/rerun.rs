@@ -1,0 +1,125 @@
+//! A run that can be played with any behaviors and any seed.
+
+use scenario::{Record, Replay, Request, Run, Saved, Scenario};
+use sim::config_fault::ConfigFault;
+use sim::{Cluster, Knobs, Refusal, Setup};
+
+use crate::outcome::Settling;
+use crate::script::Action;
+use crate::{Aspect, Fact, Outcome};
+
+/// Something that happens to a cluster, whatever its release.
+pub(crate) trait Playable: Sync {
+    /// The outcome with these behaviors. `turn` 0 has the run's own seed, and each other another.
+    fn play(&self, knobs: Knobs, turn: u64) -> Outcome;
+}
+
+/// A scenario or a saved run, for a [`Comparison`](crate::Comparison).
+pub struct Rerun {
+    scenario: Scenario,
+    record: Record,
+    /// Whether it lasts until every wait of the scenario has ended.
+    awaits_script: bool,
+}
+
+impl Rerun {
+    /// Takes what was done in the first cluster of a run. A run that has not begun takes all steps.
+    pub fn of(saved: Saved) -> Rerun {
+        let Saved { scenario, mut record, .. } = saved;
+        let awaits_script = record.begin_all(&scenario);
+        record.keep_clusters(1);
+        Rerun { scenario, record, awaits_script }
+    }
+
+    /// The outcome in one release, with the run's own seed.
+    pub fn outcome(&self, release: sim::Release) -> Outcome {
+        self.play(release.knobs(), 0)
+    }
+}
+
+impl Playable for Rerun {
+    fn play(&self, knobs: Knobs, turn: u64) -> Outcome {
+        let seed = self.record.seed.wrapping_add(turn);
+        let record = Record { seed, worlds: vec![(None, knobs)], ..self.record.clone() };
+        let begun = Replay::begin(self.scenario.clone(), record);
+        let (mut run, mut replay) = begun.expect("a run that was opened can be replayed");
+        while let Some(until) = replay.next(&mut run) {
+            // A release that lacks a command need not wait for what cannot come of it.
+            run.advance(until.min(run.now().after(sim::ids::MINUTE)));
+            if let Some(command) = lacked_command(&run) {
+                return Outcome::NotApplicable(command);
+            }
+        }
+        if self.awaits_script {
+            run.finish_script();
+        }
+
+        let mut settling = Settling::begin(&run.worlds()[0].cluster);
+        while let Some(until) = settling.next(run.now()) {
+            run.advance(until);
+            settling.look(&run.worlds()[0].cluster);
+            if run.limit().is_some() {
+                break;
+            }
+        }
+        if let Some(command) = lacked_command(&run) {
+            return Outcome::NotApplicable(command);
+        }
+        let mut facts = settling.finish();
+        for (request, _) in refusals(&run) {
+            facts.insert(Fact { aspect: Aspect::Refused, subject: request.to_string() });
+        }
+        Outcome::Ends(facts)
+    }
+}
+
+fn refusals(run: &Run) -> impl Iterator<Item = (&Request, &Refusal)> {
+    run.issued().iter().filter_map(|issued| {
+        let Some(scenario::Outcome::Refused(refusal)) = &issued.outcomes[0] else { return None };
+        Some((&issued.request, refusal))
+    })
+}
+
+fn lacked_command(run: &Run) -> Option<String> {
+    refusals(run).find(|(_, refusal)| is_lacking(refusal)).map(|(request, _)| request.to_string())
+}
+
+/// Whether a command is refused because of the release, and not because of the cluster's state.
+fn is_lacking(refusal: &Refusal) -> bool {
+    matches!(
+        refusal,
+        Refusal::NoOnlineRecovery
+            | Refusal::RecoveryNotModelled
+            | Refusal::NoAbort
+            | Refusal::UnknownFlag(_)
+            | Refusal::Config(ConfigFault::NotInRelease { .. })
+    )
+}
+
+/// A sequence of a search. It is played on a bare cluster, which is quicker than a run.
+pub(crate) struct Sequence<'a> {
+    pub(crate) setup: &'a Setup,
+    pub(crate) seed: u64,
+    /// The actions before those that are tried.
+    pub(crate) prelude: &'a [Action],
+    pub(crate) actions: &'a [Action],
+}
+
+impl Playable for Sequence<'_> {
+    /// Refusals count by their effects only, since a random command is often refused.
+    fn play(&self, knobs: Knobs, turn: u64) -> Outcome {
+        let cluster = Cluster::new(self.setup, knobs, self.seed.wrapping_add(turn));
+        let mut cluster = cluster.expect("the search has checked its cluster");
+        for action in self.prelude.iter().chain(self.actions) {
+            if action.apply(&mut cluster).is_err_and(|refusal| is_lacking(&refusal)) {
+                return Outcome::NotApplicable(action.to_string());
+            }
+        }
+        let mut settling = Settling::begin(&cluster);
+        while let Some(until) = settling.next(cluster.now()) {
+            cluster.advance(until);
+            settling.look(&cluster);
+        }
+        Outcome::Ends(settling.finish())
+    }
+}

@@ -1,0 +1,271 @@
+//! The sequences of a search: failures, and what operators usually do about them.
+//!
+//! A sequence has one or two episodes. Each may begin with a disturbance, has a failure
+//! or a scale-in, and ends with some reactions. Times are round, since people will read the result.
+
+use sim::command::{MachineCommand, SplitPoints};
+use sim::fault::Links;
+use sim::ids::{MINUTE, SECOND};
+use sim::prng::Prng;
+use sim::region::PeerRole;
+use sim::sorted::SortedSet;
+use sim::store::{Engine, StoreMeta, StoreState};
+use sim::{Command, PdCommand, PdMemberId, Setup, StoreId, TableCommand};
+
+use super::{Action, Script, remove_failed_stores};
+
+const MOMENTS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
+/// PD takes a store for Disconnected after 20 s, and a Region reports once a minute.
+const WHILES_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINUTE];
+
+impl Script<'_> {
+    /// Draws a sequence for a cluster. It names only stores and tables that the cluster has.
+    pub(crate) fn ordinary(prng: &mut Prng, setup: &Setup) -> Vec<Action> {
+        let mut script = Script::new(prng, setup, false);
+        let gone =
+            setup.stores.iter().filter(|it| !it.running || it.state == StoreState::Tombstone);
+        script.stopped.extend(gone.map(|store| store.meta.id));
+        let writes_per_minute = if script.prng.once_in(24) { 600 } else { 60 };
+        let tables = Vec::from_iter(script.some_table());
+        script.ask(Command::SetLoad { tables, writes_per_minute });
+        script.rest(&[5 * SECOND, 5 * SECOND, MINUTE]);
+        for _ in 0..script.prng.one_of(&[1, 1, 2]) {
+            script.episode();
+        }
+        // An idle cluster settles at a fraction of the cost.
+        if !script.prng.once_in(4) {
+            script.ask(Command::SetLoad { tables: Vec::new(), writes_per_minute: 0 });
+        }
+        script.actions
+    }
+
+    fn episode(&mut self) {
+        for _ in 0..self.prng.one_of(&[0, 1, 1, 1, 2]) {
+            self.disturb();
+        }
+        match self.prng.between(1, 24) {
+            1..=4 => self.retire(),
+            5 | 6 => self.rebuild_pd(),
+            7 => {
+                let count = self.prng.between(1, 2) as usize;
+                let members = SortedSet::from_iter(self.prng.some_of(&PdMemberId::ALL, count));
+                self.ask(PdCommand::StopMembers(members.into_iter().collect()).into());
+                self.rest(&WHILES_MS);
+            }
+            _ => self.fail(),
+        }
+        for _ in 0..self.prng.between(0, 2) {
+            self.tidy_up();
+        }
+    }
+
+    fn rest(&mut self, choices: &[u64]) {
+        let ms = self.prng.one_of(choices);
+        self.actions.push(Action::Wait(ms));
+    }
+
+    /// Something is slow or under way when the failure comes.
+    fn disturb(&mut self) {
+        let Some(store) = self.some_running() else { return };
+        let (engine, by_ms) = (self.engine_of(store), self.prng.one_of(&[2 * SECOND, 8 * SECOND]));
+        let mut others = self.of_engine(&self.running(), Engine::TiKv);
+        others.retain(|other| *other != store);
+        match self.prng.between(1, 10) {
+            _ if others.is_empty() => return,
+            1..=3 => self.ask(Command::Delay { links: Links::one_way(&others, &[store]), by_ms }),
+            4 if engine == Engine::TiKv => {
+                self.ask(Command::Delay { links: Links::one_way(&[store], &others), by_ms });
+            }
+            4..=6 => self.ask(Command::Cut(Links::between(&[store], &others))),
+            7 => {
+                let by_ms = self.prng.one_of(&[SECOND, 20 * MINUTE]);
+                self.ask(Command::Machine(MachineCommand::SlowDisk { store, by_ms }));
+            }
+            8 => self.ask(PdCommand::DeleteStore(store).into()),
+            9 => {
+                let Some(table) = self.some_table() else { return };
+                let at = SplitPoints::By(vec![self.prng.between(1, 30) as i64 * 100 + 50]);
+                self.ask(TableCommand::Split { table, at }.into());
+            }
+            _ => self.change_tiflash(),
+        }
+        self.rest(&[2 * SECOND, 5 * SECOND, 5 * SECOND, 45 * SECOND]);
+    }
+
+    /// Stores fail together. They come back, are scaled in, or are given up.
+    fn fail(&mut self) {
+        let failed = self.failure_domain();
+        if failed.is_empty() {
+            return;
+        }
+        self.stopped.extend(failed.iter().copied());
+        self.ask(Command::StopStores(failed.clone()));
+        if !self.prng.once_in(4) {
+            self.ask(Command::Heal(None));
+        }
+        self.rest(&WHILES_MS);
+        let is_one = self.of_engine(&failed, Engine::TiKv).len() < 2;
+        match self.prng.between(1, if is_one { 4 } else { 10 }) {
+            1 | 2 => {
+                self.stopped.retain(|store| !failed.contains(store));
+                self.ask(Command::StartStores(failed));
+            }
+            3 => {
+                failed.into_iter().for_each(|store| self.ask(PdCommand::DeleteStore(store).into()))
+            }
+            _ => self.give_up(),
+        }
+        self.rest(&WHILES_MS);
+    }
+
+    /// One store, a zone, or voters of one Region: any of them may share a switch or a mistake.
+    fn failure_domain(&mut self) -> Vec<StoreId> {
+        let Some(store) = self.some_running() else { return Vec::new() };
+        let meta = self.metas().find(|meta| meta.id == store);
+        let zone = meta.and_then(|meta| meta.labels.get("zone")).map(|zone| self.zone(zone));
+        let mut failed = match (self.prng.between(1, 6), zone) {
+            (1, _) => vec![store],
+            (2 | 3, Some(zone)) => zone,
+            _ if self.setup.regions.is_empty() => vec![store],
+            _ => {
+                let region = &self.setup.regions[self.prng.below(self.setup.regions.len())].region;
+                let voters = region.peers.iter().filter(|peer| peer.role == PeerRole::Voter);
+                let voters = Vec::from_iter(voters.map(|peer| peer.store));
+                let count =
+                    if self.prng.once_in(5) { voters.len() } else { voters.len().div_ceil(2) };
+                let mut some = self.prng.some_of(&voters, count);
+                if self.prng.once_in(4) {
+                    some.push(store);
+                }
+                some
+            }
+        };
+        failed.retain(|store| !self.stopped.contains(store));
+        SortedSet::from_iter(failed).into_iter().collect()
+    }
+
+    /// Unsafe recovery. Now and then the operator forgets a store, or lets PD find them.
+    fn give_up(&mut self) {
+        if self.prng.once_in(4) {
+            self.add_like_another();
+        }
+        let mut stores = Vec::from_iter(self.stopped.iter().copied());
+        if 1 < stores.len() && self.prng.once_in(8) {
+            stores.remove(self.prng.below(stores.len()));
+        }
+        self.ask(remove_failed_stores(stores, false, None));
+        self.rest(&[70 * SECOND]);
+    }
+
+    /// A running store is scaled in, and then cleared away in some order.
+    fn retire(&mut self) {
+        let Some(store) = self.some_running() else { return };
+        self.ask(PdCommand::DeleteStore(store).into());
+        self.rest(&WHILES_MS);
+        self.stopped.insert(store);
+        let both = [Command::StopStores(vec![store]), PdCommand::RemoveTombstone.into()];
+        let count = self.prng.between(0, 2) as usize;
+        for command in self.prng.some_of(&both, count) {
+            self.ask(command);
+            self.rest(&[2 * SECOND, 70 * SECOND]);
+        }
+    }
+
+    /// PD is lost and rebuilt, perhaps with a part of the stores, and the rest start one by one.
+    fn rebuild_pd(&mut self) {
+        let lost = if self.prng.once_in(2) { self.failure_domain() } else { Vec::new() };
+        self.ask(Command::StopStores(self.running()));
+        self.stopped.extend(lost.iter().copied());
+        self.ask(PdCommand::StopPd.into());
+        self.ask(PdCommand::ForceNewPdCluster.into());
+        self.rest(&[10 * SECOND]);
+        for command in [PdCommand::RecoverPd, PdCommand::StopPd, PdCommand::StartPd] {
+            self.ask(command.into());
+        }
+        self.rest(&[10 * SECOND]);
+        let running = self.running();
+        let at_once = if self.prng.once_in(2) { 1 } else { running.len().max(1) };
+        for stores in running.chunks(at_once) {
+            self.ask(Command::StartStores(stores.to_vec()));
+            self.rest(&[20 * SECOND, 40 * SECOND]);
+        }
+        if !lost.is_empty() {
+            self.ask(remove_failed_stores(Vec::new(), true, None));
+            self.rest(&WHILES_MS);
+        }
+    }
+
+    /// An everyday action after the worst is over.
+    fn tidy_up(&mut self) {
+        match self.prng.between(1, 8) {
+            1 | 2 => self.change_tiflash(),
+            3 => self.ask(PdCommand::RemoveTombstone.into()),
+            4 | 5 => self.add_like_another(),
+            6 => {
+                self.ask(PdCommand::StopPd.into());
+                self.rest(&MOMENTS_MS);
+                self.ask(PdCommand::StartPd.into());
+            }
+            _ => {
+                let Some(store) = self.some_running() else { return };
+                self.ask(Command::Machine(MachineCommand::Restart(vec![store])));
+            }
+        }
+        self.rest(&[10 * SECOND, MINUTE]);
+    }
+
+    /// A table gets a number of TiFlash replicas that the running stores can hold, perhaps anew.
+    fn change_tiflash(&mut self) {
+        let most = self.of_engine(&self.running(), Engine::TiFlash).len().min(2) as u64;
+        let (Some(table), 1..) = (self.some_table(), most) else { return };
+        if self.prng.once_in(2) {
+            self.ask(Command::SetTiflashReplica { table: table.clone(), count: 0 });
+        }
+        let count = self.prng.between(1, most);
+        self.ask(Command::SetTiflashReplica { table, count });
+    }
+
+    /// A new store of the kind and in the place of one that the cluster has.
+    fn add_like_another(&mut self) {
+        let known = Vec::from_iter(self.metas().cloned());
+        let Some(last) = known.iter().map(|meta| meta.id.0).max() else { return };
+        let (id, like) = (StoreId(last + 1), self.prng.one_of(&known));
+        let meta = StoreMeta { id, address: StoreMeta::usual_address(id, like.engine), ..like };
+        self.added.push(meta.clone());
+        self.ask(Command::AddStores(vec![meta]));
+    }
+
+    fn some_running(&mut self) -> Option<StoreId> {
+        let running = self.running();
+        (!running.is_empty()).then(|| self.prng.one_of(&running))
+    }
+
+    fn some_table(&mut self) -> Option<String> {
+        let tables = &self.setup.tables;
+        (!tables.is_empty()).then(|| tables[self.prng.below(tables.len())].name.clone())
+    }
+
+    fn engine_of(&self, store: StoreId) -> Engine {
+        self.metas().find(|meta| meta.id == store).map_or(Engine::TiKv, |meta| meta.engine)
+    }
+}
+
+/// The number of machines and links that fail in a sequence. Links count by their smaller side, and
+/// PD's three members as three. An operator's actions do not count.
+pub(crate) fn failures(actions: &[Action]) -> usize {
+    let count = |action: &Action| {
+        let Action::Command(command) = action else { return 0 };
+        if let Command::StopStores(stores) = command {
+            stores.len()
+        } else if let Command::Cut(links) | Command::Delay { links, .. } = command {
+            links.from.len().min(links.to.len())
+        } else if *command == PdCommand::StopPd.into() {
+            PdMemberId::ALL.len()
+        } else if let Command::Pd(PdCommand::StopMembers(members)) = command {
+            members.len()
+        } else {
+            usize::from(matches!(command, Command::Machine(MachineCommand::SlowDisk { .. })))
+        }
+    };
+    actions.iter().map(count).sum()
+}

@@ -1,0 +1,36 @@
+//! Both ends of the workers that explore: the page's calls, and the function that a worker calls.
+
+use wasm_bindgen::prelude::{Closure, JsValue, wasm_bindgen};
+
+use crate::model::exploring::{self, Task};
+
+#[wasm_bindgen]
+extern "C" {
+    /// In `explore-runner.js`.
+    #[wasm_bindgen(js_name = startExploring)]
+    fn start_workers(task: &str, run: &str, report: JsValue);
+
+    /// In `explore-runner.js`.
+    #[wasm_bindgen(js_name = stopExploring)]
+    fn stop_workers(task: &str);
+
+    /// A worker's own way to the page.
+    #[wasm_bindgen(js_name = postMessage)]
+    fn post(report: &str);
+}
+
+/// Gives a run file to new workers. `report` gets their reports in batches.
+pub(crate) fn start(task: Task, run: &str, report: impl Fn(String) + 'static) {
+    start_workers(task.name(), run, Closure::<dyn Fn(String)>::new(report).into_js_value());
+}
+
+/// Ends the workers of a task. None of their reports arrives after this.
+pub(crate) fn stop(task: Task) {
+    stop_workers(task.name());
+}
+
+/// Does a task in the worker that calls this, and posts its reports.
+pub(crate) fn work(task: &str, run: &str, seed: u32) {
+    let began = js_sys::Date::now();
+    exploring::work(task, run, seed.into(), |report| post(&report), || js_sys::Date::now() - began);
+}

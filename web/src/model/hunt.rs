@@ -1,0 +1,176 @@
+//! "Find a difference": workers search the cluster on the screen, and the page shows their tries,
+//! then the sequence as it shrinks, and then plays it.
+
+use std::collections::VecDeque;
+
+use scenario::{Saved, Scenario};
+use sim::Release;
+
+use super::exploring::{Task, reports};
+use super::{Effect, Model, Msg, Update};
+
+/// The ID of its dialog.
+pub(crate) const HUNT: &str = "hunt";
+
+/// The milliseconds for which each shorter sequence is shown. A worker is faster than the eye.
+const SHRINK_MS: u32 = 450;
+
+/// The milliseconds for which the result is shown before it plays.
+const RESULT_MS: u32 = 4_000;
+
+/// A message of the search.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum HuntMsg {
+    Begin,
+    /// A batch of the workers' reports.
+    Reports(String),
+    /// The pause of the search with this number has ended.
+    Paused(u32),
+    Play,
+    /// The dialog has closed, for whatever reason.
+    Closed,
+}
+
+/// What the dialog shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Phase {
+    Trying,
+    Shrinking,
+    Found(Box<Scenario>),
+    Nothing,
+    Failed,
+}
+
+/// A search that is on the screen.
+#[derive(Debug)]
+pub(crate) struct Hunt {
+    pub(crate) releases: [Release; 2],
+    pub(crate) phase: Phase,
+    /// For each try, whether the releases ended differently.
+    pub(crate) tries: Vec<bool>,
+    /// The lines of the sequence, each with whether it is still part of it.
+    pub(crate) lines: Vec<(String, bool)>,
+    /// The reports that wait until the one before has been seen.
+    queue: VecDeque<(String, String)>,
+    is_pausing: bool,
+    /// Tells its timers from those of a search that was cancelled.
+    number: u32,
+}
+
+impl Hunt {
+    /// Shows the waiting reports, up to one that needs time to be seen. Returns that time.
+    fn show_reports(&mut self) -> Option<u32> {
+        while let Some((word, content)) = self.queue.pop_front() {
+            let fresh = || content.lines().map(|line| (line.to_owned(), true)).collect();
+            match word.as_str() {
+                "tried" | "hit" => {
+                    self.tries.push(word == "hit");
+                    (self.phase, self.lines) = (Phase::Trying, fresh());
+                }
+                "shrinking" => {
+                    if self.phase != Phase::Shrinking || !self.shorten(&content) {
+                        (self.phase, self.lines) = (Phase::Shrinking, fresh());
+                    }
+                    return Some(SHRINK_MS);
+                }
+                "nothing" => self.phase = Phase::Nothing,
+                _ => {
+                    let story = Scenario::parse("found", &content).ok();
+                    self.phase = story.map_or(Phase::Failed, |it| Phase::Found(Box::new(it)));
+                    return Some(RESULT_MS);
+                }
+            }
+        }
+        None
+    }
+
+    /// Marks the lines that a shorter sequence has left out. Returns false if it is another one.
+    fn shorten(&mut self, sequence: &str) -> bool {
+        let mut left = sequence.lines().peekable();
+        let is_as_long =
+            self.lines.iter().filter(|(_, is_kept)| *is_kept).count() == left.clone().count();
+        for (line, is_kept) in self.lines.iter_mut().filter(|(_, is_kept)| *is_kept) {
+            // Waits are joined and shortened, and a command may lose a store.
+            let is_wait = |line: &str| line.starts_with("wait ");
+            match left.next_if(|next| is_as_long || next == line || is_wait(next) && is_wait(line))
+            {
+                Some(next) => next.clone_into(line),
+                None => *is_kept = false,
+            }
+        }
+        left.next().is_none()
+    }
+}
+
+impl Model {
+    pub(super) fn use_hunt(&mut self, msg: HuntMsg) -> Update {
+        let mut effects = Vec::new();
+        match (msg, &mut self.hunt) {
+            (HuntMsg::Begin, _) => effects = self.begin_hunt(),
+            (HuntMsg::Reports(batch), Some(hunt)) => {
+                hunt.queue.extend(reports(&batch).map(|(word, it)| (word.into(), it.into())));
+                effects.extend(self.go_on_hunting());
+            }
+            (HuntMsg::Paused(number), Some(hunt)) if hunt.number == number => {
+                hunt.is_pausing = false;
+                match hunt.phase {
+                    Phase::Found(_) => return self.use_hunt(HuntMsg::Play),
+                    Phase::Trying | Phase::Shrinking | Phase::Nothing | Phase::Failed => {
+                        effects.extend(self.go_on_hunting());
+                    }
+                }
+            }
+            (HuntMsg::Play, Some(Hunt { phase: Phase::Found(story), .. })) => {
+                let story = Saved::opening((**story).clone());
+                self.hunt = None;
+                effects = vec![Effect::CloseDialog(HUNT), Effect::ScrollToPicture];
+                effects.extend(self.open_and_play(story).effects);
+            }
+            (HuntMsg::Closed, Some(_)) => {
+                self.hunt = None;
+                if self.runs_by_itself() {
+                    self.play_freely();
+                }
+                effects = vec![Effect::StopExploring(Task::Search), Effect::CloseDialog(HUNT)];
+            }
+            (HuntMsg::Reports(_) | HuntMsg::Paused(_) | HuntMsg::Play | HuntMsg::Closed, _) => {
+                return Update::nothing();
+            }
+        }
+        Update { redraw: true, effects }
+    }
+
+    /// Searches with the two releases on the screen, or else with those of the scenario.
+    fn begin_hunt(&mut self) -> Vec<Effect> {
+        let mut run = Saved::opening(self.run().scenario().clone());
+        let releases = match self.releases()[..] {
+            [Some(a), Some(b), ..] if a != b => [a, b],
+            _ => run.scenario.releases.compared(),
+        };
+        run.record.worlds = releases.map(|release| (Some(release), release.knobs())).into();
+        self.hunts += 1;
+        let (tries, lines, queue) = Default::default();
+        let (phase, number) = (Phase::Trying, self.hunts);
+        self.hunt = Some(Hunt { releases, phase, tries, lines, queue, is_pausing: false, number });
+        // The workers need the cores.
+        let mut effects = self.pause().effects;
+        effects.extend([Effect::ShowDialog(HUNT), Effect::Explore(Task::Search, run.short_file())]);
+        effects
+    }
+
+    fn go_on_hunting(&mut self) -> Option<Effect> {
+        let hunt = self.hunt.as_mut()?;
+        if hunt.is_pausing {
+            return None;
+        }
+        let ms = hunt.show_reports()?;
+        hunt.is_pausing = true;
+        Some(Effect::After(ms, HuntMsg::Paused(hunt.number).into()))
+    }
+}
+
+impl From<HuntMsg> for Msg {
+    fn from(msg: HuntMsg) -> Self {
+        Msg::Hunt(msg)
+    }
+}
