@@ -56,7 +56,7 @@ fn matching(topic: &str) -> Vec<&'static Syntax> {
     syntaxes().filter(is_meant).collect()
 }
 
-/// What `help` prints: each tool with the first words of its commands.
+/// The overview of `help`: each tool with the first words of its commands.
 pub fn help(lang: Lang) -> String {
     let mut lines = vec![lang.text("help-real").to_owned()];
     for (tool, name) in REAL {
@@ -87,7 +87,7 @@ fn first_words(tool: Tool) -> String {
     found.join(", ")
 }
 
-/// What `help WORDS` prints: the usage and the effect of each command, the real ones first.
+/// The text of `help WORDS`: the usage and the effect of each command, the real ones first.
 pub fn help_on(topic: &str, lang: Lang) -> String {
     let (own, real): (Vec<&Syntax>, _) =
         matching(topic).into_iter().partition(|syntax| syntax.tool() == Tool::Simulator);
@@ -101,7 +101,7 @@ pub fn help_on(topic: &str, lang: Lang) -> String {
     lines.join("\n")
 }
 
-/// What stands above the overview: one example of each kind among the commands of a lesson, with a
+/// Examples above the overview: one example of each kind among the commands of a lesson, with a
 /// line break after it. Empty without commands.
 pub fn help_first(commands: &[Request], lang: Lang) -> String {
     let (mut text, mut listed) = (String::new(), Vec::new());

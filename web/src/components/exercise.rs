@@ -156,13 +156,18 @@ pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
     let (exercise, asked) =
         (&model.runs.on_screen().run().scenario().exercise, model.exercise.hints);
     let hints = exercise.iter().flat_map(|exercise| &exercise.hints).take(asked);
-    let responses = attempt.responses.iter().filter(|_| 0 < asked || model.on_call().is_none());
-    // They say what to do next, and nothing helps a lost attempt.
-    let responses = responses.filter(|_| !attempt.is_lost());
-    let shown = hints.chain(responses).filter(|_| !attempt.is_met());
+    let mut shown = Vec::new();
+    if !attempt.is_met() {
+        shown.extend(hints);
+        // Responses say what to do next. On call they wait for the first hint, and nothing helps a
+        // lost attempt.
+        if (0 < asked || model.on_call().is_none()) && !attempt.is_lost() {
+            shown.extend(attempt.responses.iter());
+        }
+    }
     html! {
         <ol class="hints" aria-live="polite">
-            { for shown.map(|hint| html! { <li>{ with_code(hint.get(model.lang)) }</li> }) }
+            { for shown.iter().map(|hint| html! { <li>{ with_code(hint.get(model.lang)) }</li> }) }
         </ol>
     }
 }

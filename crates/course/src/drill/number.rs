@@ -50,7 +50,7 @@ pub const FINAL: [Number; 5] = [
     Number::Ticket(7),
 ];
 
-/// What selects a drill. The seed is also the number of its variant.
+/// The key that selects a drill. The seed is also the number of its variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Number {
     /// `?drill=N`, which earlier versions handed out.

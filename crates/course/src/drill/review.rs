@@ -13,7 +13,7 @@ use crate::replay::{Replaying, Stepped};
 /// The [`Run::work`] that all replays of one review may take.
 const REVIEW_BUDGET: u64 = 10 * BUDGET;
 
-/// What a command did for the repair.
+/// A command's contribution to the repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// Its trials are not done yet, or took too long.
@@ -35,7 +35,7 @@ pub struct Reviewed {
     pub at: Millis,
     /// The command, as it is printed.
     pub command: String,
-    /// What it did for the repair.
+    /// Its contribution to the repair.
     pub mark: Mark,
     /// The harms that it caused.
     pub harms: Vec<Text>,
