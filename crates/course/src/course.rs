@@ -18,7 +18,7 @@ use std::fmt;
 use scenario::{Opened, ParseError, Text, learner_name};
 use text::text;
 
-use crate::{Entry, Lesson, Part};
+use crate::{Entry, Lesson, LessonProgress, Part, Progress};
 
 const MARK: &str = "regionscope course";
 const VERSION: u64 = 1;
@@ -93,6 +93,27 @@ impl Course {
             Some(known) => *known = lesson,
             None => self.lessons.push(lesson),
         }
+    }
+
+    /// The lesson that has this key, or had it in [its former reading](Lesson::former).
+    pub fn lesson(&self, key: &str) -> Option<&Lesson> {
+        let had_key = |lesson: &&Lesson| lesson.former().is_some_and(|former| former.key() == key);
+        let mut lessons = self.lessons.iter();
+        lessons.clone().find(|lesson| lesson.key() == key).or_else(|| lessons.find(had_key))
+    }
+
+    /// The results that a progress has under the former keys of lessons, under their present keys.
+    pub fn carry_over(&self, progress: &Progress) -> Progress {
+        let mut carried = Progress::of(&progress.learner);
+        for lesson in &self.lessons {
+            let Some(former) = lesson.former() else { continue };
+            let LessonProgress { step, status } = progress.lesson(&former.key());
+            if progress.lesson(&lesson.key()).status < status {
+                carried.reach(&lesson.key(), step);
+                carried.finish(&lesson.key(), status);
+            }
+        }
+        carried
     }
 
     /// The course as the overview lists it.

@@ -1,5 +1,6 @@
 //! A lesson with all its variants, and the variant that belongs to a learner.
 
+use scenario::migration::with_former_releases;
 use scenario::variant::{mix, varies, with_variant};
 use scenario::{HandIn, ParseError, Saved, Scenario, Text, learner_name, library, revision};
 
@@ -70,6 +71,15 @@ impl Lesson {
         }
         let script = self.scenario(0).map(revision::script).unwrap_or_default();
         format!("{}-{:08x}", self.id, digest(&script) as u32)
+    }
+
+    /// The own lesson as version 0.1.0 read it, if that simulated other releases than it names.
+    /// Answers, progress and addresses of that time refer to this reading.
+    pub fn former(&self) -> Option<Lesson> {
+        if self.is_built_in() {
+            return None;
+        }
+        Some(Lesson { id: self.id.clone(), source: with_former_releases(&self.source)? })
     }
 
     /// The ID of its scenario.

@@ -64,6 +64,23 @@ fn honest_answers_of_the_last_release_pass() {
     assert_eq!(Vec::from_iter(table.rows().iter().map(|row| row.result)), [Assessment::Solved; 4]);
 }
 
+/// A saved run names the release that was simulated. Version 0.1.0 had none of the first column.
+#[test]
+fn an_answer_keeps_its_lesson_when_its_release_gets_an_entry_of_its_own() {
+    for (written, simulated, result) in [
+        ("6.4.0", "6.5.0", Assessment::Solved),
+        ("v8.4.0", "8.1.1", Assessment::Solved),
+        ("7.5.4 6.5.12", "7.5.2 6.5.10", Assessment::Solved),
+        ("6.4.0", "6.4.0", Assessment::Solved),
+        ("6.4.0", "7.1.0", Assessment::NotChecked),
+    ] {
+        let [own, answered] =
+            [written, simulated].map(|it| changed("releases 8.5.8", &format!("releases {it}")));
+        let table = table(Some(own), &link(&solved(&answered, "Ann"), "Ann"));
+        assert_eq!(table.rows()[0].result, result, "{written} as {simulated}");
+    }
+}
+
 #[test]
 fn a_run_with_an_earlier_wording_is_handed_in_as_a_short_link() -> Result<()> {
     let file = include_str!("../../inputs/answers/solved-with-reworded-title.scn");

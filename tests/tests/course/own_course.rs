@@ -1,6 +1,6 @@
 //! The file and the link of a trainer's own course.
 
-use course::{Course, Handout, Lesson};
+use course::{Course, Handout, Lesson, Progress, Status};
 use scenario::Opened;
 
 use super::{LESSON, changed, lesson};
@@ -59,6 +59,19 @@ fn a_reworded_lesson_keeps_its_place_and_another_of_the_same_id_gets_its_own() {
     let entries = course.part().lessons;
     assert_eq!((entries.len(), &entries[1].id, &*entries[1].title.en), (3, &key, "Renamed"));
     assert_ne!(entries[2].id, key);
+}
+
+/// The key of a lesson covers its simulated release, which for 7.0.0 was 7.1.0 in version 0.1.0.
+#[test]
+fn progress_and_addresses_with_a_former_key_find_their_lesson() {
+    let [own, former] =
+        ["7.0.0", "7.1.0"].map(|it| changed("releases 8.5.8", &format!("releases {it}")));
+    let course = Course { title: String::new(), lessons: vec![own.clone()] };
+    let mut progress = Progress::of("Ann");
+    progress.finish(&former.key(), Status::Solved);
+    assert_eq!(course.carry_over(&progress).lesson(&own.key()).status, Status::Solved);
+    assert_eq!(course.lesson(&former.key()), Some(&own));
+    assert_eq!(course.lesson(&lesson(LESSON).key()), None);
 }
 
 #[test]

@@ -288,15 +288,16 @@ impl Model {
             Some("cards") | None => {}
             Some(page) => return Err(unknown(page)),
         }
-        if room.is_handed_out() && room.learners.name().is_empty() {
-            self.classroom.page = Some(Page::Name);
-            return Ok(Update::redraw());
-        }
+        // A damaged link is reported before the learner is asked for anything.
         let handout = match (link, own) {
             (Some(link), _) => Some(Handout::read(&link)?),
             (None, Some(id)) => Some(room.shelf.handout(&id)?),
             (None, None) => None,
         };
+        if room.is_handed_out() && room.learners.name().is_empty() {
+            self.classroom.page = Some(Page::Name);
+            return Ok(Update::redraw());
+        }
         if page.is_some() {
             return Ok(self.open_cards(handout));
         }
@@ -340,6 +341,10 @@ impl Model {
     /// Opens the lesson of this key in an own course, or else the course's overview.
     fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<Update, Text> {
         (self.classroom.parts, self.classroom.is_own_course) = (vec![course.part()], true);
+        let carried = course.carry_over(self.classroom.learners.progress());
+        if !carried.is_empty() {
+            self.classroom.learners.note(|progress| progress.merge(carried));
+        }
         let Some(key) = key else {
             self.classroom.page = Some(Page::Overview);
             let mut update = self.pause();
@@ -350,8 +355,8 @@ impl Model {
             }
             return Ok(update);
         };
-        let lesson = course.lessons.iter().find(|lesson| lesson.key() == key);
-        self.open_lesson(lesson.ok_or_else(|| unknown(&key))?, Some(key))
+        let lesson = course.lesson(&key).ok_or_else(|| unknown(&key))?;
+        self.open_lesson(lesson, Some(lesson.key()))
     }
 
     /// Continues the learner's last run of a scenario, or else begins with `start`.

@@ -32,6 +32,7 @@ impl Lessons {
             Lessons::WithLibrary(given) => (given, true),
         };
         let mut named = Vec::from_iter(given.iter().filter(|it| it.id() == answered.id).cloned());
+        named.extend(Vec::from_iter(named.iter().filter_map(Lesson::former)));
         if has_library {
             named.extend(Lesson::built_in(&answered.id));
         }

@@ -1,4 +1,5 @@
-//! Readers for the formats of commit 55eb78a. Nothing writes these formats.
+//! Readers for the formats of commit 55eb78a, and for releases that were simulated as others.
+//! Nothing writes these formats.
 //!
 //! Each reader converts text to text, so the current parser does all validation: `packed_link` and
 //! `storage` produce run files of that commit, and `file` updates the words of such a file. The
@@ -8,6 +9,7 @@ mod file;
 mod knobs;
 mod packed_link;
 mod phrases;
+mod releases;
 mod storage;
 
 use commands::ParseError;
@@ -16,6 +18,7 @@ use text::{Lang, text};
 
 use crate::file::{FileError, Text};
 pub(crate) use packed_link::unpack;
+pub use releases::with_former_releases;
 pub use storage::journal;
 
 /// The release that is no longer simulated, and its replacement.

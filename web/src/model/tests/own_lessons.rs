@@ -200,6 +200,9 @@ fn a_course_is_ordered_handed_out_taken_and_checked() {
     trainer.send(TrainerMsg::Renew(0));
     let link = trainer.trainer().link("").expect("the course has a link");
 
+    let cut = CourseTab::new(&MemoryArea::default(), &link[..link.len() - 40]).model.classroom;
+    assert!(cut.problem.is_some_and(|why| why.en.contains("incomplete")));
+
     let mut learner = CourseTab::new(&MemoryArea::default(), &link);
     learner.sign_in("Ann");
     let entries = learner.model.classroom.parts[0].lessons.clone();

@@ -1,0 +1,42 @@
+//! Releases that version 0.1.0 simulated as another.
+//!
+//! A saved run names the release that was simulated, and an own lesson the one that its author
+//! wrote. So an answer to a lesson for 6.4.0 says 6.5.0 if that version saved it.
+
+use sim::Release;
+
+/// Each release that has an entry of its own now, and the release that stood for it.
+const FORMER: [(Release, Release); 16] = [
+    (Release::V5_2_4, Release::V5_4_3),
+    (Release::V6_0_0, Release::V5_4_3),
+    (Release::V6_2_0, Release::V6_1_0),
+    (Release::V6_3_0, Release::V6_1_0),
+    (Release::V6_4_0, Release::V6_5_0),
+    (Release::V6_5_11, Release::V6_5_10),
+    (Release::V6_6_0, Release::V6_5_1),
+    (Release::V7_0_0, Release::V7_1_0),
+    (Release::V7_2_0, Release::V7_1_0),
+    (Release::V7_3_0, Release::V7_1_0),
+    (Release::V7_4_0, Release::V7_1_0),
+    (Release::V7_5_4, Release::V7_5_2),
+    (Release::V8_0_0, Release::V7_5_1),
+    (Release::V8_1_2, Release::V8_1_1),
+    (Release::V8_2_0, Release::V8_1_1),
+    (Release::V8_3_0, Release::V8_1_1),
+];
+
+/// The text of a scenario file with the releases that version 0.1.0 read in it. `None` if they are
+/// the same.
+pub fn with_former_releases(file: &str) -> Option<String> {
+    let is_separator = |c: char| c.is_whitespace() || c == ',';
+    let mut former = String::new();
+    for piece in file.split_inclusive(is_separator) {
+        let word = piece.trim_end_matches(is_separator);
+        let release = Release::from_name(word);
+        match FORMER.iter().find(|(own, _)| Some(*own) == release) {
+            Some((_, stand_in)) => former += &piece.replacen(word, stand_in.name(), 1),
+            None => former += piece,
+        }
+    }
+    (former != file).then_some(former)
+}
