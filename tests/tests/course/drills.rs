@@ -257,6 +257,19 @@ fn a_harm_in_a_lesson_names_its_command() {
 }
 
 #[test]
+fn the_harm_of_a_table_names_a_region_of_that_table() {
+    let file = "scenario two-tables\nreleases 8.5.8\nstore 1,2,3 tikv\ntable shop.orders\n\
+                table shop.stock\nstep\n    wait 30s\nexercise\n    running 1\n";
+    let run =
+        answer(Scenario::parse("two", file).expect("it is sound"), "stop store 1,2 / wait 1m");
+    let attempt = run.attempt(0).expect("it has begun");
+    let told = Vec::from_iter(attempt.harms.iter().map(|it| run.explain(0, it, view::Lang::En)));
+    for (table, region) in [("shop.orders", "Region 1004 "), ("shop.stock", "Region 1008 ")] {
+        assert!(told.iter().any(|it| it.starts_with(table) && it.contains(region)), "{told:?}");
+    }
+}
+
+#[test]
 fn a_refused_command_leaves_the_cause_open_and_a_change_makes_it_final() {
     let mut run = named("disks-unmounted");
     let name = |run: &mut Run, id: &str| run.perform(RunInput::NameCause(id.to_owned()));

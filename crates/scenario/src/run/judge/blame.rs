@@ -76,7 +76,10 @@ impl Run {
             |test: &dyn Fn(&E) -> bool| seen.commands.behind_latest(cluster.events(), test);
         let issued = match harm {
             Harm::Outage(_) | Harm::Failures(_) => return seen.outages.longest(),
-            Harm::Unwritable(_) => return seen.outages.present(),
+            Harm::Unwritable(table) => {
+                let table = cluster.tidb().table(table)?.id;
+                return seen.outages.present_in(cluster, table, &seen.commands);
+            }
             // A learner who was only slow to end the story's outage has no command to blame.
             Harm::Downtime(most) if seen.is_slow(*most, self.now()) => None,
             Harm::Downtime(_) => return seen.outages.longest(),

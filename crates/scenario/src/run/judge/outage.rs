@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use sim::disk::DiskUsage;
 use sim::ids::MINUTE;
-use sim::region::{PeerRole, Region};
+use sim::region::{Key, PeerRole, Region};
 use sim::sorted::SortedMap;
-use sim::{Cluster, Command, Event, EventKind as E, Millis, RegionId, StoreId};
+use sim::{Cluster, Command, Event, EventKind as E, Millis, RegionId, StoreId, TableId};
 
 use super::blame::{Blame, Commands};
 
@@ -32,7 +32,7 @@ pub(super) enum Disruption {
     Space(StoreId),
 }
 
-/// What is left of the service of a Region that takes no writes.
+/// The remaining service of a Region that takes no writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Service {
     Nothing,
@@ -113,6 +113,27 @@ impl Outages {
     /// The command that caused the outage in the latest sample.
     pub(super) fn present(&self) -> Option<Blame> {
         self.latest.as_ref().and_then(|(_, _, blame)| *blame)
+    }
+
+    /// The command that keeps one table from taking writes. A sample follows only the first Region
+    /// that is out, which may be another table's.
+    pub(super) fn present_in(
+        &self,
+        cluster: &Cluster,
+        table: TableId,
+        commands: &Commands,
+    ) -> Option<Blame> {
+        let (start, end) = (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
+        let has_rows =
+            |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
+        match &self.latest {
+            Some((_, Victim::Region(region), other)) if !has_rows(region) => {
+                let (own, _) = impaired(cluster).find(|(region, _)| has_rows(region))?;
+                let without_region = other.map(|it| Blame { disruption: None, ..it });
+                blame(cluster, &Victim::Region(own), commands).or(without_region)
+            }
+            Some(_) | None => self.present(),
+        }
     }
 }
 
