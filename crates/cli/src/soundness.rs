@@ -2,8 +2,8 @@
 
 use anyhow::Result;
 use scenario::story::{Look, Subject};
-use scenario::{Origin, Outcome, Run, Scenario};
-use sim::{Cluster, Release};
+use scenario::{Condition, Origin, Outcome, Request, Run, Scenario, Wait};
+use sim::{Cluster, Command, Release};
 
 use crate::run::{failed_lines, other_cluster_names};
 use crate::terminal;
@@ -80,6 +80,10 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
                 terminal::print_note(&format!("warning: {}", failed[0]));
             }
         }
+        if scenario.releases.len() == 1 {
+            let warnings = early_waits(&run, step).into_iter();
+            warnings.for_each(|warning| terminal::print_note(&format!("warning: {warning}")));
+        }
         let looks = scenario.steps[step].looks.iter();
         for look in looks.filter(|look| look.release.is_none_or(|own| own == release)) {
             let missing = missing(look, &run.worlds()[0].cluster).into_iter();
@@ -95,6 +99,31 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
         }
     }
     Ok(flaws)
+}
+
+/// A sentence for each of a step's waits for a TiFlash replica that ended at the moment of the
+/// change before it. TiDB keeps `AVAILABLE` and `PROGRESS` until its next poll.
+fn early_waits(run: &Run, step: usize) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let mut changes = Vec::new();
+    for issued in run.issued() {
+        if let Request::Command(Command::SetTiflashReplica { table, .. }) = &issued.request {
+            changes.push((table, issued.at));
+        }
+        if let Request::Wait(Wait::Until { condition, .. }) = &issued.request
+            && let Condition::Available(table) = condition
+            && let Some(Outcome::Reached(end)) = issued.outcomes[0]
+            && let Origin::Step { step: own, line } = issued.origin
+            && own == step
+            && changes.contains(&(table, end))
+        {
+            warnings.push(format!(
+                "line {line}: this wait ends at once, because TiDB still shows the PROGRESS from \
+                 before the change. Put `wait 5s` before it"
+            ));
+        }
+    }
+    warnings
 }
 
 /// The subjects of a `look` that the cluster does not have, and never had.
@@ -123,11 +152,28 @@ fn missing(look: &Look, cluster: &Cluster) -> Vec<String> {
 mod tests {
     use scenario::library;
 
+    use super::*;
+
+    #[test]
+    fn a_wait_right_after_more_replicas_are_set_is_early() {
+        for (pause, early) in [("", 1), ("wait 5s", 0)] {
+            let file = format!(
+                "scenario more\nstore 1,2,3 tikv\nstore 4,5 tiflash\n\
+                 table a.t tiflash 1 available\nstep\nwait 1m\n\
+                 ALTER TABLE a.t SET TIFLASH REPLICA 2;\n{pause}\nwait until available a.t"
+            );
+            let scenario = Scenario::parse("more", &file).expect("it is sound");
+            let mut run = Run::of_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
+            run.run_to_end();
+            assert_eq!(early_waits(&run, 0).len(), early, "{pause}");
+        }
+    }
+
     #[test]
     fn the_stories_of_the_library_are_sound() {
         for id in library::ids().chain(library::tour()) {
             let scenario = library::load(id).expect("it is in the library");
-            assert!(super::check(&scenario).expect("it can be run"), "{id}");
+            assert!(check(&scenario).expect("it can be run"), "{id}");
         }
     }
 }

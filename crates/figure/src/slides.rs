@@ -10,7 +10,7 @@ use crate::story::Moment;
 const FRAME_MS: u32 = 50;
 
 /// The most lines of commands on a slide, and the most characters in one.
-const MOST_COMMANDS: usize = 4;
+const MOST_COMMANDS: usize = 6;
 const LONGEST_COMMAND: usize = 110;
 
 /// One picture of an animation.

@@ -65,4 +65,4 @@ embedding-action-region = Change Regions
 embedding-preview = Preview
 embedding-html = HTML
 embedding-markdown = Markdown: a link that embed.js turns into the frame
-story-not-simulated = not simulated:
+story-not-simulated = The next command is not simulated.

@@ -65,4 +65,4 @@ embedding-action-region = 变更 Region
 embedding-preview = 预览
 embedding-html = HTML
 embedding-markdown = Markdown：链接，由 embed.js 替换为 iframe
-story-not-simulated = 未经模拟：
+story-not-simulated = 下一条命令未经模拟。

@@ -98,7 +98,8 @@ fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
     assert!(scenario.to_string().contains(commands), "{scenario}");
     let story = figure::Story::tell(&scenario);
     let slide = figure::slides::slide(&story, &story.moments[1], view::Lang::En);
-    let places = ["# not simulated:", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
+    let places =
+        ["# The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
     let places = places.map(|line| slide.find(line));
     assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
     assert!(regionscope(folder.path(), "run --strict two.scn").status.success());
