@@ -28,7 +28,7 @@ pub enum Problem {
     Empty,
     /// No such command at this place. pd-ctl's text, with its suggestion.
     UnknownCommand {
-        /// What was typed.
+        /// The word as it was typed.
         word: String,
         /// The command it was typed to, e.g. `pd-ctl operator`.
         of: String,
@@ -37,7 +37,7 @@ pub enum Problem {
     },
     /// The first word of a line is no command of any tool here.
     NoCommand {
-        /// What was typed.
+        /// The word as it was typed.
         word: String,
         /// Commands that look like it.
         near: Vec<String>,
@@ -55,7 +55,7 @@ pub enum Problem {
     PdAnswer(String),
     /// pd-ctl could not read a number; the text is Go's.
     GoNumber {
-        /// What was typed.
+        /// The word as it was typed.
         word: String,
         /// Whether it is a number, but too large.
         out_of_range: bool,

@@ -14,12 +14,14 @@ impl Request {
             return statement(&line);
         }
         words.skip("pd-ctl");
-        // Rows with the same fixed words differ in the path of PD's resource, or in the program or
-        // subcommand that follows the place.
+        // Rows with the same fixed words differ in their first flag, in the path of PD's resource,
+        // or in the program or subcommand that follows the place.
         let is_meant = |syntax: &&Syntax| {
             let places = ["http://…", "HOST sudo ", "HOST ", "--data-dir /tikv/STORE/data "];
             let rest = places.iter().find_map(|place| syntax.arguments.strip_prefix(place));
-            let mut fixed = rest.unwrap_or_default().split(|c: char| c.is_uppercase() || c == ' ');
+            let flags = syntax.arguments.starts_with("--").then_some(syntax.arguments);
+            let mut fixed =
+                rest.or(flags).unwrap_or_default().split(|c: char| c.is_uppercase() || c == ' ');
             fixed.next().is_some_and(|fixed| line.contains(fixed))
         };
         syntax::longest(&words, all_syntaxes().filter(is_meant)).map(|(_, syntax)| syntax)
@@ -48,6 +50,9 @@ mod tests {
             ("select store_id from information_schema.tikv_region_peers;", "command-info-peers"),
             ("SELECT * FROM information_schema.tiflash_replica;", "command-info-tiflash"),
             ("SELECT COUNT(*) FROM a.b;", "command-count-tikv"),
+            ("pd-ctl unsafe remove-failed-stores 1,2", "command-recover"),
+            ("pd-ctl unsafe remove-failed-stores --auto-detect", "command-recover-auto"),
+            ("pd-recover --from-old-member", "command-pd-recover"),
             ("ssh tikv-1 df -h", "command-df"),
             ("ssh tikv-1 mount -a", "command-mount"),
             ("tikv-ctl --data-dir /tikv/1/data raft region", "command-raft-region"),

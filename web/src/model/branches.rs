@@ -172,11 +172,14 @@ impl Model {
         let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
         if let RunInput::Issue { request, .. } = &input
             && is_wait
-            && self.is_in_course()
         {
+            self.console.open_wait = Some(request.clone());
             // A wait has no answer, and a learner has no other sign that it was taken.
-            let echo = Entry::answered(0, &request.to_string(), (EntryKind::Done, String::new()));
-            self.console.answer(Entry { world: None, ..echo });
+            if self.is_in_course() {
+                let echo =
+                    Entry::answered(0, &request.to_string(), (EntryKind::Done, String::new()));
+                self.console.answer(Entry { world: None, ..echo });
+            }
         }
         let mut is_done = false;
         let issued = self.runs.shown.perform(input);

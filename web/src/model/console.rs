@@ -9,6 +9,7 @@ use view::Lang;
 use view::tools::answer;
 use view::why::Question;
 use view::why::refused::{Instead, full_width, question, right};
+use view::words::clock::Elapsed;
 
 use super::console_offers::Offers;
 use super::inspect::Asked;
@@ -69,6 +70,8 @@ pub(crate) struct Console {
     pub(super) history: Vec<String>,
     /// The history's line on display, counted from the newest.
     pub(super) recalled: Option<usize>,
+    /// The typed wait whose end has not been seen yet.
+    pub(super) open_wait: Option<Request>,
     /// Answers that jq has not been given yet, each with its filter.
     unfiltered: Vec<(String, String)>,
     /// The answers to the last filter, if jq could not be downloaded for them.
@@ -221,6 +224,24 @@ impl Console {
         }
     }
 
+    /// Reports a typed wait that has ended in vain. One that succeeds says nothing.
+    pub(super) fn follow_wait(&mut self, run: &Run, lang: Lang) {
+        if !run.is_idle() {
+            return;
+        }
+        let Some(wait) = self.open_wait.take() else { return };
+        let Some(issued) = run.issued().iter().rfind(|issued| issued.request == wait) else {
+            return;
+        };
+        for (world, outcome) in issued.outcomes.iter().enumerate() {
+            if let Some(Outcome::NotReached(at)) = outcome {
+                let text = text!(lang, "console-not-reached", time = Elapsed(*at));
+                self.begin_answer();
+                self.answer(Entry::answered(world, &wait.to_string(), (EntryKind::Refused, text)));
+            }
+        }
+    }
+
     /// Gives the answers to jq again that it could not be downloaded for.
     pub(super) fn filter_again(&mut self) {
         self.begin_answer();
@@ -243,7 +264,7 @@ fn shortened(output: &str, lang: Lang) -> String {
 /// The answers to what was issued, one a world, or one for all if they are the same.
 pub(crate) fn answers(run: &Run, issued: usize, lang: Lang) -> Vec<Entry> {
     let issued = &run.issued()[issued];
-    let line = issued.request.to_string();
+    let line = run.scenario().named(&issued.request);
     let mut entries: Vec<Entry> = Vec::new();
     for (world, outcome) in issued.outcomes.iter().enumerate() {
         entries.extend(match (outcome, &issued.request) {

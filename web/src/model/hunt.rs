@@ -31,7 +31,7 @@ pub(crate) enum HuntMsg {
     Closed,
 }
 
-/// What the dialog shows.
+/// The stage of the search that the dialog shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     Trying,

@@ -209,6 +209,7 @@ impl Model {
             true => self.work_to_highlight(playing),
             false => self.runs.shown.work(self.playback.goal, playing),
         };
+        self.console.follow_wait(self.runs.shown.run(), self.lang);
         if was_in_beat && self.run().is_idle() {
             // The view of this very moment decides the step's sides.
             self.runs.shown.capture();

@@ -98,6 +98,9 @@ fn reviewed(
                 { text::text!(lang, "oncall-replay", time = minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>
+            if command.mark == Mark::Needless {
+                <p class="mute">{ lang.text("oncall-needless-why") }</p>
+            }
             { for harms.map(|harm| html! { <p>{ with_code(harm.get(lang)) }</p> }) }
         </li>
     }

@@ -138,7 +138,7 @@ pub(super) fn causes(
     }
 }
 
-/// What an operator on call has: the monitoring, the tools, the logs and a clock.
+/// The desk of an operator on call: the monitoring, the tools, the logs and a clock.
 pub(in crate::components) fn terminal(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <main class="terminal" data-testid="terminal">

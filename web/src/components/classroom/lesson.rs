@@ -12,7 +12,7 @@ use super::progress::learner;
 use super::{all_lessons, glossary, has_site, problem};
 use crate::components::exercise::exercise;
 use crate::components::{sends, with_code};
-use crate::model::classroom::checklist::is_unsafe_recovery;
+use crate::model::classroom::checklist::{RELEASED, is_unsafe_recovery};
 use crate::model::classroom::lesson::{
     LessonMsg, STAGE, Sitting, Stage, is_set_up, lesson_steps, result_of,
 };
@@ -235,7 +235,11 @@ fn step(model: &Model, sitting: &Sitting, at: usize, stage: Stage, send: &Callba
                     if step.action().is_some_and(is_unsafe_recovery) {
                         { for sitting.checklist.map(|it| checklist(model, it, send)) }
                     }
-                    if !sitting.holds_back(step.action()) { { act(model, step, send) } }
+                    if !sitting.holds_back(step.action()) {
+                        <div id={RELEASED} class="act" tabindex="-1">
+                            { act(model, step, send) }
+                        </div>
+                    }
                 }
             </div>
         </>

@@ -6,6 +6,9 @@ use sim::{Command, PdCommand};
 /// The element that gets the focus when the checklist holds a command back.
 pub(crate) const CHECKLIST: &str = "checklist";
 
+/// The element with a step's command, which gets the focus with the last tick.
+pub(crate) const RELEASED: &str = "released";
+
 /// The texts of the items: mounts, backups, and who must agree.
 pub(crate) const ITEMS: [&str; 3] = ["checklist-mounts", "checklist-backups", "checklist-consent"];
 

@@ -39,11 +39,11 @@ pub(crate) struct OnCall {
     pub(crate) debrief: Option<(Debrief, Review)>,
 }
 
-/// What reaches the operator when the drill begins. All of it comes from the simulated cluster.
+/// The alerts and complaints with which a drill begins. They come from the simulated cluster.
 pub(crate) struct Opening {
     /// The names of the alerts that fire, gravest first.
     pub(crate) alerts: Vec<&'static str>,
-    /// What a user has pasted into the ticket: the query with which the story ends, or one that
+    /// A user's paste in the ticket: the query with which the story ends, or one that
     /// TiFlash cannot answer, and its answer.
     pub(crate) pasted: Option<(String, String)>,
 }
@@ -162,8 +162,8 @@ impl Model {
         update
     }
 
-    /// Refuses the queries that no real cluster answers. A drill also refuses a change before its
-    /// cause is named, and the `heal` that ends every fault.
+    /// Refuses the queries that no real cluster answers, and the `heal` that ends every fault. A
+    /// drill also refuses a change before its cause is named.
     pub(crate) fn conceal(&mut self, requests: &[&Request]) -> Option<Update> {
         if !self.is_concealed() {
             return None;
@@ -174,7 +174,7 @@ impl Model {
                 "oncall-no-query"
             } else if is_drill && is_change(request) && self.run().named_cause().is_none() {
                 "oncall-name-first"
-            } else if is_drill && **request == Request::Command(Command::Heal(None)) {
+            } else if **request == Request::Command(Command::Heal(None)) {
                 "oncall-no-heal"
             } else {
                 continue;

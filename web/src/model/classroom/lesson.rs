@@ -10,7 +10,7 @@ use scenario::{Request, Run, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
 use view::guide::{Allowed, Kind, written_region};
 
-use super::checklist::{CHECKLIST, Checklist};
+use super::checklist::{CHECKLIST, Checklist, RELEASED};
 use super::{ClassroomMsg, Page};
 use crate::model::console::answers;
 use crate::model::menu::{Note, Place};
@@ -315,6 +315,10 @@ impl Model {
             (LessonMsg::Tick(item), _) => {
                 if let Some(checklist) = &mut sitting.checklist {
                     checklist.ticked[item] = !checklist.ticked[item];
+                    // The step's command appears below the list, where it may be out of sight.
+                    if !checklist.ticked.contains(&false) && stage != Stage::Task {
+                        effects.push(Effect::Focus(RELEASED.into()));
+                    }
                 }
             }
             (LessonMsg::Name(cause), _) => return self.perform(RunInput::NameCause(cause.into())),

@@ -41,6 +41,27 @@ fn the_picture_returns_with_the_repair_or_the_solution() {
 }
 
 #[test]
+fn a_task_without_the_picture_has_no_cure_for_everything() {
+    let mut model = opened("?lesson=bring-it-back", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    until(&mut model, |model| model.stage() == Some(Stage::Task) && model.run().is_idle());
+    type_line(&mut model, "heal");
+    assert!(last_answer(&model).starts_with("Tell the network team"), "{}", last_answer(&model));
+}
+
+#[test]
+fn a_wait_that_gives_up_says_so() {
+    let mut model = opened("?lesson=scale-in", "");
+    lesson(&mut model, LessonMsg::ToTask);
+    until(&mut model, |model| model.stage() == Some(Stage::Task) && model.run().is_idle());
+    for (condition, is_told) in [("all regions led", false), ("recovery failed", true)] {
+        type_line(&mut model, &format!("wait until {condition} for at most 20s"));
+        until(&mut model, |model| model.console.open_wait.is_none());
+        assert_eq!(last_answer(&model).contains("gave up"), is_told, "{condition}");
+    }
+}
+
+#[test]
 fn unsafe_recovery_waits_for_the_checklist_in_the_step_and_again_in_the_task() {
     let mut model = opened("?lesson=unsafe-recovery", "");
     let steps = model.run().scenario().steps.clone();
