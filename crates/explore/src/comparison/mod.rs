@@ -55,14 +55,22 @@ impl Comparison {
     }
 
     fn of_any(run: &impl Playable, host: &impl Host) -> Comparison {
-        let outcomes = host.map(&Release::ALL, |release| {
-            let outcome = run.play(release.knobs(), 0);
-            host.show(Progress::Played(*release, &outcome));
+        // Releases of different lines can have the same behaviors, and one play serves them all.
+        let alike =
+            |one: Release| Release::ALL.into_iter().filter(move |it| it.knobs() == one.knobs());
+        let mut firsts = Release::ALL.to_vec();
+        firsts.retain(|release| alike(*release).next() == Some(*release));
+        let outcomes = host.map(&firsts, |first| {
+            let outcome = run.play(first.knobs(), 0);
+            alike(*first).for_each(|release| host.show(Progress::Played(release, &outcome)));
             outcome
         });
-        let mut played = Vec::from_iter(Release::ALL.into_iter().zip(outcomes));
         let mut plays = Plays::new(run, host);
-        played.iter().for_each(|(release, outcome)| plays.note(release.knobs(), outcome.clone()));
+        let mut played = BTreeMap::new();
+        for (first, outcome) in firsts.into_iter().zip(outcomes) {
+            played.extend(alike(first).map(|release| (release, outcome.clone())));
+            plays.note(first.knobs(), outcome);
+        }
 
         // Each fact is followed through the releases on its own, since luck may decide one of them
         // and a behavior another.
@@ -72,14 +80,14 @@ impl Comparison {
         let all = BTreeSet::from_iter(applying.iter().flat_map(|(_, it)| it.facts()).flatten());
         for fact in all {
             let seen =
-                Vec::from_iter(applying.iter().map(|(release, it)| (*release, it.has(fact))));
+                Vec::from_iter(applying.iter().map(|(release, it)| (**release, it.has(fact))));
             for (release, is_by_luck) in comparison.follow(fact, &seen, &mut plays) {
                 facts.entry(release).or_default().insert(fact.clone(), is_by_luck);
             }
         }
         comparison.boundaries.sort_by_key(|boundary| boundary.from);
 
-        for (release, outcome) in played.drain(..) {
+        for (release, outcome) in played {
             let own = facts.remove(&release).unwrap_or_default();
             let outcome = match outcome {
                 Outcome::Ends(_) => Outcome::Ends(own.keys().cloned().collect()),
@@ -144,6 +152,7 @@ impl Comparison {
             self.groups.len() - 1
         });
         self.groups[at].releases.push(release);
+        self.groups[at].releases.sort();
         &mut self.groups[at]
     }
 
