@@ -17,7 +17,7 @@ use sim_checks::sweep::{Action, Plan};
 /// So many moments of each incident, each twice as late as the one before: most happens early.
 const MOMENTS: u32 = 8;
 /// The seeds of the sweep that are looked at, each after every so many of its actions.
-const SEEDS: std::ops::Range<u64> = 0..16;
+const SEEDS: u64 = 16;
 const EVERY: usize = 12;
 
 /// Between two commands: where all are pasted at once, and where a person types them.
@@ -199,7 +199,7 @@ fn advice_in_the_incidents_keeps_its_promise() {
 #[test]
 fn advice_in_random_runs_keeps_its_promise() {
     let mut count = Count::default();
-    for seed in SEEDS {
+    for seed in tests::seeds(SEEDS) {
         let Plan { setup, release, actions, .. } = Plan::under(seed, Release::V8_5_8);
         let cluster = Cluster::new(&setup, release.knobs(), seed);
         let mut cluster = cluster.expect("a drawn setup keeps the rules of setups");

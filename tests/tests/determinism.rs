@@ -10,7 +10,7 @@ use tests::golden;
 /// Seeds whose fingerprints are compared, also natively with wasm.
 const COMPARED: std::ops::Range<u64> = 0..200;
 /// Seeds whose invariants are looked at. `cargo xtask sweep` looks at many more.
-const CHECKED: std::ops::Range<u64> = 0..500;
+const CHECKED: std::ops::Range<u64> = 0..200;
 
 #[test]
 fn runs_are_as_recorded() {

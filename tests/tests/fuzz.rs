@@ -196,16 +196,12 @@ fn try_cases(text: &str) {
     }
 }
 
-pub(crate) fn number(name: &str, otherwise: u64) -> u64 {
-    std::env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(otherwise)
-}
-
 /// Tries what each seed makes of a corpus; `share` of the seeds, since some tries cost more.
 fn fuzz(corpus: &[String], share: u64, mut attempt: impl FnMut(&str)) {
     assert!(!corpus.is_empty(), "there is nothing to damage");
     corpus.iter().for_each(|text| attempt(text));
-    let from = number("FUZZ_FROM", 0);
-    for seed in from..from + number("FUZZ_SEEDS", SEEDS).div_ceil(share) {
+    let seeds = tests::seeds(SEEDS);
+    for seed in seeds.start..seeds.start + (seeds.end - seeds.start).div_ceil(share) {
         let mut prng = Prng::new(seed);
         let base = prng.one_of(corpus);
         let text = damaged(&base, corpus, &mut prng);

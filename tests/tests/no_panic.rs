@@ -16,7 +16,6 @@ use sim::event::RecoveryStage;
 use sim::store::StoreStatus;
 use sim::{Cluster, Release};
 
-use crate::fuzz::number;
 use generator::{Generator, Rules};
 use session::{Session, Start};
 
@@ -26,10 +25,10 @@ const SEEDS: u64 = 100;
 #[test]
 fn random_sessions_do_not_panic() {
     let rules = Rules::read();
-    let (from, count) = (number("FUZZ_FROM", 0), number("FUZZ_SEEDS", SEEDS));
+    let seeds = tests::seeds(SEEDS);
     let mut reached = BTreeSet::new();
     let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
-    for seed in from..from + count {
+    for seed in seeds.clone() {
         let mut generator = Generator::new(&rules, seed);
         let release = Release::ALL[seed as usize % Release::ALL.len()];
         let start = Start { cluster: generator.cluster(), release, seed };
@@ -48,7 +47,7 @@ fn random_sessions_do_not_panic() {
     assert!(panics.is_empty(), "{}", report.collect::<String>());
 
     // Another range may be too short to reach everything.
-    if from == 0 && SEEDS <= count {
+    if seeds.start == 0 && SEEDS <= seeds.end {
         let missing: Vec<String> = required().filter(|fact| !reached.contains(fact)).collect();
         assert!(missing.is_empty(), "the sessions never reached: {missing:#?}");
     }

@@ -34,7 +34,7 @@ struct Options<'a> {
     filters: &'a [&'a str],
 }
 
-const CHECKS: [Check; 13] = [
+const CHECKS: [Check; 14] = [
     Check { name: "format", claim: "the sources are formatted", run: format },
     Check {
         name: "js",
@@ -48,6 +48,7 @@ const CHECKS: [Check; 13] = [
     },
     Check { name: "lint", claim: "clippy has nothing to say", run: lint },
     Check { name: "lint-wasm", claim: "nor has it in the page for wasm32", run: lint_wasm },
+    Check { name: "compile", claim: "the tests compile", run: compile },
     Check { name: "unit", claim: "unit, golden and determinism tests pass", run: unit },
     Check { name: "doc", claim: "the documentation builds, its links lead somewhere", run: doc },
     Check { name: "page", claim: "the page builds", run: build_page },
@@ -62,8 +63,10 @@ const CHECKS: [Check; 13] = [
 /// no code of its own; axe in more looks; the tests in more browsers.
 const ON_REQUEST: [&str; 4] = ["lint-wasm", "access", "firefox", "webkit"];
 
-/// These checks mostly wait for downloads, so they run beside the next one.
-const IN_BACKGROUND: [&str; 2] = ["js", "licences"];
+/// The checks that run side by side, because each leaves a core idle for long: it waits for a
+/// download, for the last test of a program, or for one large crate. Browser tests run alone, since
+/// they wait for frames.
+const TOGETHER: [[&str; 3]; 2] = [["js", "licences", "lint"], ["unit", "doc", "page"]];
 
 /// All packages but this one. Every test and the site generator are built with this selection, so
 /// that Cargo compiles each dependency with one set of features.
@@ -85,7 +88,10 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     };
     let mut times = Vec::new();
     let checks: Vec<&Check> = CHECKS.iter().filter(chosen).collect();
-    for together in checks.split_inclusive(|check| !IN_BACKGROUND.contains(&check.name)) {
+    let are_together = |one: &&Check, next: &&Check| {
+        TOGETHER.iter().any(|names| names.contains(&one.name) && names.contains(&next.name))
+    };
+    for together in checks.chunk_by(are_together) {
         thread::scope(|scope| {
             let options = &options;
             let start = |check| scope.spawn(move || timed(check, workspace, options));
@@ -135,18 +141,30 @@ fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
     workspace::run(clippy.args(["--examples", "--locked", "--", "-D", "warnings"]))
 }
 
-/// Two packages are tested apart. The unit tests and the doctest of `sim` run for seconds, but take
-/// over a minute to optimise. Among the others, xtask's large dependencies would be built again.
+/// The commands of `cargo test`, before their last arguments. Two packages are tested apart. The
+/// unit tests and the doctest of `sim` run for seconds, but take over a minute to optimise. Among
+/// the others, xtask's large dependencies would be built again.
+fn test_commands(workspace: &Workspace) -> [Command; 3] {
+    let sim = "regionscope-sim";
+    let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
+    others.args(TESTED);
+    let mut quickly = workspace.cargo(&["test", "--package", sim, "--locked", "--config"]);
+    quickly.arg(format!("profile.dev.package.{sim}.opt-level=0"));
+    [others, quickly, workspace.cargo(&["test", "--package", "xtask", "--locked"])]
+}
+
+/// Cargo builds one thing at a time, so `unit` can only run beside other builds after this.
+fn compile(workspace: &Workspace, _: &Options) -> Result<()> {
+    test_commands(workspace).iter_mut().try_for_each(|tests| workspace::run(tests.arg("--no-run")))
+}
+
 fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
     // The tests of `render` need the font that comes with the browser.
     browsers::chromium(workspace)?;
-    let sim = "regionscope-sim";
-    let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
-    workspace::run(others.args(TESTED).arg("--").args(options.filters))?;
-    let mut quickly = workspace.cargo(&["test", "--package", sim, "--locked", "--config"]);
-    quickly.arg(format!("profile.dev.package.{sim}.opt-level=0"));
-    workspace::run(quickly.arg("--").args(options.filters))?;
-    workspace::run(&mut workspace.cargo(&["test", "--package", "xtask", "--locked"]))
+    for mut tests in test_commands(workspace) {
+        workspace::run(tests.arg("--").args(options.filters))?;
+    }
+    Ok(())
 }
 
 fn doc(workspace: &Workspace, _: &Options) -> Result<()> {

@@ -1,6 +1,8 @@
 //! Random clusters with a fault or none. `cargo xtask exam` runs many more seeds, and with
 //! `--seeds 1` prints the case as a scenario.
 
+use std::ops::Range;
+
 use sim::diagnosis::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
@@ -20,9 +22,10 @@ const PROMISES: [&str; 6] = [
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
-    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
+    let Range { start: from, end } = tests::seeds(200);
+    let seeds = end - from;
     let mut score = Score::default();
-    (from..from + seeds).for_each(|seed| examine_seed(seed, &mut score));
+    (from..end).for_each(|seed| examine_seed(seed, &mut score));
     if seeds == 1 {
         println!("{}", Case::of(from).script());
     }
@@ -38,9 +41,10 @@ fn the_simulation_examines_the_diagnosis() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
-    let (from, seeds) = (setting("FUZZ_FROM", 0), setting("FUZZ_SEEDS", 200));
+    let Range { start: from, end } = tests::seeds(200);
+    let seeds = end - from;
     let mut score = Score::default();
-    (from..from + seeds).for_each(|seed| busy::examine(seed, &mut score));
+    (from..end).for_each(|seed| busy::examine(seed, &mut score));
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     assert!(seeds < 200 || score.percent(busy::HEALTHY) >= 99, "{score}");
@@ -52,10 +56,6 @@ fn one_late_region_does_not_show_that_stores_are_dead() {
     let mut score = Score::default();
     [445, 960, 2388, 4100, 8330, 9979].into_iter().for_each(|seed| busy::examine(seed, &mut score));
     assert!(score.violations.is_empty() && !score.rates.is_empty(), "{score}");
-}
-
-fn setting(name: &str, default: u64) -> u64 {
-    std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"))
 }
 
 /// Rare cases: a scale-in beside a store that is cut off, full or stopped, and a restart beside a
