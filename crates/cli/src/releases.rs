@@ -17,7 +17,7 @@ use crate::terminal::{self, BOLD};
 /// The version of the JSON of `releases` and `search`.
 pub(crate) const FORMAT: u64 = 1;
 
-/// What to play.
+/// The run to play, and the form of the result.
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]

@@ -242,7 +242,7 @@ impl Cluster {
         tiflash::query(table, &self.tidb, &self.pd, &self.stores, &self.ctx)
     }
 
-    /// What `echo` has written to a simulated file.
+    /// The content that `echo` has written to a simulated file.
     pub fn file(&self, name: &str) -> Option<&Document> {
         self.files.get(name)
     }

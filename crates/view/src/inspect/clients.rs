@@ -1,4 +1,4 @@
-//! What has become of clients' requests since the start, by outcome.
+//! The numbers of clients' requests since the start, by outcome.
 
 use std::collections::BTreeMap;
 

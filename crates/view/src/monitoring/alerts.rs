@@ -28,7 +28,7 @@ pub struct AlertGroup {
     pub rule: AlertRule,
     /// Its nodes and values, and since when.
     pub facts: String,
-    /// What the rule measures, and where to look next.
+    /// The rule's subject, and where to look next.
     pub meaning: &'static str,
 }
 

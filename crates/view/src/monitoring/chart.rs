@@ -21,13 +21,13 @@ const STYLES: usize = 8;
 pub struct Chart {
     /// The title of the panel in Grafana, which is not translated.
     pub title: &'static str,
-    /// What it shows, in a few words.
+    /// Its subject, in a few words.
     pub meaning: &'static str,
     /// The value at its upper edge. The lower edge is 0.
     pub top: String,
     /// Its lines, in the order of the legend.
     pub lines: Vec<Line>,
-    /// What the legend adds: that there are no data, or how many lines are left out.
+    /// An addition to the legend: that there are no data, or how many lines are left out.
     pub note: Option<String>,
     /// The chart in words, for those who cannot see it.
     pub alternative: String,

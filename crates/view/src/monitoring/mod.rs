@@ -1,4 +1,4 @@
-//! What an operator on call looks at first: the alerts that fire, and four charts of Grafana.
+//! An operator's first instruments: the alerts that fire, and four charts of Grafana.
 
 mod alerts;
 mod chart;

@@ -42,7 +42,7 @@ pub struct ClusterView {
     pub findings: Rc<Findings>,
     /// How the world is doing, in numbers.
     pub headline: Headline,
-    /// What has become of clients' requests so far.
+    /// The outcomes of clients' requests so far.
     pub requests: RequestCounts,
     /// Stores as lanes, regions as rows.
     pub matrix: Rc<Matrix>,

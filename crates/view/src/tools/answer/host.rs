@@ -1,4 +1,4 @@
-//! What the shell of a host answers about its disks and services. A lost disk has been replaced by
+//! The answers of a host's shell about its disks and services. A lost disk has been replaced by
 //! an empty one, which is mounted; an unmounted one is listed only by `lsblk`.
 
 use commands::HostQuery;

@@ -1,4 +1,4 @@
-//! What pd-ctl prints of PD's own members. PD: `server/api/member.go`, `server/api/health.go`.
+//! The output of pd-ctl for PD's own members. PD: `server/api/member.go`, `server/api/health.go`.
 
 use commands::MemberQuery;
 use serde_json::{Value, json};

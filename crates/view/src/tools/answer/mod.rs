@@ -110,7 +110,7 @@ fn is_second_eviction(cluster: &Cluster, command: &Command) -> bool {
 }
 
 /// The answer to a question.
-/// What `--jq` asks for is left to do: see [`Query::jq`].
+/// The filter of `--jq` is left to the caller: see [`Query::jq`].
 ///
 /// # Errors
 /// The real tool's error, for example where PD does not answer.
