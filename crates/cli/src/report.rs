@@ -51,6 +51,12 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
         facts.push(fact("stopped PD members", world.pd.stopped.join(", ")));
     }
     facts.extend(leaderless);
+    // A hibernated leader that has lost its majority still counts as a leader.
+    let mut others = world.unwritable.clone();
+    others.retain(|table| !world.leaderless.contains_key(table));
+    if world.pd.gives_timestamps && !others.is_empty() {
+        facts.push(fact("cannot be written", others.join(", ")));
+    }
     if let count @ 1.. = world.split_brain.len() {
         let regions = if count == 1 { "Region" } else { "Regions" };
         let cause = "replicas that were removed by force ran with their old data";

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use commands::{Condition, holds};
 use serde::Serialize;
 use sim::pd::region_check::RegionCheck;
 use sim::tidb::Table;
@@ -29,6 +30,8 @@ pub struct WorldSummary {
     pub affected_tables: Vec<AffectedTable>,
     /// How many Regions of a table have no leader, by its name: they cannot be read or written.
     pub leaderless: BTreeMap<String, usize>,
+    /// The tables with rows that cannot be written, for this or any other reason.
+    pub unwritable: Vec<String>,
     /// The Regions whose keys have had two leaders, after an operator gave up replicas that run.
     pub split_brain: Vec<u64>,
     /// PD itself.
@@ -171,6 +174,7 @@ impl WorldSummary {
             now_ms: cluster.now().0,
             affected_tables: AffectedTable::all(cluster),
             leaderless: leaderless(cluster),
+            unwritable: unwritable(cluster),
             split_brain: cluster.split_brain().map(|region| region.0).collect(),
             pd: PdSummary {
                 leader: cluster.pd().leader().map(sim::PdMemberId::name),
@@ -189,6 +193,11 @@ impl WorldSummary {
             invariants: InvariantSummary { held: broken.is_empty(), broken },
         }
     }
+}
+
+fn unwritable(cluster: &Cluster) -> Vec<String> {
+    let names = cluster.tidb().tables().map(|table| table.name.clone());
+    names.filter(|name| !holds(&Condition::Writable(name.clone()), cluster)).collect()
 }
 
 fn leaderless(cluster: &Cluster) -> BTreeMap<String, usize> {
