@@ -76,6 +76,35 @@ fn tikv_18440_is_fixed_in_8_5_5_by_two_behaviors() {
 }
 
 #[test]
+fn every_release_gets_an_answer_that_names_what_an_upgrade_leaves() {
+    for (id, release, told) in [
+        ("tikv-18440", Release::V8_5_2, "8.5.5–8.5.8 prevents this: a TiFlash replica of"),
+        ("tikv-18440", Release::V7_5_2, "In 7.5.7, 8.5.2–8.5.4, applications still notice"),
+        ("tikv-18440", Release::V5_4_3, "says nothing about 5.4.3"),
+        ("tikv-17875", Release::V8_5_7, "An upgrade to 8.5.8 would make it end worse"),
+    ] {
+        let advice = recorded(id).advice(release, view::Lang::En).expect("it was played");
+        assert!(advice.contains(told), "{id}, {release}: {advice}");
+    }
+}
+
+#[test]
+fn a_reduced_cluster_keeps_its_regions_on_their_stores() {
+    let file = "scenario large\nstore 1,2,3,4,5,6 tikv\ntable a.b regions 90";
+    let cluster = Scenario::parse("large", file).expect("it is a scenario");
+    let mut search = Search::new(cluster, Goal::Damage(Release::V8_5_8), 1).expect("it is sound");
+    search.round(12, &OneCore);
+    let story = search.found().first().expect("two stores suffice").scenario.clone();
+    let mut run = Run::of_releases(story.clone(), &story.releases, None).expect("it can be run");
+    run.start_step(0);
+    run.finish_script();
+    for region in story.setup.regions.iter().map(|it| &it.region) {
+        let now = run.worlds()[0].cluster.newest_region(region.id);
+        assert_eq!(now.map(|it| &it.peers), Some(&region.peers));
+    }
+}
+
+#[test]
 fn a_refusal_is_an_outcome_and_a_branch_is_no_upgrade() {
     let run = Saved::opening(library::load("pd-10350").expect("it is an incident"));
     let comparison = Comparison::of(&Rerun::of(run), &OneCore);

@@ -50,6 +50,13 @@ pub(crate) fn releases(options: &Options) -> Result<Ending> {
 
 fn print(out: &mut impl Write, comparison: &Comparison, present: Release) -> io::Result<()> {
     let lang = Lang::En;
+    // The harm of all releases is often the worst, and the groups leave it out.
+    let common = comparison.describe_common(lang);
+    if !common.is_empty() {
+        writeln!(out, "{BOLD}{}{BOLD:#}", lang.text("releases-common"))?;
+        common.iter().try_for_each(|it| writeln!(out, "{}", wrapped(it, "    ", "      ")))?;
+        writeln!(out)?;
+    }
     for group in &comparison.groups {
         let sign = figure::strip::sign(comparison.standing(group));
         let ranges = Comparison::ranges(&group.releases, lang);
@@ -58,14 +65,9 @@ fn print(out: &mut impl Write, comparison: &Comparison, present: Release) -> io:
             writeln!(out, "{}", wrapped(&clause, "    ", "      "))?;
         }
     }
-    let common = comparison.describe_common(lang);
-    if !common.is_empty() {
-        writeln!(out, "\n{BOLD}{}{BOLD:#}", lang.text("releases-common"))?;
-        common.iter().try_for_each(|it| writeln!(out, "{}", wrapped(it, "    ", "      ")))?;
-    }
     for boundary in &comparison.boundaries {
         let (from, to) = (boundary.from, boundary.to);
-        writeln!(out, "\n{BOLD}{from} → {to}{BOLD:#}")?;
+        writeln!(out, "\n{BOLD}{}{BOLD:#}", boundary.title())?;
         for clause in comparison.describe_change(boundary, lang) {
             writeln!(out, "{}", wrapped(&clause, "    ", "      "))?;
         }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use clap::Args;
 use clap_complete::engine::ArgValueCompleter;
 use cluster_files::Reader;
@@ -46,7 +46,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "TIME", value_parser = time)]
     time: Option<Millis>,
     /// Stop after so many tries
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_name = "N", value_parser = tries)]
     tries: Option<u64>,
     /// The seed. The same seed and --tries give the same findings
     #[arg(long, default_value_t = 1)]
@@ -66,6 +66,11 @@ fn time(text: &str) -> Result<Millis, String> {
     if time == Millis::ZERO { Err("a search needs some time".to_owned()) } else { Ok(time) }
 }
 
+/// Reads a number of tries for clap.
+fn tries(text: &str) -> Result<u64, &'static str> {
+    text.parse().ok().filter(|tries| 0 < *tries).ok_or("give a whole number, at least 1")
+}
+
 /// Searches until a limit or Ctrl-C, and prints what there is by then.
 pub(crate) fn search(options: &Options) -> Result<Ending> {
     let (cluster, state) = load(&options.cluster)?;
@@ -74,12 +79,23 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
         (None, Some(b), _) => Goal::Difference(cluster.releases[0], b),
         (a, None, _) => Goal::Damage(a.unwrap_or(cluster.releases[0])),
     };
+    let (regions, stores) = (cluster.setup.regions.len(), cluster.setup.stores.len());
+    if cluster.setup.tables.is_empty() {
+        terminal::print_note("The cluster has no table, so no table can be harmed");
+    }
     let search = match state {
-        Some(commands) => Search::after(cluster, commands, goal, options.seed),
+        Some(commands) => Search::reduced(cluster, commands, goal, options.seed),
         None => Search::new(cluster, goal, options.seed),
     };
     let mut search =
         search.map_err(scenario::Problem::Setup).context("the cluster cannot be simulated")?;
+    if let Some(kinds) = search.kinds() {
+        terminal::print_note(&format!(
+            "The cluster is reduced to its distinct kinds of Region: {kinds} of {regions} Regions, \
+             on all {stores} stores. A kind is a set of roles, engines and zones. Empty Regions \
+             fill the gaps, and PD does not balance Regions"
+        ));
+    }
     let before = Fact::texts(search.harms_before(), Lang::En);
     if !before.is_empty() {
         terminal::print_note(&format!("Without any further failure: {}", before.join("; ")));
@@ -106,7 +122,7 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
     // The findings are printed first, so that a folder that cannot be written does not lose them.
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer_pretty(&mut out, &report(&search, options.seed))?;
+        serde_json::to_writer_pretty(&mut out, &report(&search, goal, options.seed))?;
         writeln!(out)?;
     } else {
         print(&mut out, &search, goal)?;
@@ -118,8 +134,7 @@ pub(crate) fn search(options: &Options) -> Result<Ending> {
     Ok(Ending::of(search.found().is_empty()))
 }
 
-/// The cluster to search, reduced if it is large. A real one comes with the commands that complete
-/// its state.
+/// The cluster to search. A real one comes with the commands that complete its state.
 fn load(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
     let is_real = |name: &String| {
         let is_scenario = |text: String| {
@@ -131,21 +146,11 @@ fn load(names: &[String]) -> Result<(Scenario, Option<Vec<Command>>)> {
             || !name.ends_with(".scn") && !source::file_text(name).is_ok_and(is_scenario);
         library::text(name).is_none() && (path.is_dir() || path.is_file() && is_other_file())
     };
-    let (mut cluster, state) = match names {
-        [name] if !is_real(name) => (source::open(name)?.saved.scenario, None),
-        _ => real_cluster(&Vec::from_iter(names.iter().map(PathBuf::from)))?,
-    };
-    let all = cluster.setup.regions.len();
-    if state.is_some() || explore::MOST_REGIONS < all {
-        let (setup, kinds) = explore::reduce(&cluster.setup);
-        terminal::print_note(&format!(
-            "The cluster is reduced to its distinct kinds of Region: {kinds} of {all} Regions, on \
-             all {} stores. A kind is a set of roles, engines and zones",
-            setup.stores.len()
-        ));
-        cluster.setup = setup;
+    match names {
+        [name] if !is_real(name) => Ok((source::open(name)?.saved.scenario, None)),
+        _ if !names.iter().any(is_real) => bail!("a search takes one scenario at a time"),
+        _ => real_cluster(&Vec::from_iter(names.iter().map(PathBuf::from))),
     }
-    Ok((cluster, state))
 }
 
 fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
@@ -194,6 +199,11 @@ fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
         Goal::Damage(release) => release.to_string(),
     };
     match search.found().len() {
+        0 if matches!(goal, Goal::Difference(a, b) if a.knobs() == b.knobs()) => writeln!(
+            out,
+            "{what}: nothing in {tries} tries. RegionScope simulates both with the same behaviors, \
+             so it cannot tell how they differ."
+        ),
         0 => {
             writeln!(out, "{what}: nothing in {tries} tries. More tries may still find something.")
         }
@@ -201,7 +211,7 @@ fn print(out: &mut impl Write, search: &Search, goal: Goal) -> io::Result<()> {
     }
 }
 
-fn report(search: &Search, seed: u64) -> Value {
+fn report(search: &Search, goal: Goal, seed: u64) -> Value {
     let found = search.found().iter().map(|it| {
         let spared = it.spared.unwrap_or(it.release);
         json!({
@@ -215,6 +225,15 @@ fn report(search: &Search, seed: u64) -> Value {
             "scenario": it.scenario.to_string(),
         })
     });
-    let (format, found) = (releases::FORMAT, Vec::from_iter(found));
-    json!({ "format": format, "seed": seed, "tries": search.tries(), "found": found })
+    let searched = match goal {
+        Goal::Difference(a, b) => vec![a.name(), b.name()],
+        Goal::Damage(release) => vec![release.name()],
+    };
+    json!({
+        "format": releases::FORMAT,
+        "releases": searched,
+        "seed": seed,
+        "tries": search.tries(),
+        "found": Vec::from_iter(found),
+    })
 }

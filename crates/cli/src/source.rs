@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use clap_complete::engine::ArgValueCompleter;
 use scenario::{
@@ -199,6 +199,7 @@ pub(crate) fn find(name: &str) -> Result<Opened> {
     if !exists && let Some(opened) = Opened::from_address(name) {
         return opened.map_err(|error| anyhow!("the link cannot be opened: {}", error.en));
     }
+    ensure!(!Path::new(name).is_dir(), "{name} is a folder. Give a scenario, a run file or a link");
     if exists || name.ends_with(".scn") || name.contains(['/', '\\']) {
         return read(name, &file_text(name)?);
     }

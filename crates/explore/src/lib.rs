@@ -19,6 +19,5 @@ pub use comparison::{Boundary, Comparison, Group, Standing};
 pub use deciding::Behaviors;
 pub use host::{Host, OneCore, Progress};
 pub use outcome::{Aspect, Fact, Outcome};
-pub use reduce::{MOST_REGIONS, reduce};
 pub use rerun::Rerun;
 pub use search::{Finding, Goal, Search};

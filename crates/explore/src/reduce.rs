@@ -8,7 +8,7 @@ use sim::store::{Engine, StoreState};
 use sim::{PeerId, RegionId, Setup, TableId};
 
 /// A cluster with more Regions is too slow to search unless it is reduced.
-pub const MOST_REGIONS: usize = 60;
+pub(crate) const MOST_REGIONS: usize = 60;
 
 /// The rows from one Region of a reduced table to its next.
 const ROWS: u64 = 1_000;
@@ -22,7 +22,7 @@ type Member<'a> = (PeerRole, bool, Option<(Engine, StoreState, Option<&'a String
 /// The cluster with all its stores, one Region of each kind, and the tables of those Regions. Also
 /// returns the number of kinds. Regions of one kind differ only in which stores of a zone they are
 /// on, and a search tries the failure of a Region's own stores anyway.
-pub fn reduce(setup: &Setup) -> (Setup, usize) {
+pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
     let stores = BTreeMap::from_iter(setup.stores.iter().map(|store| (store.meta.id, store)));
     let tables = BTreeMap::from_iter(setup.tables.iter().map(|table| (table.id, table)));
     let rows_of = |region: &RegionSetup| {

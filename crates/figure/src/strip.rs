@@ -89,7 +89,7 @@ fn cell(
     }
 }
 
-/// The outcome of each group, the upgrades that help from `present`, and the deciding behaviors.
+/// The advice for `present`, the outcome of each group, and the deciding behaviors.
 pub fn legend(comparison: &Comparison, present: Option<Release>, lang: Lang) -> Html {
     let joined = |clauses: Vec<String>| clauses.join(if lang == Lang::Zh { "；" } else { "; " });
     let groups = comparison.groups.iter().map(|group| {
@@ -105,7 +105,7 @@ pub fn legend(comparison: &Comparison, present: Option<Release>, lang: Lang) -> 
     let boundaries = comparison.boundaries.iter().map(|it| {
         html! {
             <li>
-                <strong>{ format!("{} → {}", it.from, it.to) }</strong>{ " " }
+                <strong>{ it.title() }</strong>{ " " }
                 { joined(comparison.describe_change(it, lang)) }
                 <small>
                     { it.behaviors.heading(lang) }{ " " }
@@ -117,13 +117,15 @@ pub fn legend(comparison: &Comparison, present: Option<Release>, lang: Lang) -> 
     let common = comparison.describe_common(lang);
     html! {
         <div class="strip-legend" data-testid="strip-legend">
-            <ul>{ for groups }</ul>
-            if !common.is_empty() {
-                <p>{ lang.text("releases-common") }{ " " }{ joined(common) }</p>
-            }
             if let Some(advice) = present.and_then(|release| comparison.advice(release, lang)) {
                 <p class="strip-advice">{ advice }</p>
             }
+            if !common.is_empty() {
+                <p class="strip-common">
+                    { lang.text("releases-common") }{ " " }{ joined(common) }
+                </p>
+            }
+            <ul>{ for groups }</ul>
             if !comparison.boundaries.is_empty() {
                 <details>
                     <summary>{ lang.text("releases-why") }</summary>

@@ -643,7 +643,7 @@ disk-resized = store { $store } 的磁盘容量现为 { $size }
 ## Behaviors that differ by release
 
 behavior-learners-on-demotion = 降级 voter 时，故障 store 上的 learner
-behavior-orphaned-peers = unsafe recovery 中的orphan peer
+behavior-orphaned-peers = unsafe recovery 中的 orphan peer
 behavior-not-found = PD 返回 store 不存在时，TiKV 的处理
 behavior-not-found-line = 日志 “resolve store not found”
 behavior-unknown-store-reply = PD 如何报告未知的 store

@@ -4,7 +4,7 @@ use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::{sends, with_code};
-use crate::model::hunt::{HUNT, Hunt, HuntMsg, Phase};
+use crate::model::hunt::{HUNT, Hunt, HuntMsg, NEXT, Phase};
 use crate::model::{Model, Msg};
 
 /// The most tries that have a dot. Earlier ones go a page at a time, so that none moves.
@@ -22,7 +22,9 @@ pub(crate) fn hunt_button(model: &Model, class: &'static str, send: &Callback<Ms
 pub(crate) fn hunt_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={HUNT} class="hunt" aria-labelledby="hunt-title" data-testid="hunt"
-            onclose={sends(send, HuntMsg::Closed.into())}>
+            onclose={sends(send, HuntMsg::Closed.into())}
+            onkeydown={sends(send, HuntMsg::Hold.into())}
+            onclick={sends(send, HuntMsg::Hold.into())}>
             if let Some(hunt) = &model.hunt { { content(model, hunt, send) } }
         </dialog>
     }
@@ -45,6 +47,9 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
         Phase::Trying | Phase::Shrinking | Phase::Failed => None,
     };
     let dots = hunt.tries.chunks(MOST_DOTS).last().unwrap_or_default();
+    let causes = if let Phase::Found(story) = &hunt.phase { &story.causes[..] } else { &[] };
+    // One behavior on each line.
+    let reasons = causes.iter().flat_map(|it| it.text.get(lang).split_inclusive([';', '；']));
     html! {
         <div class="hunt-body" data-phase={name}>
             <header>
@@ -52,13 +57,16 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
                 <h2 role="status">{ with_code(&status) }</h2>
             </header>
             <section class="hunt-tries">
-                <h3>{ text!(lang, "hunt-tries", count) }</h3>
+                <h3>
+                    { text!(lang, "hunt-tries", count) }
+                    if dots.contains(&true) {
+                        <small><i class="hit" />{ lang.text("hunt-hit") }</small>
+                    }
+                </h3>
                 <div aria-hidden="true">
                     { for dots.iter().map(|hit| html! { <i class={hit.then_some("hit")} /> }) }
                 </div>
-                if let Phase::Found(story) = &hunt.phase {
-                    { for story.causes.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
-                }
+                { for reasons.map(|line| html! { <p>{ line }</p> }) }
             </section>
             <section class="hunt-sequence" tabindex="0" aria-labelledby="hunt-lines">
                 <h3 id="hunt-lines">{ text!(lang, "hunt-lines", count = left, all) }</h3>
@@ -69,12 +77,15 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
                 }) }</ol>
             </section>
             <footer class="button-row">
+                if matches!(hunt.phase, Phase::Found(_)) && !hunt.is_held {
+                    <p>{ lang.text("hunt-soon") }</p>
+                }
                 <button type="button" data-testid="hunt-cancel"
                     onclick={sends(send, HuntMsg::Closed.into())}>
                     { lang.text("hunt-cancel") }
                 </button>
                 if let Some((key, msg)) = action {
-                    <button type="button" class="primary" data-testid={key}
+                    <button type="button" class="primary" id={NEXT} data-testid={key}
                         onclick={sends(send, msg.into())}>{ lang.text(key) }</button>
                 }
             </footer>

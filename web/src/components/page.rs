@@ -9,7 +9,7 @@ use yew::{Callback, Html, classes, html};
 use super::above::above;
 use super::deferred::Deferred;
 use super::header::header;
-use super::hunt::{hunt_button, hunt_dialog};
+use super::hunt::hunt_dialog;
 use super::instruments::{has_panel, instruments};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
@@ -21,7 +21,6 @@ use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::{regions, release_name, releases, view_choices};
 use super::{classroom, guide, sends, tour};
-use crate::model::strip::StripMsg;
 use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
 /// The page as the model has it.
@@ -131,17 +130,7 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
                 disabled={!model.can_undo()} onclick={sends(send, Msg::Branch(BranchMsg::Undo))}>
                 { lang.text("pace-undo") }
             </button>
-            if matches!(model.mode, Mode::Playground | Mode::Lab) {
-                // The tour has both at its ending.
-                if !model.is_on_tour() {
-                    <button type="button" class="screen-link" data-testid="all-releases"
-                        onclick={sends(send, StripMsg::Open.into())}>
-                        { lang.text("releases-open") }
-                    </button>
-                    { hunt_button(model, "screen-link", send) }
-                }
-                { share_button(model, send) }
-            }
+            if matches!(model.mode, Mode::Playground | Mode::Lab) { { share_button(model, send) } }
             if let Some((key, msg, is_open)) = way {
                 <button type="button" class="screen-link" data-testid="toggle-lab"
                     aria-expanded={is_open} onclick={sends(send, msg.into())}>

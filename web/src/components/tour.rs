@@ -6,11 +6,14 @@ use scenario::Scenario;
 use text::text;
 use yew::{Callback, Html, classes, html};
 
+use super::hunt::hunt_button;
 use super::sends;
+use crate::model::strip::StripMsg;
 use crate::model::tour::{ENDING, TourMsg};
 use crate::model::{Mode, Model, Msg};
 
-/// The steps of the act, or the ways out of free play.
+/// The steps of the act; or the ways out of free play, and the tools that compare releases. The
+/// tour has those at its ending.
 pub(crate) fn progress(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if model.is_on_tour() {
@@ -32,6 +35,13 @@ pub(crate) fn progress(model: &Model, send: &Callback<Msg>) -> Html {
             if can_restart {
                 <button type="button" class="screen-link" data-testid="restart"
                     onclick={sends(send, Msg::Restart)}>{ lang.text("start-again") }</button>
+            }
+            if matches!(model.mode, Mode::Playground | Mode::Lab) {
+                <button type="button" class="screen-link all-releases" data-testid="all-releases"
+                    onclick={sends(send, StripMsg::Open.into())}>
+                    { lang.text("releases-open") }
+                </button>
+                { hunt_button(model, "screen-link", send) }
             }
         </>
     }
@@ -78,7 +88,7 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
             { super::strip::strip(model, send) }
             <div class="tour-links">
-                { super::hunt::hunt_button(model, "primary", send) }
+                { hunt_button(model, "primary", send) }
                 <button type="button" data-testid="without-slow-link"
                     onclick={sends(send, TourMsg::WithoutSlowLink.into())}>
                     { lang.text("tour-without-link") }

@@ -75,11 +75,7 @@ pub(crate) fn work(
             return Some(format!("compared\n{}", Comparison::of(&Rerun::of(saved), &worker)));
         }
         let [(a, _), (b, _)] = saved.record.worlds[..] else { return None };
-        let mut cluster = saved.scenario;
-        if explore::MOST_REGIONS < cluster.setup.regions.len() {
-            cluster.setup = explore::reduce(&cluster.setup).0;
-        }
-        let mut search = Search::new(cluster, Goal::Difference(a?, b?), seed).ok()?;
+        let mut search = Search::new(saved.scenario, Goal::Difference(a?, b?), seed).ok()?;
         while search.found().is_empty() && spent_ms() < LONGEST_SEARCH_MS {
             let is_patient = spent_ms() < PATIENCE_MS;
             search.least = if is_patient { Aspect::TiflashMissing } else { Aspect::Lookups };

@@ -12,11 +12,14 @@ use super::{Effect, Model, Msg, Update};
 /// The ID of its dialog.
 pub(crate) const HUNT: &str = "hunt";
 
+/// The ID of the button that plays a result, or searches again.
+pub(crate) const NEXT: &str = "hunt-next";
+
 /// The milliseconds for which each shorter sequence is shown. A worker is faster than the eye.
 const SHRINK_MS: u32 = 450;
 
 /// The milliseconds for which the result is shown before it plays.
-const RESULT_MS: u32 = 4_000;
+const RESULT_MS: u32 = 8_000;
 
 /// A message of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +29,8 @@ pub(crate) enum HuntMsg {
     Reports(String),
     /// The pause of the search with this number has ended.
     Paused(u32),
+    /// A key or a click in the dialog: a result then waits for its button.
+    Hold,
     Play,
     /// The dialog has closed, for whatever reason.
     Closed,
@@ -50,6 +55,8 @@ pub(crate) struct Hunt {
     pub(crate) tries: Vec<bool>,
     /// The lines of the sequence, each with whether it is still part of it.
     pub(crate) lines: Vec<(String, bool)>,
+    /// Whether the result waits for its button.
+    pub(crate) is_held: bool,
     /// The reports that wait until the one before has been seen.
     queue: VecDeque<(String, String)>,
     is_pausing: bool,
@@ -73,7 +80,7 @@ impl Hunt {
                     }
                     return Some(SHRINK_MS);
                 }
-                "nothing" => self.phase = Phase::Nothing,
+                "nothing" => (self.phase, self.lines) = (Phase::Nothing, Vec::new()),
                 _ => {
                     let story = Scenario::parse("found", &content).ok();
                     self.phase = story.map_or(Phase::Failed, |it| Phase::Found(Box::new(it)));
@@ -114,12 +121,14 @@ impl Model {
             (HuntMsg::Paused(number), Some(hunt)) if hunt.number == number => {
                 hunt.is_pausing = false;
                 match hunt.phase {
+                    Phase::Found(_) if hunt.is_held => {}
                     Phase::Found(_) => return self.use_hunt(HuntMsg::Play),
                     Phase::Trying | Phase::Shrinking | Phase::Nothing | Phase::Failed => {
                         effects.extend(self.go_on_hunting());
                     }
                 }
             }
+            (HuntMsg::Hold, Some(Hunt { phase: Phase::Found(_), is_held, .. })) => *is_held = true,
             (HuntMsg::Play, Some(Hunt { phase: Phase::Found(story), .. })) => {
                 let story = Saved::opening((**story).clone());
                 self.hunt = None;
@@ -133,7 +142,8 @@ impl Model {
                 }
                 effects = vec![Effect::StopExploring(Task::Search), Effect::CloseDialog(HUNT)];
             }
-            (HuntMsg::Reports(_) | HuntMsg::Paused(_) | HuntMsg::Play | HuntMsg::Closed, _) => {
+            (HuntMsg::Reports(_) | HuntMsg::Paused(_), _)
+            | (HuntMsg::Hold | HuntMsg::Play | HuntMsg::Closed, _) => {
                 return Update::nothing();
             }
         }
@@ -149,23 +159,35 @@ impl Model {
         };
         run.record.worlds = releases.map(|release| (Some(release), release.knobs())).into();
         self.hunts += 1;
-        let (tries, lines, queue) = Default::default();
-        let (phase, number) = (Phase::Trying, self.hunts);
-        self.hunt = Some(Hunt { releases, phase, tries, lines, queue, is_pausing: false, number });
+        self.hunt = Some(Hunt {
+            releases,
+            phase: Phase::Trying,
+            tries: Vec::new(),
+            lines: Vec::new(),
+            is_held: false,
+            queue: VecDeque::new(),
+            is_pausing: false,
+            number: self.hunts,
+        });
         // The workers need the cores.
         let mut effects = self.pause().effects;
         effects.extend([Effect::ShowDialog(HUNT), Effect::Explore(Task::Search, run.short_file())]);
         effects
     }
 
-    fn go_on_hunting(&mut self) -> Option<Effect> {
-        let hunt = self.hunt.as_mut()?;
-        if hunt.is_pausing {
-            return None;
+    fn go_on_hunting(&mut self) -> Vec<Effect> {
+        let Some(hunt) = self.hunt.as_mut().filter(|hunt| !hunt.is_pausing) else {
+            return Vec::new();
+        };
+        let mut effects = Vec::new();
+        if let Some(ms) = hunt.show_reports() {
+            hunt.is_pausing = true;
+            effects.push(Effect::After(ms, HuntMsg::Paused(hunt.number).into()));
         }
-        let ms = hunt.show_reports()?;
-        hunt.is_pausing = true;
-        Some(Effect::After(ms, HuntMsg::Paused(hunt.number).into()))
+        if matches!(hunt.phase, Phase::Found(_) | Phase::Nothing) {
+            effects.push(Effect::Focus(NEXT.into()));
+        }
+        effects
     }
 }
 

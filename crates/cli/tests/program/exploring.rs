@@ -54,3 +54,14 @@ fn the_files_of_a_real_cluster_are_reduced() {
     let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
     assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
 }
+
+#[test]
+fn the_summary_names_a_table_whose_hibernated_leader_has_no_majority() {
+    let idle = "scenario idle\nend 4m\nstore 1,2,3 tikv\ntable a.b\n\
+                region 10 before a.b leader 1 voters 1 2 3\n\
+                region 20 table a.b rows .. leader 1 voters 1 2 3\n\
+                region 30 after a.b leader 1 voters 1 2 3\n\
+                step\n    wait 2m\n    cut 1 2\n    stop store 3\n";
+    let (_, text) = outcome(&mut regionscope(CAPS, "run -", idle));
+    assert!(text.contains("cannot be written"), "{text}");
+}

@@ -78,23 +78,56 @@ impl Comparison {
         ended.chain(new).collect()
     }
 
-    /// A sentence on upgrades from a release; `None` unless another release ends better.
-    pub fn advice(&self, release: Release, lang: Lang) -> Option<String> {
-        let standing = self.standing(self.group(release)?);
-        if !matches!(standing, Standing::Broken | Standing::Flawed) {
-            return None;
-        }
-        Some(match &self.upgrades(release)[..] {
-            [] => text!(lang, "releases-no-upgrade", release),
-            better => {
-                text!(
-                    lang,
-                    "releases-upgrade",
-                    release,
-                    releases = Comparison::ranges(better, lang)
-                )
+    /// Whether a release is affected, and what an upgrade changes. `None` until it is played.
+    pub fn advice(&self, present: Release, lang: Lang) -> Option<String> {
+        let group = self.group(present)?;
+        let release = present.range();
+        let later = Release::ALL.into_iter().filter(|it| present < *it && !it.is_interim());
+        let sentences = match self.standing(group) {
+            Standing::NotApplicable => vec![text!(lang, "releases-not-applicable", release)],
+            Standing::Alike => vec![text!(lang, "releases-alike", release)],
+            Standing::Spared => {
+                let has_harm = self.common().iter().any(|fact| fact.is_harm());
+                let mut sentences = vec![match has_harm {
+                    true => text!(lang, "releases-best", release),
+                    false => text!(lang, "releases-unaffected", release),
+                }];
+                let worse = Vec::from_iter(later.filter(|it| self.is_affected(*it)));
+                if !worse.is_empty() {
+                    let releases = Comparison::ranges(&worse, lang);
+                    sentences.push(text!(lang, "releases-worse", releases));
+                }
+                sentences
             }
-        })
+            Standing::Broken | Standing::Flawed => self.upgrade_advice(present, lang),
+        };
+        Some(sentences.join(if lang == Lang::Zh { "" } else { " " }))
+    }
+
+    /// Sentences on the upgrades from an affected release: the harm that they prevent, and those of
+    /// them that leave another.
+    fn upgrade_advice(&self, present: Release, lang: Lang) -> Vec<String> {
+        let (release, better) = (present.range(), self.upgrades(present));
+        let is_prevented = |fact: &&Fact| {
+            better.iter().filter_map(|it| self.group(*it)).all(|it| !it.outcome.has(fact))
+        };
+        let own = self.harms(present).unwrap_or_default();
+        let prevented = Fact::texts(own.into_iter().filter(is_prevented), lang);
+        if better.is_empty() {
+            return vec![text!(lang, "releases-no-upgrade", release)];
+        }
+        let releases = Comparison::ranges(&better, lang);
+        let mut sentences = vec![match prevented.first() {
+            Some(fact) => text!(lang, "releases-upgrade", release, releases, fact),
+            None => text!(lang, "releases-upgrade-some", release, releases),
+        }];
+        let partial = Vec::from_iter(better.into_iter().filter(|it| self.is_broken(*it)));
+        if !partial.is_empty() {
+            let releases = Comparison::ranges(&partial, lang);
+            sentences.push(text!(lang, "releases-partly", releases));
+        }
+        sentences.push(text!(lang, "releases-no-repair"));
+        sentences
     }
 
     /// The production releases after this one that end without its worst avoidable harm, and bring
@@ -126,6 +159,11 @@ impl Comparison {
         };
         let mut line = Release::ALL.into_iter().filter(|it| it.line() == release.line());
         !release.is_interim() && line.find(helps) == Some(release)
+    }
+
+    fn is_affected(&self, release: Release) -> bool {
+        let standing = self.group(release).map(|group| self.standing(group));
+        matches!(standing, Some(Standing::Broken | Standing::Flawed))
     }
 
     fn is_broken(&self, release: Release) -> bool {

@@ -45,6 +45,13 @@ pub struct Boundary {
     pub behaviors: Behaviors,
 }
 
+impl Boundary {
+    /// The last release before it and the first after it: `8.5.6 → 8.5.7`.
+    pub fn title(&self) -> String {
+        format!("{} → {}", self.from.last_alike().unwrap_or(self.from.name()), self.to)
+    }
+}
+
 /// The facts of one release, each with whether it depends on the seed.
 type Facts = BTreeMap<Fact, bool>;
 

@@ -11,8 +11,9 @@ use scenario::variant::mix;
 use scenario::{Request, Scenario};
 use sim::ids::SECOND;
 use sim::prng::Prng;
-use sim::{Cluster, Command, PdCommand, Release, SetupError};
+use sim::{Cluster, Command, PdCommand, Release, Scheduler, SetupError};
 
+use crate::reduce::{MOST_REGIONS, reduce};
 use crate::rerun::{Playable, Sequence};
 use crate::script::{Action, Script, failures};
 use crate::{Aspect, Behaviors, Fact, Host, Outcome, Progress};
@@ -71,6 +72,7 @@ struct Hit {
 pub struct Search {
     /// The scenario whose cluster is searched.
     cluster: Scenario,
+    kinds: Option<usize>,
     prelude: Vec<Action>,
     goal: Goal,
     seed: u64,
@@ -83,8 +85,8 @@ pub struct Search {
 }
 
 impl Search {
-    /// Begins a search on the cluster of a scenario. Of its steps, only the settings of PD before
-    /// the first other line count, since they are part of the cluster.
+    /// Begins a search on the cluster of a scenario, which is reduced if it is large. Of its steps,
+    /// only the settings of PD before the first other line count, as part of the cluster.
     ///
     /// # Errors
     /// If the cluster cannot be built.
@@ -95,15 +97,32 @@ impl Search {
             is_setting(command).then(|| command.clone())
         });
         let settings = settings.collect();
+        if MOST_REGIONS < cluster.setup.regions.len() {
+            return Search::reduced(cluster, settings, goal, seed);
+        }
         Search::after(cluster, settings, goal, seed)
     }
 
-    /// The same with these commands in place of the scenario's, for a cluster whose state they
-    /// complete.
+    /// Begins a search on one Region of each kind. The commands complete the cluster's state, in
+    /// place of the scenario's steps.
     ///
     /// # Errors
     /// If the cluster cannot be built.
-    pub fn after(
+    pub fn reduced(
+        mut cluster: Scenario,
+        mut commands: Vec<Command>,
+        goal: Goal,
+        seed: u64,
+    ) -> Result<Search, SetupError> {
+        let kinds;
+        (cluster.setup, kinds) = reduce(&cluster.setup);
+        // The few Regions are spread unevenly. If PD moved them, a finding would name stores that
+        // share no Region in the whole cluster.
+        commands.push(PdCommand::RemoveScheduler(Scheduler::BalanceRegion).into());
+        Ok(Search { kinds: Some(kinds), ..Search::after(cluster, commands, goal, seed)? })
+    }
+
+    fn after(
         cluster: Scenario,
         commands: Vec<Command>,
         goal: Goal,
@@ -113,14 +132,27 @@ impl Search {
         Cluster::new(&cluster.setup, release.knobs(), seed)?;
         let mut prelude = Vec::from_iter(commands.into_iter().map(Action::Command));
         prelude.push(Action::Wait(WARM_UP_MS));
-        let before = Outcome::Ends(Default::default());
-        let (tries, found, least) = (0, Vec::new(), Aspect::Lookups);
-        let mut search = Search { cluster, prelude, goal, seed, before, tries, found, least };
+        let mut search = Search {
+            cluster,
+            kinds: None,
+            prelude,
+            goal,
+            seed,
+            before: Outcome::Ends(Default::default()),
+            tries: 0,
+            found: Vec::new(),
+            least: Aspect::Lookups,
+        };
         if let Goal::Damage(_) = goal {
             search.before = search.sequence(&[]).play(release.knobs(), 0);
             search.least = Aspect::Unavailable;
         }
         Ok(search)
+    }
+
+    /// The number of distinct kinds of Region, if the cluster was reduced to them.
+    pub fn kinds(&self) -> Option<usize> {
+        self.kinds
     }
 
     /// The number of sequences that were tried.

@@ -52,11 +52,19 @@ fn a_search_shows_its_tries_shrinks_and_then_plays() {
     let reports = batch(model.update(HuntMsg::Begin.into()).effects, Task::Search);
     let mut msg = Msg::from(HuntMsg::Reports(reports));
     let mut lengths = Vec::new();
-    while let [Effect::After(_, next)] = &model.update(msg).effects[..] {
+    while let [Effect::After(_, next), ..] = &model.update(msg).effects[..] {
         let hunt = model.hunt.as_ref().expect("the dialog is open");
         lengths.push(hunt.lines.iter().filter(|(_, is_kept)| *is_kept).count());
         assert!(hunt.tries.contains(&true) && hunt.phase != Phase::Trying);
         msg = next.clone();
+        if let Phase::Found(_) = hunt.phase {
+            // A key holds the result beyond its time.
+            send(&mut model, HuntMsg::Hold.into());
+            send(&mut model, msg);
+            assert!(model.hunt.as_ref().is_some_and(|hunt| hunt.is_held));
+            model.hunt.as_mut().expect("it is open").is_held = false;
+            msg = HuntMsg::Paused(model.hunts).into();
+        }
     }
     assert!(lengths.last() < lengths.first(), "{lengths:?}");
     assert!(model.hunt.is_none() && model.run().scenario().id.starts_with("found-tiflash-missing"));
