@@ -492,7 +492,16 @@ impl Roots {
             return Some(Explained::ByAnother);
         }
         let is_root = self.with_dead_peers.contains(&region) || self.unled.contains(&region);
-        (is_of_table && is_root).then_some(Explained::ByAnother)
+        (is_of_table && (is_root || self.is_outdated(cluster, region)))
+            .then_some(Explained::ByAnother)
+    }
+
+    /// Whether PD keeps an old Region only because the one that has its keys now has no leader to
+    /// report it.
+    fn is_outdated(&self, cluster: &Cluster, id: RegionId) -> bool {
+        let Some(old) = cluster.pd().region(id) else { return false };
+        let mut unled = self.unled.iter().filter_map(|unled| cluster.newest_region(*unled));
+        cluster.leader_of(id).is_none() && unled.any(|new| new.overlaps(&old.region))
     }
 
     /// Why PD does not know a region that is led: it prefers others of its keys, which were brought

@@ -67,6 +67,14 @@ fn a_live_store_on_a_black_list_is_found_under_8_5_7_and_not_under_8_5_8() {
     assert!(found.iter().all(|found| found.finding != Anomaly::BlacklistedLiveStore));
 }
 
+/// The blacklist keeps the Regions of a recovery without a leader, so a restarted PD has old ones.
+#[test]
+fn a_table_of_outdated_regions_is_explained_by_those_without_a_leader() {
+    let found = SweepRun::of(&Plan::under(4953, Release::V8_5_7)).found;
+    let kinds = SortedSet::from_iter(found.iter().map(|found| found.finding));
+    assert_eq!(kinds, SortedSet::from([Anomaly::BlacklistedLiveStore]));
+}
+
 /// Rare enough to be looked for among thousands; other plans want other seeds here.
 #[test]
 fn what_auto_detect_gets_wrong_is_named_by_what_brings_it_about() {
