@@ -249,3 +249,4 @@ motion-scale-in = { $store } is being scaled in, and went from { $before } to { 
 motion-scale-out = { $store } is filling up, and went from { $before } to { $after } replicas, of { $average } on average
 motion-tiflash = The TiFlash replica of { $table } went from { $before }% to { $after }%
 motion-peers = Of { $before } down or pending peers, { $left } are still behind
+before-unfinished-moves = PD may still be moving a replica to { $stores }. The scale-in then waits until that operator times out: see `pd-ctl operator show`

@@ -240,3 +240,4 @@ motion-scale-in = { $store } 正在缩容，副本数从 { $before } 变为 { $a
 motion-scale-out = { $store } 正在接收副本，副本数从 { $before } 变为 { $after }，平均值为 { $average }
 motion-tiflash = { $table } 的 TiFlash 副本进度从 { $before }% 变为 { $after }%
 motion-peers = { $before } 个 down 或 pending 的 peer 中，仍有 { $left } 个落后
+before-unfinished-moves = PD 可能仍在向 { $stores } 迁移副本，缩容要等该 operator 超时后才能完成，请查看 `pd-ctl operator show`

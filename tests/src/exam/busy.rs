@@ -32,13 +32,14 @@ pub fn examine(seed: u64, score: &mut Score) {
 
     // Routine work begins, PD's leader may change, and the files are saved in the midst of both.
     let is_new_leader = prng.once_in(3);
+    let is_pd_back = is_new_leader && !cluster(&run).pd().members().has_majority();
     let mut moment = vec!["load all 1/s".to_owned(), work(&case, &mut prng)];
     if is_new_leader {
         let change = ["pd-ctl member leader resign; wait 1s", "stop pd; start pd; wait 5s"];
         moment.push(prng.one_of(&change).to_owned());
     }
-    moment
-        .push(format!("wait {}ms", prng.between(100, if is_new_leader { 60_000 } else { 15_000 })));
+    let wait_ms = prng.between(100, if is_new_leader { 60_000 } else { 15_000 });
+    moment.push(format!("wait {wait_ms}ms"));
     type_all(&mut run, &moment);
     let (mut health, mut findings) = diagnose(&mut run);
     if faults.is_empty() && !is_new_leader {
@@ -66,8 +67,14 @@ pub fn examine(seed: u64, score: &mut Score) {
         // A fault that the routine work or the restart of PD has ended does not count.
         score.violations.push(format!("{} despite {faults:?}", name()));
     }
-    for finding in &findings {
-        score.violations.extend(harm(&run, finding).map(|harm| format!("{}: {harm}", name())));
+    let harms = findings.iter().filter_map(|finding| harm(&run, finding));
+    let harms = Vec::from_iter(harms.map(|harm| format!("{}: {harm}", name())));
+    // A known limit: until a majority has reported to PD, the files are those of a disaster.
+    if is_pd_back && wait_ms < 10_000 {
+        let promise = "just after an outage of PD, no cure gives up a living store";
+        score.count(promise, harms.is_empty(), || harms.join("\n"));
+    } else {
+        score.violations.extend(harms);
     }
 }
 

@@ -49,6 +49,7 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     }
     if regions().next().is_some() {
         doubtful_targets(check, stores);
+        unfinished_moves(check, stores);
         room(check, stores);
         isolation(check, stores);
     }
@@ -113,6 +114,22 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
     let stores = Vec::from_iter(facts.stores.values().filter(is_doubtful).map(|it| it.meta.id));
     if !stores.is_empty() {
         let text = text!(check.lang, "before-doubtful-targets", stores = check.described(&stores));
+        check.say_of(Safety::Unknown, text, &stores, &[]);
+    }
+}
+
+/// Names the silent TiKV stores among those that leave to which PD may still be moving a replica.
+/// That operator holds its Region until it times out.
+fn unfinished_moves(check: &mut Check<'_>, leaving: &[StoreId]) {
+    let facts = check.facts;
+    let is_awaited = |id: &StoreId| {
+        let is_learner = |peer: Peer| peer.role == PeerRole::Learner;
+        facts.stores.get(id).is_some_and(|it| it.meta.engine == Engine::TiKv && it.is_silent())
+            && facts.regions.iter().any(|it| it.region.peer_on(*id).is_some_and(is_learner))
+    };
+    let stores = Vec::from_iter(leaving.iter().copied().filter(is_awaited));
+    if !stores.is_empty() {
+        let text = text!(check.lang, "before-unfinished-moves", stores = check.described(&stores));
         check.say_of(Safety::Unknown, text, &stores, &[]);
     }
 }
