@@ -88,6 +88,19 @@ fn every_release_gets_an_answer_that_names_what_an_upgrade_leaves() {
     }
 }
 
+/// Before 7.0, `PROGRESS` stays 1 when a TiFlash store is given up.
+#[test]
+fn a_release_that_hides_a_lost_tiflash_replica_is_not_spared() {
+    let file = "scenario hidden\nend 3m\nstore 1,2,3,4,5 tikv\nstore 9,10 tiflash\n\
+                table a.b tiflash 2 available\nstep\nwait 30s\nstop store 9\nwait 30s\n\
+                pd-ctl unsafe remove-failed-stores 9";
+    let run = Rerun::of(Saved::opening(Scenario::parse("hidden", file).expect("it is sound")));
+    let missing = explore::Fact { aspect: Aspect::TiflashMissing, subject: "a.b".to_owned() };
+    for release in [Release::V6_5_3, Release::V7_5_2] {
+        assert!(run.outcome(release).has(&missing), "{release}");
+    }
+}
+
 #[test]
 fn a_reduced_cluster_keeps_its_regions_on_their_stores() {
     let file = "scenario large\nstore 1,2,3,4,5,6 tikv\ntable a.b regions 90";

@@ -74,7 +74,7 @@ pub use queries::Top;
 pub use request::{Condition, DEFAULT_LIMIT_MS, Query, Request, Wait, sentence};
 pub use rule_json::{bundle_json, rule_json};
 pub use select::{Comparison, Select};
-pub use status::{ConditionStatus, holds, measured, status};
+pub use status::{ConditionStatus, has_rows, holds, measured, status};
 pub use syntax::{Syntax, Tool, is_real};
 pub use tikv_ctl::Place;
 pub use tiup::{cluster_name, with_cluster_name};

@@ -240,7 +240,8 @@ fn has_no_learner(cluster: &Cluster, id: RegionId, table: TableId) -> bool {
         })
 }
 
-fn has_rows(region: &Region, table: TableId) -> bool {
+/// Whether a part of the range of a table's rows is in a Region.
+pub fn has_rows(region: &Region, table: TableId) -> bool {
     region.contains(&Key::record_prefix(table))
         || (Key::record_prefix(table) <= region.start && region.start.table() == Some(table))
 }

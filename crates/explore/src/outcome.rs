@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use commands::{Condition, holds};
+use commands::{Condition, has_rows, holds};
 use sim::event::RecoveryStage;
 use sim::ids::{MINUTE, SECOND};
-use sim::store::StoreState;
+use sim::region::Peer;
+use sim::store::{Engine, StoreState};
+use sim::tidb::Table;
 use sim::{Cluster, Millis};
 use text::{Lang, text};
 
@@ -191,7 +193,8 @@ fn facts(cluster: &Cluster, have_lookups_failed: bool) -> BTreeSet<Fact> {
         let name = &table.name;
         note(Aspect::LostWrites, name, 0 < stats.lost_in(table.id));
         note(Aspect::Unavailable, name, !holds(&Condition::Writable(name.clone()), cluster));
-        note(Aspect::TiflashMissing, name, table.awaits_tiflash());
+        let is_missing = table.awaits_tiflash() || lacks_live_learners(cluster, table);
+        note(Aspect::TiflashMissing, name, is_missing);
     }
     let pd = cluster.pd();
     note(Aspect::RecoveryStuck, "", is_recovering(cluster));
@@ -204,4 +207,19 @@ fn facts(cluster: &Cluster, have_lookups_failed: bool) -> BTreeSet<Fact> {
     note(Aspect::DeadMembers, "", holds(&Condition::DeadPeers { at_least: 1 }, cluster));
     note(Aspect::Lookups, "", have_lookups_failed);
     facts
+}
+
+/// Whether a Region of the table has fewer TiFlash replicas that can answer than it asks for. In
+/// some releases `PROGRESS` also counts dead ones, and a release that hides a loss is no better.
+fn lacks_live_learners(cluster: &Cluster, table: &Table) -> bool {
+    let pd = cluster.pd();
+    let mut regions = pd.regions().map(|info| &info.region);
+    regions.any(|region| {
+        let is_live = |peer: &&Peer| {
+            pd.stores().get(&peer.store).is_some_and(|it| it.meta.engine == Engine::TiFlash)
+                && cluster.dead_reason(region.id, **peer).is_none()
+        };
+        let live = region.peers.iter().filter(is_live).count() as u64;
+        has_rows(region, table.id) && live < table.replica_count
+    })
 }

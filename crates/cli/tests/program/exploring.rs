@@ -65,3 +65,13 @@ fn the_summary_names_a_table_whose_hibernated_leader_has_no_majority() {
     let (_, text) = outcome(&mut regionscope(CAPS, "run -", idle));
     assert!(text.contains("cannot be written"), "{text}");
 }
+
+#[test]
+fn a_few_tries_find_that_two_of_three_stores_suffice() {
+    for seed in 1..=3 {
+        let (_, report) =
+            json(&format!("search - --a 8.5.8 --tries 5 --seed {seed} --json"), SCALE_IN);
+        let mut found = report["found"].as_array().expect("it is a list").iter();
+        assert!(found.any(|it| it["fact"]["kind"] == "unavailable"), "seed {seed}");
+    }
+}

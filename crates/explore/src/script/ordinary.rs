@@ -18,13 +18,28 @@ const MOMENTS_MS: [u64; 3] = [2 * SECOND, 5 * SECOND, 10 * SECOND];
 /// PD takes a store for Disconnected after 20 s, and a Region reports once a minute.
 const WHILES_MS: [u64; 4] = [30 * SECOND, 30 * SECOND, 70 * SECOND, 3 * MINUTE];
 
-impl Script<'_> {
-    /// Draws a sequence for a cluster. It names only stores and tables that the cluster has.
-    pub(crate) fn ordinary(prng: &mut Prng, setup: &Setup) -> Vec<Action> {
+impl<'a> Script<'a> {
+    fn of_running(prng: &'a mut Prng, setup: &'a Setup) -> Script<'a> {
         let mut script = Script::new(prng, setup, false);
         let gone =
             setup.stores.iter().filter(|it| !it.running || it.state == StoreState::Tombstone);
         script.stopped.extend(gone.map(|store| store.meta.id));
+        script
+    }
+
+    /// Draws one failure that nobody repairs. Most ordinary sequences repair theirs.
+    pub(crate) fn unattended(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
+        let mut script = Script::of_running(prng, setup);
+        let failed = script.failure_domain();
+        if !failed.is_empty() {
+            script.ask(Command::StopStores(failed));
+        }
+        script.actions
+    }
+
+    /// Draws a sequence for a cluster. It names only stores and tables that the cluster has.
+    pub(crate) fn ordinary(prng: &'a mut Prng, setup: &'a Setup) -> Vec<Action> {
+        let mut script = Script::of_running(prng, setup);
         let writes_per_minute = if script.prng.once_in(24) { 600 } else { 60 };
         let tables = Vec::from_iter(script.some_table());
         script.ask(Command::SetLoad { tables, writes_per_minute });

@@ -198,7 +198,11 @@ impl Search {
     /// Draws and plays the sequence of this number. Returns it if it is a hit that is new.
     fn try_one(&self, number: u64, host: &impl Host) -> Option<Hit> {
         let mut prng = Prng::new(mix(mix(self.seed) ^ number));
-        let actions = Script::ordinary(&mut prng, &self.cluster.setup);
+        let setup = &self.cluster.setup;
+        let actions = match self.goal {
+            Goal::Damage(_) if number % 4 == 1 => Script::unattended(&mut prng, setup),
+            Goal::Damage(_) | Goal::Difference(..) => Script::ordinary(&mut prng, setup),
+        };
         let harm = self.worst_harm(&actions);
         host.show(Progress::Tried { actions: &actions, is_hit: harm.is_some() });
         let (fact, release, spared) = harm?;

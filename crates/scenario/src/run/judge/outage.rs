@@ -5,9 +5,10 @@
 
 use std::sync::Arc;
 
+use commands::has_rows;
 use sim::disk::DiskUsage;
 use sim::ids::MINUTE;
-use sim::region::{Key, PeerRole, Region};
+use sim::region::{PeerRole, Region};
 use sim::sorted::SortedMap;
 use sim::{Cluster, Command, Event, EventKind as E, Millis, RegionId, StoreId, TableId};
 
@@ -123,12 +124,9 @@ impl Outages {
         table: TableId,
         commands: &Commands,
     ) -> Option<Blame> {
-        let (start, end) = (Key::record_prefix(table), Key::table_prefix(TableId(table.0 + 1)));
-        let has_rows =
-            |region: &Region| region.start < end && (region.end.is_empty() || start < region.end);
         match &self.latest {
-            Some((_, Victim::Region(region), other)) if !has_rows(region) => {
-                let (own, _) = impaired(cluster).find(|(region, _)| has_rows(region))?;
+            Some((_, Victim::Region(region), other)) if !has_rows(region, table) => {
+                let (own, _) = impaired(cluster).find(|(region, _)| has_rows(region, table))?;
                 let without_region = other.map(|it| Blame { disruption: None, ..it });
                 blame(cluster, &Victim::Region(own), commands).or(without_region)
             }
