@@ -38,7 +38,7 @@ const NEAREST: &[(&str, &str)] = &[
     ("config delete", "pd-ctl config show replication"),
     ("config placement-rules load|disable", "pd-ctl config placement-rules show"),
     ("config placement-rules rule-group delete", "pd-ctl config placement-rules rule-group show"),
-    ("admin", "precheck …"),
+    ("admin", "SELECT COUNT(*) FROM …;"),
     ("alter database|schema … set tiflash", "ALTER TABLE … SET TIFLASH REPLICA …;"),
     ("alter database|schema|range", "ALTER TABLE … PLACEMENT POLICY = …;"),
     ("alter table … add|alter|cache|change|compact|drop|modify|nocache|partition|rename|truncate",

@@ -9,6 +9,9 @@ use sim::{Cluster, Host, Refusal};
 /// The root disk, which is the same on all hosts.
 const ROOT: DiskSpace = DiskSpace { capacity_mib: 40 * GIB, used_mib: 0, available_mib: 34 * GIB };
 
+/// A made-up size for the files of a store without replicas. Only a lost disk is empty.
+const OWN_FILES_MIB: u64 = 12;
+
 /// The answer of each selected host, in TiUP's frame for `tiup cluster exec`.
 /// TiUP: `pkg/cluster/manager/exec.go`.
 pub(super) fn answer(
@@ -49,7 +52,11 @@ fn output(cluster: &Cluster, host: &Host<'_>, query: &HostQuery) -> String {
 fn df(cluster: &Cluster, host: &Host<'_>, path: Option<&str>) -> Vec<String> {
     let mut mounted = vec![("sda".to_owned(), ROOT, "/".to_owned())];
     for (disk, store) in host.disks().filter(|(_, store)| !store.is_unmounted()) {
-        let space = cluster.disk(store.id()).expect("the store is the cluster's");
+        let mut space = cluster.disk(store.id()).expect("the store is the cluster's");
+        if !store.has_lost_disk() {
+            let rest = space.capacity_mib.saturating_sub(OWN_FILES_MIB);
+            space.available_mib = space.available_mib.min(rest);
+        }
         mounted.push((disk, space, data_dir(store.id())));
     }
     // A path is on the file system that is mounted nearest above it.
