@@ -173,7 +173,8 @@ impl Running {
             fs::remove_dir_all(folder).context("the last run's profile cannot be removed")?;
         }
         fs::create_dir_all(folder).context("no folder for the browser")?;
-        let driver = engine.driver(folder)?;
+        // Now and then a driver ends before it has a port, and a second one starts.
+        let driver = engine.driver(folder).or_else(|_| engine.driver(folder))?;
         let profile = folder.join("profile");
         let session = Session::new(driver.port(), engine.capabilities(&profile)?)?;
         Ok(Running { engine, session, profile, driver })

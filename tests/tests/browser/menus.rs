@@ -48,10 +48,13 @@ fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
     let browser = Browser::blank("menu-keyboard")?;
     tests::playground::open(&browser)?;
     browser.click_at("[data-touch='distance:cluster']")?;
+    tests::page::wait_for_rest(&browser)?;
     browser.focus(&part(0, "region:30"))?;
-    for key in [RIGHT, RIGHT, DOWN, ENTER] {
+    for (key, target) in [(RIGHT, "peer:30:1"), (RIGHT, "peer:30:2"), (DOWN, "peer:40:2")] {
         browser.press(key)?;
+        browser.find(&format!("{}:focus", part(0, target)))?;
     }
+    browser.press(ENTER)?;
     wait_for_text(&browser, "[data-testid=menu]", "remove-peer 40 2")?;
     ensure!(focused(&browser)?.starts_with("menu"), "the menu has not got the focus");
     browser.press(ESCAPE)?;
