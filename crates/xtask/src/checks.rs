@@ -5,6 +5,7 @@ use std::{
     path::{self, PathBuf},
     process::Command,
     thread,
+    time::Duration,
 };
 
 use anyhow::{Context, Result, bail};
@@ -59,14 +60,19 @@ const CHECKS: [Check; 14] = [
     Check { name: "webkit", claim: "the page works in WebKit", run: webkit },
 ];
 
-/// The checks that run only when they are named. They repeat others: `lint` for wasm32, which has
-/// no code of its own; axe in more looks; the tests in more browsers.
-const ON_REQUEST: [&str; 4] = ["lint-wasm", "access", "firefox", "webkit"];
+/// The checks that run only when they are named, to keep CI within 30 minutes. `doc` concerns
+/// comments only. The rest repeat others: `lint` for wasm32, which has no code of its own; axe in
+/// more looks; the tests in more browsers.
+const ON_REQUEST: [&str; 5] = ["lint-wasm", "doc", "access", "firefox", "webkit"];
 
 /// The checks that run side by side, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate. Browser tests run alone, since
 /// they wait for frames.
 const TOGETHER: [[&str; 3]; 2] = [["js", "licences", "lint"], ["unit", "doc", "page"]];
+
+/// The time between the starts of such checks. `unit` needs Cargo's lock for a moment, and would
+/// otherwise wait for the whole build of the page.
+const HEAD_START: Duration = Duration::from_secs(5);
 
 /// All packages but this one. Every test and the site generator are built with this selection, so
 /// that Cargo compiles each dependency with one set of features.
@@ -94,8 +100,13 @@ pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     for together in checks.chunk_by(are_together) {
         thread::scope(|scope| {
             let options = &options;
-            let start = |check| scope.spawn(move || timed(check, workspace, options));
-            for running in together.iter().copied().map(start).collect::<Vec<_>>() {
+            let start = |(check, place)| {
+                scope.spawn(move || {
+                    thread::sleep(HEAD_START * place);
+                    timed(check, workspace, options)
+                })
+            };
+            for running in together.iter().copied().zip(0u32..).map(start).collect::<Vec<_>>() {
                 times.push(running.join().expect("a check does not panic")?);
             }
             anyhow::Ok(())
