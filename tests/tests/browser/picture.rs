@@ -22,6 +22,7 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
         browser.press(ESCAPE)?;
         browser.wait_for_count("[data-testid=menu]", 0)?;
     }
+    tests::page::wait_for_rest(&browser)?;
     browser.click_at(&part(0, "region:60"))?;
     browser.find(CLOSE_BY)?;
     wait_for_text(&browser, DRAWN, "Region 60")?;
@@ -30,6 +31,7 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
 
     // The Region is drawn elsewhere from close by, and the focus has to stay in the picture.
     let region = part(0, "region:60");
+    tests::page::wait_for_rest(&browser)?;
     browser.focus(&region)?;
     browser.press(ENTER)?;
     browser.find(CLOSE_BY)?;
