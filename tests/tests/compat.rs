@@ -10,7 +10,7 @@ use course::class::{Assessment, Lessons, Submission, Table, split};
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
-use sim::diagnosis::{Code, Diagnosis};
+use sim::health::{Code, Diagnosis};
 use tests::project::{self, File};
 use view::export::summary::WorldSummary;
 
@@ -333,7 +333,7 @@ fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
         assert_eq!(summaries(&playground)[at].recovery.stage, "Finished");
         let cluster = &playground.worlds()[at].cluster;
         let stock = cluster.tidb().table("shop.stock").context("it has the table")?.id;
-        let findings = Diagnosis::of(&cluster.snapshot()).findings;
+        let findings = Diagnosis::of(&cluster.facts()).findings;
         let blocked = findings.into_iter().find(|finding| finding.code == Code::DeadLearner);
         assert_eq!(blocked.map(|finding| finding.tables), has_bug.then(|| vec![stock]));
     }

@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 use scenario::{Run, Scenario, Target, library, parse};
-use sim::diagnosis::Health;
+use sim::health::Health;
 use sim::{Millis, Release, StoreId};
 use view::{ClusterView, Projector};
 

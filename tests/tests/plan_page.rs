@@ -8,7 +8,7 @@ use diagnosis::{Options, Plan, Report};
 use diagnosis_page::live::{self, CureId};
 use diagnosis_page::page::Page;
 use scenario::{Outcome, Run, Saved};
-use sim::diagnosis::{Code, Diagnosis};
+use sim::health::{Code, Diagnosis};
 use sim::region::{Key, Region};
 use sim::{RegionId, Release, StoreId, TableId};
 use tests::console::type_line;
@@ -67,7 +67,7 @@ fn try_all(name: &str, snapshot: &Snapshot) -> Vec<String> {
         let Saved { scenario, record, .. } = Saved::from_file(name, &file).expect("it is a run");
         let mut run = Run::replay(scenario, &record).expect("its cluster is right");
         let has_fault =
-            |run: &Run| Diagnosis::of(&run.worlds()[0].cluster.snapshot()).get(code).is_some();
+            |run: &Run| Diagnosis::of(&run.worlds()[0].cluster.facts()).get(code).is_some();
         assert!(has_fault(&run), "{name}: {code:?} is not there before {id}:\n{file}");
         assert_eq!(run.start_next_step(), Some(1), "{name}: the cure is the next step");
         run.finish_script();

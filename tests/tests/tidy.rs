@@ -58,8 +58,8 @@ const LAYERS: [(&str, &[&str]); 8] = [
     ("pd", &["base", "proto"]),
     ("tikv", &["base", "proto", "world"]),
     ("tidb", &["base", "proto", "world", "pd", "tikv"]),
-    ("diagnosis", &["base", "proto", "pd"]),
-    ("cluster", &["base", "proto", "world", "pd", "tikv", "tidb", "diagnosis"]),
+    ("health", &["base", "proto", "pd"]),
+    ("cluster", &["base", "proto", "world", "pd", "tikv", "tidb", "health"]),
 ];
 
 /// The folders whose runs must be the same everywhere.

@@ -12,7 +12,7 @@ use diagnosis::Report;
 use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::report::lines::{Line, Style};
 use diagnosis::report::script::script;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 
 use crate::pd::Connection;
 use crate::source::Language;

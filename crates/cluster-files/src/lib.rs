@@ -17,5 +17,5 @@ pub mod mask;
 pub use names::list;
 pub use problem::Problem;
 pub use read::{Reader, decode};
-pub use sim::diagnosis::log::{Message, Sighting};
+pub use sim::health::log::{Message, Sighting};
 pub use snapshot::{Config, LogPosition, RecoveryStage, Snapshot, Store, TiflashProgress};

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use sim::diagnosis::{
-    self, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
-};
 use sim::disk::{DiskSpace, GIB};
+use sim::health::{
+    Facts, Leader, PeerFacts, Record, RegionFacts, Scheduling, Space, StoreFacts, TableFacts,
+};
 use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
@@ -21,11 +21,11 @@ use crate::recovery::tables::TableIds;
 use cluster_files::{Problem, Snapshot, Store};
 
 /// The facts that the rules read.
-pub fn of(input: &Snapshot) -> diagnosis::Snapshot<'_> {
+pub fn of(input: &Snapshot) -> Facts<'_> {
     let has_answers = !input.stores.is_empty() || !input.regions.is_empty();
     let tables = table_facts(input);
     let latest = input.stores.values().filter_map(|store| store.last_heartbeat).max();
-    diagnosis::Snapshot {
+    Facts {
         // A release that is too old for the table has at most what the oldest one there has.
         knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
         now_ms: input.now_ms,

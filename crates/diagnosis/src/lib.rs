@@ -1,7 +1,7 @@
 //! Says what is wrong with a cluster, what cures it, and whether a command is safe.
 //!
 //! The input is a [`cluster_files::Snapshot`]. [`facts`] hands it to the rules of
-//! [`sim::diagnosis`], and [`findings`] gives each of their results its evidence, its causes and
+//! [`sim::health`], and [`findings`] gives each of their results its evidence, its causes and
 //! its cures, whose steps are in [`cure`]. [`recovery`] says what `unsafe remove-failed-stores`
 //! would do, and [`before`] whether a command is safe. A [`Report`] holds it all.
 //! [`simulated`] gives a simulated cluster the same cures.

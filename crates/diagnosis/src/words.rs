@@ -1,10 +1,9 @@
 //! Findings, issues, and the stages and obstacles of a recovery, in words.
 
 pub use cluster_files::list;
-use sim::diagnosis::Code;
-use sim::diagnosis::recovery::Obstacle;
 use sim::event::RecoveryStage;
-use sim::health::HealthIssue;
+use sim::health::recovery::Obstacle;
+use sim::health::{Code, HealthIssue};
 use sim::ids::{HOUR, MINUTE, SECOND};
 use sim::region::{Peer, RegionEpoch};
 use text::{Lang, text};

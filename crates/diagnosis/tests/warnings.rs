@@ -7,7 +7,7 @@ use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::recovery::rehearsal::TiflashRepair;
 use diagnosis::recovery::warning::Warning;
 use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
-use sim::diagnosis::recovery::Obstacle;
+use sim::health::recovery::Obstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{PeerId, RegionId, Release, StoreId, TableId};

@@ -143,13 +143,13 @@ mod world;
 pub mod pd;
 mod tikv;
 pub mod tidb;
-pub mod diagnosis;
+pub mod health;
 mod cluster;
 
 pub use base::{calendar, disk, ids, limits, prng, region, release, sorted, store};
 pub use cluster::{invariants, monitor};
 pub use proto::{
-    command, config_fault, event, fault, file, health, host, message, placement, policy, refusal,
+    command, config_fault, event, fault, file, host, message, placement, policy, refusal,
     replication, setting, setup, tiup,
 };
 pub use tidb::clients;

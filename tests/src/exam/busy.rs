@@ -5,8 +5,8 @@ use cluster_files::Problem;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::findings::Finding;
 use scenario::Run;
-use sim::diagnosis::Health;
 use sim::fault::Fault;
+use sim::health::Health;
 use sim::prng::Prng;
 use sim::raftstore::Store;
 

@@ -2,7 +2,7 @@
 
 use scenario::Run;
 use sim::Release;
-use sim::diagnosis::Code;
+use sim::health::Code;
 use sim::prng::Prng;
 
 use crate::console::type_line;

@@ -18,7 +18,7 @@ use diagnosis::cure::deploy::Task;
 use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Options, Report};
 use scenario::Run;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use sim::prng::Prng;
 use sim::store::Engine;
 use view::Lang;

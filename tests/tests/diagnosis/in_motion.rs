@@ -7,7 +7,7 @@ use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
 use diagnosis::report::motion::Pace;
 use sim::Release;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::{exam, operator, script};
 

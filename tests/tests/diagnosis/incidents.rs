@@ -1,7 +1,7 @@
 //! Every incident of the library, at every step and in each of its releases.
 
 use scenario::{Run, library};
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::exam::{self, Score, truth};
 use tests::operator::cluster;

@@ -2,7 +2,7 @@
 
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::simulated::{Stopped, playable_cures};
-use sim::diagnosis::Code;
+use sim::health::Code;
 use tests::exam::{self, cases::Case};
 use tests::operator::cluster;
 

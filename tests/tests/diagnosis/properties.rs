@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::{Options, Report};
-use sim::diagnosis::{Code, Health, Severity, Subject};
+use sim::health::{Code, Health, Severity, Subject};
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::operator;

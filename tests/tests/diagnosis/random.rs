@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use sim::diagnosis::Health;
+use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::{self, Score, busy, gate, truth};

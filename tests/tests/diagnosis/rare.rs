@@ -1,7 +1,7 @@
 //! Faults and files that neither the incidents nor the random clusters have.
 
 use diagnosis::findings::Prognosis;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::exam::{self, Score};
 use tests::operator;

@@ -2,7 +2,7 @@
 
 use diagnosis::words::{meaning, name};
 use expect_test::expect_file;
-use sim::diagnosis::Code;
+use sim::health::Code;
 use view::Lang;
 
 const INTRODUCTION: &str = "\

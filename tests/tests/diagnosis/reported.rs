@@ -5,7 +5,7 @@ use diagnosis::before::Safety;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::{json, lines};
 use sim::Release;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::exam::{self, truth};
 use tests::{operator, script};

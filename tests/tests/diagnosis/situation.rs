@@ -4,7 +4,7 @@ use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::findings::Finding;
 use scenario::Run;
 use sim::Release;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use tests::console::type_line;
 use tests::script::cluster_of;
 use tests::{exam, operator};

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use sim::diagnosis::quorum::has_majority;
+use sim::health::quorum::has_majority;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::Region;
 use sim::store::{DISCONNECTED_AFTER, StoreStatus};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
-use sim::diagnosis::log::Message;
+use sim::health::log::Message;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Peer, PeerRole};
 use sim::store::StoreStatus;

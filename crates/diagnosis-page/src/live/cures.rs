@@ -9,7 +9,7 @@ use diagnosis::cure::play::Stage;
 use diagnosis::findings::Cure;
 use diagnosis::report::sheet::advice;
 use sim::TableId;
-use sim::diagnosis::Code;
+use sim::health::Code;
 
 use super::state::table_name;
 

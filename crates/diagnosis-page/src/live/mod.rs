@@ -9,7 +9,7 @@ mod state;
 use diagnosis::Report;
 use diagnosis::report::sheet::advice;
 use scenario::{Request, Saved, Scenario};
-use sim::diagnosis::quorum::{self, Standing};
+use sim::health::quorum::{self, Standing};
 use sim::region::{Peer, PeerRole, Region};
 use sim::{Command, Release, Setup, StoreId};
 use text::{Lang, text};

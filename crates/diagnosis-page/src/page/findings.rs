@@ -4,7 +4,7 @@ use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::Unchecked;
 use diagnosis::words::{meaning, name};
 use figure::terms;
-use sim::diagnosis::Severity;
+use sim::health::Severity;
 use text::text;
 use yew::{Html, html};
 

@@ -13,7 +13,7 @@ use diagnosis::recovery::plan::TABLE_NAMES;
 use diagnosis::report::sheet::{self, Section, advice};
 use diagnosis::{Plan, Progress, Report};
 use figure::terms;
-use sim::diagnosis::Health;
+use sim::health::Health;
 use text::{Lang, text};
 use yew::{Html, html};
 

@@ -7,7 +7,7 @@ use diagnosis::report::sheet::advice;
 use diagnosis::words as findings;
 use figure::drawing::{Drawing, Role, SceneView};
 use sim::StoreId;
-use sim::diagnosis::Severity;
+use sim::health::Severity;
 use text::text;
 use view::picture::files::{Caption, FileStores, FileTables, of_files};
 use view::picture::{Picture, Target};

@@ -7,7 +7,7 @@ use cluster_files::Snapshot;
 use diagnosis::recovery::rehearsal::TiflashRepair;
 use diagnosis::recovery::tables::TableIds;
 use diagnosis::{Forecast, Plan, Report};
-use sim::diagnosis::{Code, Severity};
+use sim::health::{Code, Severity};
 use sim::region::{Peer, PeerRole};
 use sim::sorted::SortedSet;
 use sim::store::Engine;

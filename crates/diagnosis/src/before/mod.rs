@@ -12,8 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::issue_words;
 use crate::words::list;
-use sim::diagnosis::{self, Code, RegionFacts, Space, TableFacts};
-use sim::health::{HealthIssue, Scope};
+use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
@@ -134,7 +133,7 @@ impl Gate {
 
 /// Marks all peers of the stores that logs show to be unreachable as down, as leaders do only
 /// after ten minutes. Returns those stores.
-fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>, findings: &[Finding]) -> Vec<StoreId> {
+fn mark_unreachable(facts: &mut Facts<'_>, findings: &[Finding]) -> Vec<StoreId> {
     let faults =
         findings.iter().filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
     let logged: BTreeSet<StoreId> = faults.flat_map(|finding| &finding.stores).copied().collect();
@@ -154,7 +153,7 @@ fn mark_unreachable(facts: &mut diagnosis::Snapshot<'_>, findings: &[Finding]) -
 
 /// Whether some tables want this many TiFlash replicas already, and are served by as many. Whoever
 /// repeats the statement for a replica that is missing has to learn why it will not come.
-fn has_replicas(facts: &diagnosis::Snapshot<'_>, ids: &[TableId], count: u64) -> bool {
+fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
     let is_meant = |table: &&TableFacts| ids.contains(&table.id);
     let is_ready =
         |it: &TableFacts| (it.tiflash_replicas, it.is_tiflash_ready) == (Some(count), Some(true));
@@ -170,7 +169,7 @@ fn has_replicas(facts: &diagnosis::Snapshot<'_>, ids: &[TableId], count: u64) ->
 /// One answer while its reasons are collected.
 struct Check<'a> {
     input: &'a Snapshot,
-    facts: &'a diagnosis::Snapshot<'a>,
+    facts: &'a Facts<'a>,
     /// The stores that report to PD, and that other stores do not reach.
     unreachable: Vec<StoreId>,
     lang: Lang,

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use cluster_files::Snapshot;
 use sim::StoreId;
-use sim::diagnosis::{self, StoreFacts};
 use sim::disk::DiskSpace;
+use sim::health::{Facts, StoreFacts};
 use sim::setting::ONE;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
@@ -39,11 +39,7 @@ impl Room<'_> {
 }
 
 /// The room in each group of stores that some of these leave.
-pub(crate) fn rooms<'a>(
-    input: &Snapshot,
-    facts: &diagnosis::Snapshot<'a>,
-    leaving: &[StoreId],
-) -> Vec<Room<'a>> {
+pub(crate) fn rooms<'a>(input: &Snapshot, facts: &Facts<'a>, leaving: &[StoreId]) -> Vec<Room<'a>> {
     let disk = |store: &StoreFacts<'_>| input.stores[&store.meta.id].space;
     let spare =
         |disk: DiskSpace| disk.capacity_mib / ONE * ONE.saturating_sub(low_space_ratio(input));
@@ -76,11 +72,7 @@ pub(crate) fn rooms<'a>(
 
 /// The label within whose value a store's replicas move. With no more zones than replicas, PD keeps
 /// each replica in its zone as long as another store is left there.
-fn binding_label(
-    facts: &diagnosis::Snapshot<'_>,
-    store: &StoreFacts<'_>,
-    leaving: &[StoreId],
-) -> Option<String> {
+fn binding_label(facts: &Facts<'_>, store: &StoreFacts<'_>, leaving: &[StoreId]) -> Option<String> {
     let rule = facts.rules.all().iter().find(|rule| rule.is_default())?;
     let key = rule.location_labels.first()?;
     let stores = || facts.in_service(Engine::TiKv).map(|store| store.meta);

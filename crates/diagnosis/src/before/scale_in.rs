@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::words::list;
-use sim::diagnosis::{Leader, RegionFacts, Space, StoreFacts};
 use sim::disk::GIB;
+use sim::health::{Leader, RegionFacts, Space, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};

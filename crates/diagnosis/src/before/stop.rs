@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::words::list;
-use sim::diagnosis::quorum::has_majority;
-use sim::diagnosis::{Leader, RegionFacts, Snapshot, Space};
+use sim::health::quorum::has_majority;
+use sim::health::{Facts, Leader, RegionFacts, Space};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
@@ -63,7 +63,7 @@ fn unreported(check: &mut Check<'_>, stores: &[StoreId]) {
 }
 
 /// Whether the TiKV stores can be restarted one by one.
-pub(crate) fn is_rolling_restart_safe(facts: &Snapshot<'_>) -> bool {
+pub(crate) fn is_rolling_restart_safe(facts: &Facts<'_>) -> bool {
     facts.knows_stores
         && facts.knows_regions
         && single_harms(facts)
@@ -73,7 +73,7 @@ pub(crate) fn is_rolling_restart_safe(facts: &Snapshot<'_>) -> bool {
 /// Whether a Region can commit writes without the stores `away`. A pending voter or one with a full
 /// disk acknowledges nothing.
 pub(crate) fn has_healthy_majority(
-    facts: &Snapshot<'_>,
+    facts: &Facts<'_>,
     region: &RegionFacts<'_>,
     away: &[StoreId],
 ) -> bool {
@@ -87,9 +87,7 @@ pub(crate) fn has_healthy_majority(
 }
 
 /// The harm that the absence of each single store does to each Region.
-fn single_harms<'a>(
-    facts: &'a Snapshot<'a>,
-) -> impl Iterator<Item = (Harm, StoreId, RegionId)> + 'a {
+fn single_harms<'a>(facts: &'a Facts<'a>) -> impl Iterator<Item = (Harm, StoreId, RegionId)> + 'a {
     facts.regions.iter().flat_map(move |region| {
         let stores = region.region.peers.iter().map(|peer| peer.store);
         stores.filter_map(move |store| {
@@ -98,7 +96,7 @@ fn single_harms<'a>(
     })
 }
 
-fn harm(facts: &Snapshot<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option<Harm> {
+fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option<Harm> {
     let peers = || region.region.peers.iter().copied();
     let leaves = |peer: &Peer| away.contains(&peer.store) && facts.runs(peer.store) != Some(false);
     // A store that only fails to reach PD keeps serving. Its leaders tell if it does not.

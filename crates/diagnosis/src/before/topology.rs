@@ -1,6 +1,6 @@
 //! Dependencies on a set of stores, other than the votes and the TiFlash replicas of Regions.
 
-use sim::diagnosis::RegionFacts;
+use sim::health::RegionFacts;
 use sim::placement::{Rule, RuleRole};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;

@@ -1,8 +1,8 @@
 //! The known bugs behind findings, and the releases that fix them. Which release has a bug follows
 //! from the behaviors that the simulation gives it, so backports count.
 
-use sim::diagnosis::RecoveryFacts;
 use sim::event::RecoveryStage;
+use sim::health::RecoveryFacts;
 use sim::release::{
     DetectedStores, EmptyStore, ForcedCommit, LearnersOnDemotion, MissingLearner, NotFound,
     OrphanedPeers, RecoveryTimeout, ResidualJoint, SnapshotCancel, StoreDeleteCheck, StoredRegions,

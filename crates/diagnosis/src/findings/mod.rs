@@ -12,7 +12,7 @@ mod starts;
 mod stores;
 
 use crate::words::list;
-use sim::diagnosis::{self, Code, Diagnosis, RegionFacts};
+use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};
 
@@ -112,7 +112,7 @@ impl Cure {
 #[derive(Clone, Copy)]
 pub(crate) struct Context<'a> {
     pub(crate) input: &'a Snapshot,
-    pub(crate) facts: &'a diagnosis::Snapshot<'a>,
+    pub(crate) facts: &'a Facts<'a>,
     pub(crate) diagnosis: &'a Diagnosis,
     pub(crate) plan: &'a Plan,
     /// The steps of the unsafe recovery that the plan is about.
@@ -162,12 +162,12 @@ impl Explanation {
 
 impl<'a> Context<'a> {
     /// Explains a finding of the rules, with its evidence from the files.
-    pub(crate) fn explain(self, found: &diagnosis::Observation) -> Finding {
+    pub(crate) fn explain(self, found: &Observation) -> Finding {
         Finding { evidence: evidence::of(self, found), ..self.without_evidence(found) }
     }
 
     /// The causes and cures of a finding, for a cluster that has no files to quote.
-    pub(crate) fn without_evidence(self, found: &diagnosis::Observation) -> Finding {
+    pub(crate) fn without_evidence(self, found: &Observation) -> Finding {
         let Explanation { causes, prognosis, mut cures, bug } = self.explanation(found);
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
         let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
@@ -194,7 +194,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    fn explanation(self, found: &diagnosis::Observation) -> Explanation {
+    fn explanation(self, found: &Observation) -> Explanation {
         match found.code {
             Code::RecoveryHangs => outages::recovery_hangs(self, found),
             Code::RecoveryRunning => {
@@ -247,10 +247,7 @@ impl<'a> Context<'a> {
     }
 
     /// The Regions of a finding. Both lists are in the order of the keys.
-    fn regions(
-        self,
-        found: &'a diagnosis::Observation,
-    ) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
+    fn regions(self, found: &'a Observation) -> impl Iterator<Item = &'a RegionFacts<'a>> + 'a {
         let mut ids = found.regions.iter().peekable();
         self.facts.regions.iter().filter(move |facts| ids.next_if_eq(&&facts.region.id).is_some())
     }

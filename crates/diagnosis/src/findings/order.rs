@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use sim::diagnosis::Code;
+use sim::health::Code;
 
 use super::{Finding, Prognosis};
 

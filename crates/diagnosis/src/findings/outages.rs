@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::words::{list, obstacle};
 use sim::StoreId;
-use sim::diagnosis::recovery::Obstacle;
-use sim::diagnosis::{Code, InPd, Observation, Record, Snapshot};
 use sim::event::RecoveryStage;
+use sim::health::recovery::Obstacle;
+use sim::health::{Code, Facts, InPd, Observation, Record};
 use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
 use text::text;
@@ -68,7 +68,7 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
 
 /// Tombstones with voters that the finished recovery did not name. PD took them for empty, and they
 /// still have their data. See `docs/findings/live-store-tombstone.md`.
-fn tombstones_by_mistake(facts: &Snapshot<'_>, stores: &[StoreId]) -> Vec<StoreId> {
+fn tombstones_by_mistake(facts: &Facts<'_>, stores: &[StoreId]) -> Vec<StoreId> {
     let finished = facts.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
     let named = finished.map_or(&[][..], |recovery| &recovery.named);
     let is_mistake = |id: &StoreId| {

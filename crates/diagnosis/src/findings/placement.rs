@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::list;
-use sim::diagnosis::placement::{Hindrance, Placement, Shortfall};
-use sim::diagnosis::{self, Record, RegionFacts};
+use sim::health::placement::{Hindrance, Placement, Shortfall};
+use sim::health::{Facts, Record, RegionFacts};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::store::{Engine, StoreStatus};
@@ -31,7 +31,7 @@ pub(crate) struct Blockage {
 impl Blockage {
     /// Runs the rule checker of the cluster's release, or else of the latest one.
     pub(crate) fn of<'a>(
-        facts: &'a diagnosis::Snapshot<'a>,
+        facts: &'a Facts<'a>,
         regions: impl Iterator<Item = &'a RegionFacts<'a>>,
     ) -> Blockage {
         let mut placement = Placement::new(facts, facts.knobs.unwrap_or(LATEST.knobs()));
@@ -63,7 +63,7 @@ impl Blockage {
     }
 
     /// The causes in words.
-    pub(crate) fn causes(&self, facts: &diagnosis::Snapshot<'_>, lang: Lang) -> Vec<String> {
+    pub(crate) fn causes(&self, facts: &Facts<'_>, lang: Lang) -> Vec<String> {
         let mut causes: Vec<String> = Vec::new();
         for cause in self.shortfalls.iter().map(|shortfall| cause(shortfall, lang)) {
             if causes.len() < MOST_CAUSES && !causes.contains(&cause) {
@@ -77,7 +77,7 @@ impl Blockage {
     }
 
     /// The stores to add, with the labels that the rules need.
-    pub(crate) fn new_stores(&self, facts: &diagnosis::Snapshot<'_>) -> Vec<NewStore> {
+    pub(crate) fn new_stores(&self, facts: &Facts<'_>) -> Vec<NewStore> {
         let mut shortfalls: Vec<&Shortfall> = self.shortfalls.iter().collect();
         // A store with certain labels may also do for a rule that asks for none.
         shortfalls.sort_by_key(|it| std::cmp::Reverse((it.rule.constraints.len(), it.missing)));
@@ -110,7 +110,7 @@ type Labels = BTreeMap<String, String>;
 
 /// The labels that the `nth` new store for a rule needs, and the other location labels of the store
 /// that it replaces.
-fn labels(facts: &diagnosis::Snapshot<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labels) {
+fn labels(facts: &Facts<'_>, shortfall: &Shortfall, nth: usize) -> (Labels, Labels) {
     let rule = &shortfall.rule;
     let old = shortfall.leaving.get(nth).and_then(|store| facts.stores.get(store));
     let location = |key: &String| {
@@ -161,10 +161,10 @@ fn cause(shortfall: &Shortfall, lang: Lang) -> String {
 
 /// The snapshot with other states for some stores.
 pub(crate) fn with_status<'a>(
-    facts: &diagnosis::Snapshot<'a>,
+    facts: &Facts<'a>,
     stores: &[StoreId],
     status: StoreStatus,
-) -> diagnosis::Snapshot<'a> {
+) -> Facts<'a> {
     let mut changed = facts.clone();
     for store in changed.stores.values_mut().filter(|store| stores.contains(&store.meta.id)) {
         store.record = Record::Status(status);

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::words::list;
-use sim::diagnosis::placement::Shortfall;
-use sim::diagnosis::{Code, Observation, RegionFacts, Severity, StoreFacts};
+use sim::health::placement::Shortfall;
+use sim::health::{Code, Observation, RegionFacts, Severity, StoreFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};

@@ -1,7 +1,7 @@
 //! Cures for settings and schedulers that hold PD back.
 
 use sim::ScheduleConfig;
-use sim::diagnosis::{Code, Observation, Snapshot};
+use sim::health::{Code, Facts, Observation};
 use text::{Lang, text};
 
 use super::{Context, Explanation, Prognosis};
@@ -32,7 +32,7 @@ pub(super) fn evict_leader(context: Context<'_>, found: &Observation) -> Explana
 }
 
 /// The limits that are 0, each with PD's default.
-pub(super) fn zero_limits(facts: &Snapshot<'_>) -> impl Iterator<Item = (&'static str, u64)> {
+pub(super) fn zero_limits(facts: &Facts<'_>) -> impl Iterator<Item = (&'static str, u64)> {
     let (given, default) = (&facts.scheduling, ScheduleConfig::default());
     let limits = [
         ("leader-schedule-limit", given.leader_limit, default.leader_schedule_limit),
@@ -43,7 +43,7 @@ pub(super) fn zero_limits(facts: &Snapshot<'_>) -> impl Iterator<Item = (&'stati
 }
 
 /// The setting that keeps PD from adding and removing replicas, in words.
-pub(crate) fn holding_back(facts: &Snapshot<'_>, lang: Lang) -> Option<String> {
+pub(crate) fn holding_back(facts: &Facts<'_>, lang: Lang) -> Option<String> {
     if facts.scheduling.is_halted == Some(true) {
         return Some(text!(lang, "cause-halted"));
     }

@@ -1,8 +1,8 @@
 //! Cures for stores that PD refuses, or has no record of.
 
 use sim::StoreId;
-use sim::diagnosis::log::Message;
-use sim::diagnosis::{Code, Observation};
+use sim::health::log::Message;
+use sim::health::{Code, Observation};
 use text::text;
 
 use super::{Context, Explanation, Prognosis};

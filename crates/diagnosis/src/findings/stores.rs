@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::words::list;
-use sim::diagnosis::log::Message;
-use sim::diagnosis::placement::Hindrance;
-use sim::diagnosis::{Code, Leader, Observation, Record, RegionFacts};
+use sim::health::log::Message;
+use sim::health::placement::Hindrance;
+use sim::health::{Code, Leader, Observation, Record, RegionFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};

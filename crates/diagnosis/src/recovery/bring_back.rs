@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use sim::StoreId;
 
-use sim::diagnosis::quorum::Shortage;
+use sim::health::quorum::Shortage;
 
 /// How many sets are listed at most.
 const SETS: usize = 10;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::diagnosis::recovery::Obstacle;
+use sim::health::recovery::Obstacle;
 use sim::placement::Rule;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use sim::diagnosis::quorum::{self, Standing};
-use sim::diagnosis::recovery::{Obstacle, Recovery, RecoveryAction};
+use sim::health::quorum::{self, Standing};
+use sim::health::recovery::{Obstacle, Recovery, RecoveryAction};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};

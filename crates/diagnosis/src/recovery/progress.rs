@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::list;
-use sim::diagnosis::RecoveryFacts;
 use sim::event::RecoveryStage as Stage;
+use sim::health::RecoveryFacts;
 use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
 use sim::store::StoreStatus;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use sim::diagnosis::RecoveryFacts;
-use sim::diagnosis::recovery::RecoveryStep;
 use sim::event::RecoveryStage;
+use sim::health::RecoveryFacts;
+use sim::health::recovery::RecoveryStep;
 use sim::store::Engine;
 use sim::{Release, StoreId, TableId};
 

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use sim::TableId;
-use sim::diagnosis::recovery::RecoveryAction;
+use sim::health::recovery::RecoveryAction;
 use sim::region::{Key, Region};
 
 use cluster_files::Snapshot;

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim::diagnosis::quorum;
-use sim::diagnosis::recovery::Recovery;
+use sim::health::quorum;
+use sim::health::recovery::Recovery;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};

@@ -1,7 +1,7 @@
 //! What to know before the planned recovery: its obstacles, and what makes it worse.
 
 use crate::words::{list, obstacle};
-use sim::diagnosis::recovery::Obstacle;
+use sim::health::recovery::Obstacle;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, text};

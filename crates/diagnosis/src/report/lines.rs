@@ -1,7 +1,7 @@
 //! The diagnosis as lines of text, for a terminal or a ticket.
 
 use crate::words::{list, meaning, name, roughly};
-use sim::diagnosis::{Code, Health, Severity};
+use sim::health::{Code, Health, Severity};
 use text::{Lang, text};
 
 use crate::Report;

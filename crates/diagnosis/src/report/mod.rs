@@ -10,7 +10,7 @@ pub mod sheet;
 use std::collections::BTreeSet;
 
 use crate::words::name;
-use sim::diagnosis::{Code, Diagnosis, Health, Severity, Subject};
+use sim::health::{Code, Diagnosis, Health, Severity, Subject};
 use sim::ids::HOUR;
 use sim::{Release, StoreId};
 use text::{Lang, text};

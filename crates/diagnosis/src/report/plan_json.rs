@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::Serialize;
-use sim::diagnosis::Code;
+use sim::health::Code;
 use sim::{RegionId, StoreId};
 
 use crate::findings::Finding;

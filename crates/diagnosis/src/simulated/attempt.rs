@@ -3,8 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use ::commands::{ConditionStatus, Request, Wait, status};
-use sim::diagnosis::Code;
-use sim::health::{HealthIssue, Scope};
+use sim::health::{Code, HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreState;
 use sim::{Cluster, Command, Millis, PdCommand, Replay, StoreId};

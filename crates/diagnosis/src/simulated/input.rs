@@ -1,11 +1,11 @@
 //! A simulated cluster as the files of a real one would describe it, as far as cures read them.
 
 use cluster_files::{Snapshot, Store, TiflashProgress};
-use sim::diagnosis::{self, Leader};
+use sim::health::{Facts, Leader};
 use sim::{Cluster, Release};
 
 /// PD's records of the stores, and the Regions and tables of the `facts`.
-pub(super) fn of(cluster: &Cluster, facts: &diagnosis::Snapshot<'_>) -> Snapshot {
+pub(super) fn of(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
     let mut input = Snapshot {
         has_tombstones: true,
         has_tiflash_replicas: true,

@@ -12,7 +12,7 @@ mod requests;
 
 use ::commands::Request;
 use sim::command::MachineCommand;
-use sim::diagnosis::{Code, Diagnosis, Process, Severity, Snapshot};
+use sim::health::{Code, Diagnosis, Facts, Process, Severity};
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
@@ -61,7 +61,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
             PdCommand::StartPd.into(),
         )];
     }
-    let mut facts = cluster.snapshot();
+    let mut facts = cluster.facts();
     let mut all = Vec::from_iter(resume(&facts));
     if !cluster.pd().is_serving() {
         return all;
@@ -103,7 +103,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
 }
 
 /// The Regions with a member that its store has destroyed, ascending.
-fn with_destroyed_peers(facts: &Snapshot<'_>) -> Vec<RegionId> {
+fn with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
     let regions = facts.regions.iter().map(|known| known.region);
     let regions = regions.filter(|it| it.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
     let mut ids = Vec::from_iter(regions.map(|region| region.id));
@@ -112,7 +112,7 @@ fn with_destroyed_peers(facts: &Snapshot<'_>) -> Vec<RegionId> {
 }
 
 /// Ends the pause of processes. To the rules they are down, and no real command ends that fault.
-fn resume(facts: &Snapshot<'_>) -> Option<PlayableCure> {
+fn resume(facts: &Facts<'_>) -> Option<PlayableCure> {
     let in_state = |process| {
         let stores = facts.stores.values().filter(|store| store.process == Some(process));
         Vec::from_iter(stores.map(|store| store.meta.id))

@@ -1,8 +1,8 @@
 //! The labels of the drawing, and what it says to screen readers. A function that returns several
 //! wordings has the longest first; the drawing takes the first that fits.
 
-use sim::diagnosis::Health;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
+use sim::health::Health;
 use sim::message::GetStoreError;
 use sim::store::{Engine, StoreStatus};
 use sim::traffic::Content;

@@ -1,4 +1,4 @@
-//! The simulated cluster as a [`Snapshot`] for the rules of the diagnosis. Every fact is known.
+//! The simulated cluster as [`Facts`] for the health rules. Every fact is known.
 
 use std::borrow::Cow;
 
@@ -7,10 +7,10 @@ use crate::base::ids::{PeerId, RegionId};
 use crate::base::region::{Key, Peer, Region};
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::StoreMeta;
-use crate::diagnosis::recovery::Recovery;
-use crate::diagnosis::{
-    InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts, Scheduling,
-    Snapshot, Space, StoreFacts, TableFacts,
+use crate::health::recovery::Recovery;
+use crate::health::{
+    Facts, InPd, Leader, Lookup, PeerFacts, Process, Record, RecoveryFacts, RegionFacts,
+    Scheduling, Space, StoreFacts, TableFacts,
 };
 use crate::pd::region_tree::RegionInfo;
 use crate::pd::unsafe_recovery::StoreProgress;
@@ -27,24 +27,24 @@ impl Cluster {
         Some(self.health_of(Scope::Table(self.tidb.table(table)?.id)))
     }
 
-    /// Everything that is wrong within `scope`: see [`Snapshot::issues`].
+    /// Everything that is wrong within `scope`: see [`Facts::issues`].
     pub fn health_of(&self, scope: Scope) -> Vec<HealthIssue> {
-        self.snapshot().issues(scope)
+        self.facts().issues(scope)
     }
 
     /// The unsafe recovery that gives up every store that is stopped now.
     pub fn recovery_of_stopped(&self) -> Recovery {
-        let snapshot = self.snapshot();
-        Recovery::of(&snapshot, &snapshot.failed_stores())
+        let facts = self.facts();
+        Recovery::of(&facts, &facts.failed_stores())
     }
 
     /// The cluster as it is now.
-    pub fn snapshot(&self) -> Snapshot<'_> {
+    pub fn facts(&self) -> Facts<'_> {
         let (regions, peers) = self.region_facts();
         let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
         tables.sort_by_key(|table| table.id);
         let members = self.pd.members();
-        Snapshot {
+        Facts {
             knobs: Some(self.ctx.knobs),
             now_ms: None,
             is_pd_serving: Some(self.pd.is_serving()),

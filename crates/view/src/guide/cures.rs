@@ -7,7 +7,7 @@ use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::deploy::Task;
 use diagnosis::simulated::{PlayableCure, Stopped, playable_cures};
 use sim::command::MachineCommand;
-use sim::diagnosis::Code;
+use sim::health::Code;
 use sim::{Cluster, Command, Millis, PdCommand};
 use text::text;
 

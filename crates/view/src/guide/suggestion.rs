@@ -3,7 +3,7 @@
 
 use commands::Request;
 use diagnosis::simulated::PlayableCure;
-use sim::diagnosis::Code;
+use sim::health::Code;
 use sim::store::Engine;
 
 use super::allowed::Allowed;

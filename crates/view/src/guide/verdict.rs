@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use sim::diagnosis::Code;
-pub use sim::diagnosis::Health;
+use sim::health::Code;
+pub use sim::health::Health;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::text;

@@ -1,7 +1,7 @@
 //! TiDB and PD's own members, which a picture shows only when they are its subject.
 
 use sim::clients::SqlError;
-use sim::diagnosis::Code;
+use sim::health::Code;
 
 use crate::ClusterView;
 use crate::state::cluster_view::PdMember;

@@ -1,6 +1,6 @@
 //! The state of a replica, and of a whole Region, in the few kinds that a picture tells apart.
 
-use sim::diagnosis::Code;
+use sim::health::Code;
 use sim::store::Engine;
 
 use crate::state::cluster_view::{self, Cell, Disk, Matrix, RegionRow, Shape};

@@ -24,7 +24,7 @@ mod traffic;
 
 use std::rc::Rc;
 
-use sim::diagnosis::Health;
+use sim::health::Health;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::traffic::Message;
 use sim::{Cluster, Millis, RegionId, StoreId};

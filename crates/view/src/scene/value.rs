@@ -1,8 +1,8 @@
 //! The one large value of each side in a contrast.
 
 use sim::StoreId;
-use sim::diagnosis::Health;
 use sim::event::RecoveryStage;
+use sim::health::Health;
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 

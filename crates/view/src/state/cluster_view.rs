@@ -9,9 +9,9 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use sim::diagnosis::Code;
-pub use sim::diagnosis::Space;
 use sim::event::{BlockedReason, OperatorName, RecoveryStage};
+use sim::health::Code;
+pub use sim::health::Space;
 use sim::message::GetStoreError;
 pub use sim::pd::unsafe_recovery::StoreProgress as PlanProgress;
 use sim::region::{Peer, PeerRole, RegionEpoch};

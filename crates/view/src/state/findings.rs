@@ -1,7 +1,7 @@
 //! The diagnosis of a moment, reduced to what the screen shows. A view is recorded for every
 //! moment, so it cannot keep lists of ten thousand Regions.
 
-use sim::diagnosis::{Code, Diagnosis, Health, Severity};
+use sim::health::{Code, Diagnosis, Health, Severity};
 use sim::sorted::SortedMap;
 use sim::{RegionId, StoreId, TableId};
 

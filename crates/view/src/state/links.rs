@@ -1,7 +1,7 @@
 //! Faults of the network, and whether a Region can commit a write despite them.
 
-use sim::diagnosis::Code;
 use sim::fault::{Fault, Node};
+use sim::health::Code;
 
 use crate::state::cluster_view::{Matrix, RegionRow};
 

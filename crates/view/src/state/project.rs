@@ -13,8 +13,8 @@ mod tests;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
 
-use sim::diagnosis::Diagnosis;
 use sim::event::RecoveryStage;
+use sim::health::Diagnosis;
 use sim::{Cluster, Event, EventKind, Millis, StoreId, TableId};
 
 use crate::state::affected::AffectedTable;
@@ -80,7 +80,7 @@ fn judged(
     {
         return (matrix, last.findings.clone());
     }
-    let diagnosis = Diagnosis::of(&opening::snapshot(cluster));
+    let diagnosis = Diagnosis::of(&opening::facts(cluster));
     let outages = findings::outages(&diagnosis);
     if *matrix.outages != outages {
         Rc::make_mut(&mut matrix).outages = Rc::new(outages);

@@ -25,7 +25,7 @@ use class::{Class, KnownStores};
 use cluster_files::Snapshot;
 use order::Order;
 use playthrough::{Data, Playthrough, RegionOutcome};
-use sim::diagnosis::quorum::{self, Standing};
+use sim::health::quorum::{self, Standing};
 
 pub use playthrough::TiflashRepair;
 

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use sim::StoreId;
-use sim::diagnosis::{Code, Health};
+use sim::health::{Code, Health};
 use sim::store::StoreStatus;
 use text::{Lang, text};
 

@@ -3,7 +3,7 @@
 //! describes, so the view shows the first elections as done. The simulation cannot simply begin
 //! later: the times of steps are part of saved runs.
 
-use sim::diagnosis::{InPd, Leader, Snapshot};
+use sim::health::{Facts, InPd, Leader};
 use sim::raftstore::{PeerFsm, RaftRole};
 use sim::region::{PeerRole, Region};
 use sim::{Cluster, Millis};
@@ -34,24 +34,24 @@ pub(super) fn first_leader<'a>(cluster: &'a Cluster, region: &Region) -> Option<
 }
 
 /// What the rules of the diagnosis judge: the cluster with its first elections done.
-pub(super) fn snapshot(cluster: &Cluster) -> Snapshot<'_> {
-    let mut snapshot = cluster.snapshot();
+pub(super) fn facts(cluster: &Cluster) -> Facts<'_> {
+    let mut facts = cluster.facts();
     if is_settled(cluster) {
-        return snapshot;
+        return facts;
     }
     // A new leader reports its followers as pending until they have answered.
-    for peer in snapshot.peers.values_mut() {
+    for peer in facts.peers.values_mut() {
         peer.is_pending = false;
     }
-    for facts in &mut snapshot.regions {
+    for region in &mut facts.regions {
         // The rules ask whether a Region is led, and not by which of its voters.
-        let Some(voter) = electorate(cluster, facts.region).pop() else { continue };
-        if facts.leader == Leader::None {
-            facts.leader = Leader::Elected(voter.store());
+        let Some(voter) = electorate(cluster, region.region).pop() else { continue };
+        if region.leader == Leader::None {
+            region.leader = Leader::Elected(voter.store());
         }
-        if matches!(facts.in_pd, Some(InPd::Unreported)) {
-            facts.in_pd = None;
+        if matches!(region.in_pd, Some(InPd::Unreported)) {
+            region.in_pd = None;
         }
     }
-    snapshot
+    facts
 }

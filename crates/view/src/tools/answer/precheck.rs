@@ -3,7 +3,7 @@
 use diagnosis::simulated::Advisor;
 use diagnosis::words::{self, issue_words};
 use serde::Serialize;
-use sim::diagnosis::recovery::{Obstacle, Recovery};
+use sim::health::recovery::{Obstacle, Recovery};
 use sim::health::{HealthIssue, Scope};
 use sim::{Cluster, Refusal};
 use text::text;

@@ -8,9 +8,9 @@ mod notes;
 mod regions;
 mod replicas;
 
+use super::facts::{Facts, RegionFacts};
 use super::finding::Code;
 use super::log::Sighting;
-use super::snapshot::{RegionFacts, Snapshot};
 use crate::base::ids::{StoreId, TableId};
 use crate::proto::health::HealthIssue;
 
@@ -22,7 +22,7 @@ pub(super) struct Case<'a> {
     pub(super) table: Option<TableId>,
     /// The working and the wanted voters of the Region.
     pub(super) voters: Option<(u64, u64)>,
-    /// The log lines, with their place in the snapshot.
+    /// The log lines, with their place in the facts.
     pub(super) sighting: Option<(usize, &'a Sighting)>,
     /// Its details, if it speaks against changing a table's replicas.
     pub(super) issue: Option<HealthIssue>,
@@ -51,22 +51,22 @@ impl<'a> Case<'a> {
 }
 
 /// Reports every case. Those of the Regions come in the order of their keys.
-pub(super) fn check<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    let evidence = logs::Evidence::of(snapshot);
+pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    let evidence = logs::Evidence::of(cluster);
     let mut tiflash = replicas::Tiflash::default();
     let mut has_lost_majority = false;
-    for region in &snapshot.regions {
-        has_lost_majority |= regions::availability(snapshot, region, sink);
+    for region in &cluster.regions {
+        has_lost_majority |= regions::availability(cluster, region, sink);
         regions::in_pd(region, sink);
-        let dead_learners = members::check(snapshot, &evidence, region, sink);
-        replicas::voters(snapshot, region, sink);
-        tiflash.check_region(snapshot, region, dead_learners, sink);
+        let dead_learners = members::check(cluster, &evidence, region, sink);
+        replicas::voters(cluster, region, sink);
+        tiflash.check_region(cluster, region, dead_learners, sink);
     }
-    tiflash.check_tables(snapshot, sink);
-    regions::coverage(snapshot, sink);
-    cluster::pd(snapshot, has_lost_majority, sink);
-    cluster::stores(snapshot, has_lost_majority, sink);
-    cluster::connections(snapshot, sink);
-    logs::check(snapshot, sink);
-    notes::check(snapshot, sink);
+    tiflash.check_tables(cluster, sink);
+    regions::coverage(cluster, sink);
+    cluster::pd(cluster, has_lost_majority, sink);
+    cluster::stores(cluster, has_lost_majority, sink);
+    cluster::connections(cluster, sink);
+    logs::check(cluster, sink);
+    notes::check(cluster, sink);
 }

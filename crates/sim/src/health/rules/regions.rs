@@ -4,30 +4,30 @@ use super::{Case, Sink};
 use crate::base::ids::StoreId;
 use crate::base::region::{Key, Peer, PeerRole};
 use crate::base::store::{Engine, StoreStatus};
-use crate::diagnosis::finding::Code;
-use crate::diagnosis::quorum::has_majority;
-use crate::diagnosis::snapshot::{InPd, Leader, Process, Record, RegionFacts, Snapshot, Space};
+use crate::health::facts::{Facts, InPd, Leader, Process, Record, RegionFacts, Space};
+use crate::health::finding::Code;
+use crate::health::quorum::has_majority;
 use crate::proto::event::RecoveryStage;
 use crate::proto::health::HealthIssue;
 
 /// Reports a Region that accepts no writes. Returns whether it is without a leader because too few
 /// of its voters run.
 pub(super) fn availability<'a>(
-    snapshot: &'a Snapshot<'a>,
+    cluster: &'a Facts<'a>,
     facts: &'a RegionFacts<'a>,
     sink: Sink<'_, 'a>,
 ) -> bool {
     let region = facts.region;
-    let store = |id: StoreId| snapshot.stores.get(&id);
+    let store = |id: StoreId| cluster.stores.get(&id);
     let process = |id: StoreId| store(id).and_then(|store| store.process);
     let is_full = |peer: Peer| store(peer.store).is_some_and(|it| it.space == Some(Space::Full));
     let answers =
-        |peer: Peer| snapshot.may_answer(peer) && process(peer.store) != Some(Process::Paused);
-    let reaches = |from: StoreId, peer: Peer| answers(peer) && !snapshot.is_cut(from, peer.store);
+        |peer: Peer| cluster.may_answer(peer) && process(peer.store) != Some(Process::Paused);
+    let reaches = |from: StoreId, peer: Peer| answers(peer) && !cluster.is_cut(from, peer.store);
     let voters = || region.peers.iter().copied().filter(|peer| peer.role != PeerRole::Learner);
 
     let leads = |leader: StoreId| {
-        snapshot.runs(leader) != Some(false)
+        cluster.runs(leader) != Some(false)
             && matches!(process(leader), None | Some(Process::Running))
             && has_majority(region, |peer| reaches(leader, peer))
     };
@@ -52,12 +52,12 @@ pub(super) fn availability<'a>(
     if can_elect && facts.leader == Leader::Unknown {
         return false;
     }
-    let silent = voters().filter(|peer| !snapshot.may_answer(*peer));
+    let silent = voters().filter(|peer| !cluster.may_answer(*peer));
     let stopped: Vec<StoreId> = silent.map(|peer| peer.store).collect();
-    let quorum_lost = !has_majority(region, |peer| snapshot.may_answer(peer));
+    let quorum_lost = !has_majority(region, |peer| cluster.may_answer(peer));
     let code = match can_elect {
         true => Code::NoLeader,
-        false if is_left_from_recovery(snapshot, facts) => Code::RegionRefused,
+        false if is_left_from_recovery(cluster, facts) => Code::RegionRefused,
         false => Code::NoMajority,
     };
     for store in &stopped {
@@ -75,11 +75,11 @@ pub(super) fn availability<'a>(
 /// Whether PD has only loaded a Region from its storage, with a majority on Tombstones. Only a
 /// recovery makes Tombstones of stores with voters, and it leaves every key with a leader. So this
 /// copy is from before it. See `docs/findings/recovered-region-refused.md`.
-fn is_left_from_recovery(snapshot: &Snapshot<'_>, facts: &RegionFacts<'_>) -> bool {
+fn is_left_from_recovery(cluster: &Facts<'_>, facts: &RegionFacts<'_>) -> bool {
     let is_tombstone =
-        |peer: Peer| snapshot.record(peer.store) == Record::Status(StoreStatus::Tombstone);
+        |peer: Peer| cluster.record(peer.store) == Record::Status(StoreStatus::Tombstone);
     // A recovery that PD still shows has not been followed by a restart.
-    let is_shown = snapshot.recovery.as_ref().is_some_and(|it| it.stage != RecoveryStage::Idle);
+    let is_shown = cluster.recovery.as_ref().is_some_and(|it| it.stage != RecoveryStage::Idle);
     facts.leader == Leader::Unreported
         && !is_shown
         && !has_majority(facts.region, |peer| !is_tombstone(peer))
@@ -107,19 +107,19 @@ pub(super) fn in_pd<'a>(facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
 }
 
 /// Reports each table with rows that belong to no Region.
-pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    if !snapshot.knows_regions {
-        return unreported(snapshot, sink);
+pub(super) fn coverage<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    if !cluster.knows_regions {
+        return unreported(cluster, sink);
     }
     let mut report = |from: &Key, to: Option<&Key>| {
-        let tables = snapshot.tables.iter();
+        let tables = cluster.tables.iter();
         for table in tables.filter(|it| *from < it.end && to.is_none_or(|to| it.rows < *to)) {
             let case = Case { table: Some(table.id), ..Case::new(Code::RowsWithoutRegion) };
             sink(case.with(HealthIssue::RowsWithoutRegion));
         }
     };
     let mut covered = &Key::default();
-    for RegionFacts { region, .. } in snapshot.regions.iter().filter(|facts| facts.has_range) {
+    for RegionFacts { region, .. } in cluster.regions.iter().filter(|facts| facts.has_range) {
         if *covered < region.start {
             report(covered, Some(&region.start));
         }
@@ -133,11 +133,11 @@ pub(super) fn coverage<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
 
 /// Reports the keys that PD has heard nothing of since a recovery cleared its Region cache, with
 /// the Tombstones that the recovery did not name. See `docs/findings/live-store-tombstone.md`.
-fn unreported<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    let shown = snapshot.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
-    let Some(shown) = shown.filter(|_| snapshot.has_only_gaps) else { return };
+fn unreported<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    let shown = cluster.recovery.as_ref().filter(|it| it.stage == RecoveryStage::Finished);
+    let Some(shown) = shown.filter(|_| cluster.has_only_gaps) else { return };
     sink(Case::new(Code::RegionUnreported));
-    for (id, store) in snapshot.stores.iter().filter(|(_, it)| it.meta.engine == Engine::TiKv) {
+    for (id, store) in cluster.stores.iter().filter(|(_, it)| it.meta.engine == Engine::TiKv) {
         if store.status() == Some(StoreStatus::Tombstone) && !shown.named.contains(id) {
             sink(Case::on_store(Code::RegionUnreported, *id));
         }

@@ -1,10 +1,10 @@
-//! What PD repairs by itself, found by running its rule checker on the snapshot. A silent store is
+//! What PD repairs by itself, found by running its rule checker on the facts. A silent store is
 //! taken for Down, which it becomes after `max-store-down-time`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::snapshot::{RegionFacts, Snapshot, Space, StoreFacts};
+use super::facts::{Facts, RegionFacts, Space, StoreFacts};
 use crate::base::disk::{DiskSpace, TIB};
 use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
@@ -17,9 +17,9 @@ use crate::pd::stores::{StoreRecord, Weights};
 /// So many parts of a Region are checked if it reaches across the edges of rules.
 const MOST_PARTS: usize = 16;
 
-/// PD's rule checker for a snapshot, or for a variation of it.
+/// PD's rule checker for the facts of a cluster, or for a variation of them.
 pub struct Placement<'a> {
-    snapshot: &'a Snapshot<'a>,
+    cluster: &'a Facts<'a>,
     outlook: Outlook<'a>,
     /// Regions with the same rules and the same members end alike, and there may be a million.
     known: BTreeMap<Shape, Rc<Ending>>,
@@ -39,10 +39,10 @@ pub struct Ending {
 
 impl<'a> Placement<'a> {
     /// The checker of a release.
-    pub fn new(snapshot: &'a Snapshot<'a>, knobs: Knobs) -> Placement<'a> {
-        let stores = snapshot.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
-        let outlook = Outlook::new(knobs, stores.collect(), &snapshot.rules);
-        Placement { snapshot, outlook, known: BTreeMap::new() }
+    pub fn new(cluster: &'a Facts<'a>, knobs: Knobs) -> Placement<'a> {
+        let stores = cluster.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
+        let outlook = Outlook::new(knobs, stores.collect(), &cluster.rules);
+        Placement { cluster, outlook, known: BTreeMap::new() }
     }
 
     /// How a Region ends, provided that it has a leader: one ending for each part with rules of its
@@ -50,20 +50,20 @@ impl<'a> Placement<'a> {
     pub fn endings(&mut self, facts: &RegionFacts<'_>) -> Vec<Rc<Ending>> {
         let region = facts.region;
         let mut edges = vec![region.start.clone()];
-        edges.extend(self.snapshot.rules.edges_inside(region));
+        edges.extend(self.cluster.rules.edges_inside(region));
         edges.push(region.end.clone());
         let parts = if facts.has_range { MOST_PARTS } else { 1 };
         edges.windows(2).take(parts).map(|part| self.ending(region, &part[0], &part[1])).collect()
     }
 
     fn ending(&mut self, region: &Region, start: &Key, end: &Key) -> Rc<Ending> {
-        let Placement { snapshot, outlook, known } = self;
+        let Placement { cluster, outlook, known } = self;
         let is_down =
-            |peer: &Peer| !snapshot.may_answer(*peer) || snapshot.peer(peer.id).down_s.is_some();
+            |peer: &Peer| !cluster.may_answer(*peer) || cluster.peer(peer.id).down_s.is_some();
         let mut members: Vec<_> =
             region.peers.iter().map(|it| (it.store, it.role, is_down(it))).collect();
         members.sort_unstable();
-        let shape = (snapshot.rules.start_at(start).clone(), members);
+        let shape = (cluster.rules.start_at(start).clone(), members);
         let ending = known.entry(shape).or_insert_with(|| {
             let down: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();
             let part = Region { start: start.clone(), end: end.clone(), ..region.clone() };

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use super::facts::Facts;
 use super::rules::{self, Case};
-use super::snapshot::Snapshot;
 use crate::base::ids::{RegionId, StoreId, TableId};
 use crate::base::region::PeerRole;
 use crate::base::sorted::SortedMap;
@@ -189,7 +189,7 @@ pub struct Observation {
     /// The working and the wanted voters of the Region with the fewest, for
     /// [`Code::FewReplicas`].
     pub voters: Option<(u64, u64)>,
-    /// The places of its evidence in [`Snapshot::sightings`].
+    /// The places of its evidence in [`Facts::sightings`].
     pub sightings: Vec<usize>,
 }
 
@@ -247,18 +247,18 @@ impl Subject {
 
 impl Diagnosis {
     /// Applies the rules, in time proportional to the number of peers.
-    pub fn of(snapshot: &Snapshot<'_>) -> Diagnosis {
+    pub fn of(cluster: &Facts<'_>) -> Diagnosis {
         let mut groups: SortedMap<Code, Group> = SortedMap::new();
-        rules::check(snapshot, &mut |case| {
-            groups.entry(case.code).or_default().add(snapshot, &case);
+        rules::check(cluster, &mut |case| {
+            groups.entry(case.code).or_default().add(cluster, &case);
         });
         let findings: Vec<Observation> =
             groups.into_iter().map(|(code, group)| group.finish(code)).collect();
-        let unchecked = unchecked(snapshot);
+        let unchecked = unchecked(cluster);
         // A log tells what happened, and not how the cluster is now.
-        let is_only_logs = snapshot.is_pd_serving.is_none()
-            && snapshot.pd_members.is_none()
-            && snapshot.tables.iter().all(|table| table.is_tiflash_ready.is_none());
+        let is_only_logs = cluster.is_pd_serving.is_none()
+            && cluster.pd_members.is_none()
+            && cluster.tables.iter().all(|table| table.is_tiflash_ready.is_none());
         let health = match findings.iter().map(|finding| finding.code.severity()).max() {
             _ if is_only_logs => Health::Unknown,
             Some(Severity::Unavailable) => Health::Unavailable,
@@ -288,7 +288,7 @@ struct Group {
 }
 
 impl Group {
-    fn add(&mut self, snapshot: &Snapshot<'_>, case: &Case<'_>) {
+    fn add(&mut self, cluster: &Facts<'_>, case: &Case<'_>) {
         self.stores.extend(case.store);
         self.tables.extend(case.table);
         self.voters = self.voters.into_iter().chain(case.voters).min();
@@ -300,7 +300,7 @@ impl Group {
         if let Some(facts) = case.region.filter(|it| self.regions.last() != Some(&it.region.id)) {
             self.regions.push(facts.region.id);
             if !matches!(case.code, Code::DeadLearner | Code::TiflashMissing) {
-                self.tables.extend(snapshot.tables_of(facts).iter().map(|table| table.id));
+                self.tables.extend(cluster.tables_of(facts).iter().map(|table| table.id));
             }
         }
     }
@@ -323,31 +323,31 @@ impl Group {
 /// PD's default `max-replicas`. With fewer voters, a Region survives no failure.
 const USUAL_VOTERS: usize = 3;
 
-fn unchecked(snapshot: &Snapshot<'_>) -> Vec<(Subject, bool)> {
-    let stores = || snapshot.stores.values().filter(|store| !store.is_removed());
-    let knows_stores = snapshot.knows_stores && stores().all(|store| store.runs().is_some());
+fn unchecked(cluster: &Facts<'_>) -> Vec<(Subject, bool)> {
+    let stores = || cluster.stores.values().filter(|store| !store.is_removed());
+    let knows_stores = cluster.knows_stores && stores().all(|store| store.runs().is_some());
     let has_tiflash = stores().any(|it| it.meta.engine == Engine::TiFlash && !it.is_compute);
     // Few voters may be what was asked for, or what is left.
     let may_lack_voters = || {
-        snapshot.max_replicas.is_none()
-            && snapshot.regions.iter().any(|facts| {
+        cluster.max_replicas.is_none()
+            && cluster.regions.iter().any(|facts| {
                 let voters = facts.region.peers.iter().filter(|it| it.role != PeerRole::Learner);
                 voters.count() < USUAL_VOTERS
             })
     };
-    let scheduling = &snapshot.scheduling;
+    let scheduling = &cluster.scheduling;
     let limits = [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit];
     let knows_disks = stores().all(|store| store.space.is_some() || !store.is_up());
     let all = [
         (!knows_stores).then_some((Subject::Stores, true)),
-        (!snapshot.knows_regions).then_some((Subject::Regions, true)),
-        (!snapshot.knows_tiflash).then_some((Subject::Tiflash, has_tiflash)),
-        (!snapshot.knows_rules).then(|| (Subject::Placement, may_lack_voters())),
-        (!knows_disks || snapshot.stores.is_empty()).then_some((Subject::Disks, false)),
+        (!cluster.knows_regions).then_some((Subject::Regions, true)),
+        (!cluster.knows_tiflash).then_some((Subject::Tiflash, has_tiflash)),
+        (!cluster.knows_rules).then(|| (Subject::Placement, may_lack_voters())),
+        (!knows_disks || cluster.stores.is_empty()).then_some((Subject::Disks, false)),
         limits.contains(&None).then_some((Subject::Limits, false)),
         scheduling.evicts.is_none().then_some((Subject::Schedulers, false)),
-        snapshot.pd_members.is_none().then_some((Subject::PdMembers, false)),
-        snapshot.sightings.is_none().then_some((Subject::Logs, false)),
+        cluster.pd_members.is_none().then_some((Subject::PdMembers, false)),
+        cluster.sightings.is_none().then_some((Subject::Logs, false)),
     ];
     all.into_iter().flatten().collect()
 }

@@ -6,22 +6,22 @@ use super::{Case, Sink};
 use crate::base::ids::MINUTE;
 use crate::base::region::Peer;
 use crate::base::store::Engine;
-use crate::diagnosis::finding::Code;
-use crate::diagnosis::quorum::has_majority;
-use crate::diagnosis::snapshot::Snapshot;
+use crate::health::facts::Facts;
+use crate::health::finding::Code;
+use crate::health::quorum::has_majority;
 use crate::proto::tiup::host_and_port;
 
-pub(super) fn check<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    restarts(snapshot, sink);
-    releases(snapshot, sink);
-    machines(snapshot, sink);
+pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    restarts(cluster, sink);
+    releases(cluster, sink);
+    machines(cluster, sink);
 }
 
 /// Reports the stores that have just started, unless the whole cluster has.
-fn restarts<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    let Some(first) = snapshot.stores.values().filter_map(|it| it.started_ms).min() else { return };
-    for (id, store) in snapshot.stores.iter().filter(|(_, store)| store.is_up()) {
-        if store.has_just_started(snapshot.now_ms) && store.started_ms > Some(first + MINUTE) {
+fn restarts<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    let Some(first) = cluster.stores.values().filter_map(|it| it.started_ms).min() else { return };
+    for (id, store) in cluster.stores.iter().filter(|(_, store)| store.is_up()) {
+        if store.has_just_started(cluster.now_ms) && store.started_ms > Some(first + MINUTE) {
             sink(Case::on_store(Code::StoreRestarted, *id));
         }
     }
@@ -29,9 +29,9 @@ fn restarts<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
 
 /// Reports several releases among the stores of one engine. TiFlash has had version numbers of its
 /// own, so the engines are not compared.
-fn releases<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
+fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let is_mixed = |engine: Engine| {
-        let stores = snapshot.stores.values().filter(|it| it.meta.engine == engine);
+        let stores = cluster.stores.values().filter(|it| it.meta.engine == engine);
         let versions = stores.filter(|it| !it.is_removed()).filter_map(|it| it.version);
         versions.collect::<BTreeSet<_>>().len() > 1
     };
@@ -42,8 +42,8 @@ fn releases<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
 
 /// Reports the Regions that lose their majority with one machine that has several of their voters.
 /// A cluster on a single machine is for trying things out.
-fn machines<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    let stores = snapshot.stores.values().filter(|it| !it.is_removed());
+fn machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    let stores = cluster.stores.values().filter(|it| !it.is_removed());
     let tikv = stores.filter(|it| it.meta.engine == Engine::TiKv && !it.meta.address.is_empty());
     let hosts = Vec::from_iter(tikv.map(|it| (it.meta.id, host_and_port(&it.meta.address).0)));
     let machines = BTreeSet::from_iter(hosts.iter().map(|(_, host)| host)).len();
@@ -54,7 +54,7 @@ fn machines<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
         let at = hosts.binary_search_by_key(&peer.store, |(id, _)| *id).ok()?;
         Some(hosts[at].1)
     };
-    for facts in &snapshot.regions {
+    for facts in &cluster.regions {
         let peers = &facts.region.peers;
         for (peer, host) in peers.iter().filter_map(|peer| Some((peer, host_of(peer)?))) {
             let is_shared = peers.iter().any(|it| it.id != peer.id && host_of(it) == Some(host));

@@ -6,25 +6,21 @@ use super::{Case, Sink};
 use crate::base::ids::TableId;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::store::Engine;
-use crate::diagnosis::finding::Code;
-use crate::diagnosis::quorum::has_majority;
-use crate::diagnosis::snapshot::{RegionFacts, Snapshot, TableFacts};
+use crate::health::facts::{Facts, RegionFacts, TableFacts};
+use crate::health::finding::Code;
+use crate::health::quorum::has_majority;
 use crate::pd::outlook::apart;
 use crate::proto::placement::{Rule, RuleRole};
 
 /// Reports a Region that has its majority, but not the voters that its rules ask for.
-pub(super) fn voters<'a>(
-    snapshot: &'a Snapshot<'a>,
-    facts: &'a RegionFacts<'a>,
-    sink: Sink<'_, 'a>,
-) {
+pub(super) fn voters<'a>(cluster: &'a Facts<'a>, facts: &'a RegionFacts<'a>, sink: Sink<'_, 'a>) {
     let region = facts.region;
-    let rules = snapshot.rules.at(&region.start).iter().filter(|it| it.role != RuleRole::Learner);
-    let works = |peer: &&Peer| peer.role != PeerRole::Learner && snapshot.may_answer(**peer);
+    let rules = cluster.rules.at(&region.start).iter().filter(|it| it.role != RuleRole::Learner);
+    let works = |peer: &&Peer| peer.role != PeerRole::Learner && cluster.may_answer(**peer);
     let working = region.peers.iter().filter(works);
     let (count, wanted) = (working.clone().count() as u64, rules.clone().map(|it| it.count).sum());
     if count < wanted {
-        if has_majority(region, |peer| snapshot.may_answer(peer)) {
+        if has_majority(region, |peer| cluster.may_answer(peer)) {
             sink(Case {
                 voters: Some((count, wanted)),
                 ..Case::in_region(Code::FewReplicas, facts)
@@ -33,7 +29,7 @@ pub(super) fn voters<'a>(
         return;
     }
     let is_unmet = |rule: &Rule| {
-        let store = |peer: &Peer| snapshot.stores.get(&peer.store);
+        let store = |peer: &Peer| cluster.stores.get(&peer.store);
         let suits = |peer: &&Peer| store(peer).is_none_or(|store| rule.admits(store.meta));
         let suitable = working.clone().filter(suits);
         let places = || apart(rule, suitable.clone().filter_map(store).map(|it| it.meta)).len();
@@ -43,16 +39,16 @@ pub(super) fn voters<'a>(
     // A rule for learners on TiKV, as at a disaster recovery site. TiFlash's are checked by table.
     let lacks_learners = |rule: &Rule| {
         let suits = |peer: &&Peer| {
-            let store = snapshot.stores.get(&peer.store);
+            let store = cluster.stores.get(&peer.store);
             peer.role == PeerRole::Learner && store.is_none_or(|store| rule.admits(store.meta))
         };
         rule.role == RuleRole::Learner
             && rule.engine() == Engine::TiKv
             && (region.peers.iter().filter(suits).count() as u64) < rule.count
     };
-    let mut all = snapshot.rules.at(&region.start).iter();
+    let mut all = cluster.rules.at(&region.start).iter();
     let is_any_unmet = rules.clone().any(|it| is_unmet(it)) || all.any(|it| lacks_learners(it));
-    if facts.has_range && snapshot.knows_stores && is_any_unmet {
+    if facts.has_range && cluster.knows_stores && is_any_unmet {
         sink(Case::in_region(Code::RuleUnmet, facts));
     }
 }
@@ -68,20 +64,20 @@ impl Tiflash {
     /// Reports a Region with fewer working learners than one of its tables wants.
     pub(super) fn check_region<'a>(
         &mut self,
-        snapshot: &'a Snapshot<'a>,
+        cluster: &'a Facts<'a>,
         facts: &'a RegionFacts<'a>,
         dead_learners: u64,
         sink: Sink<'_, 'a>,
     ) {
-        for table in snapshot.tiflash_tables_of(facts) {
+        for table in cluster.tiflash_tables_of(facts) {
             if dead_learners > 0 {
                 self.blocked.insert(table.id);
             }
             let Some(wanted) = table.tiflash_replicas else { continue };
-            let working = facts.region.peers.iter().filter(|peer| snapshot.serves_tiflash(**peer));
+            let working = facts.region.peers.iter().filter(|peer| cluster.serves_tiflash(**peer));
             // TiDB's own count decides: a peer that moves is pending, and no fault of the table.
             if table.is_tiflash_ready != Some(true)
-                && snapshot.knows_stores
+                && cluster.knows_stores
                 && working.count() as u64 + dead_learners < wanted
             {
                 sink(Case { region: Some(facts), ..missing(table) });
@@ -90,8 +86,8 @@ impl Tiflash {
     }
 
     /// Reports the tables that TiDB waits for.
-    pub(super) fn check_tables<'a>(&self, snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-        let waiting = snapshot.tables.iter().filter(|table| table.is_tiflash_ready == Some(false));
+    pub(super) fn check_tables<'a>(&self, cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+        let waiting = cluster.tables.iter().filter(|table| table.is_tiflash_ready == Some(false));
         waiting.filter(|table| !self.blocked.contains(&table.id)).for_each(|it| sink(missing(it)));
     }
 }

@@ -1,10 +1,10 @@
-//! Unsafe recovery of a snapshot: what it would do to each Region, what forbids it, and its
+//! Unsafe recovery of a cluster: what it would do to each Region, what forbids it, and its
 //! commands in their order. It cannot be undone, so every doubt is an obstacle.
 
 use std::collections::BTreeSet;
 
+use super::facts::{Facts, Leader, Process, Record, RecoveryFacts, RegionFacts, StoreFacts};
 use super::quorum::has_majority;
-use super::snapshot::{Leader, Process, Record, RecoveryFacts, RegionFacts, Snapshot, StoreFacts};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Peer, Region};
 use crate::base::release::{DetectedStores, FailedStoresFrom, OnlineRecovery};
@@ -18,7 +18,7 @@ pub struct Recovery {
     pub failed: Vec<StoreId>,
     /// Dead Tombstones and stores without a record on which Regions have members, ascending.
     pub gone: Vec<StoreId>,
-    /// What it does to each Region, in the order of [`Snapshot::regions`].
+    /// What it does to each Region, in the order of [`Facts::regions`].
     pub actions: Vec<RecoveryAction>,
     /// The reasons not to begin it. Some are doubts that matter even if no majority is lost.
     pub obstacles: Vec<Obstacle>,
@@ -111,7 +111,7 @@ impl RecoveryFacts {
     }
 }
 
-impl Snapshot<'_> {
+impl Facts<'_> {
     /// The stores in service that count as failed, unless the operator says otherwise.
     pub fn failed_stores(&self) -> BTreeSet<StoreId> {
         let has_failed = |store: &&StoreFacts<'_>| match store.process {
@@ -135,10 +135,10 @@ impl Snapshot<'_> {
 
 impl Recovery {
     /// The recovery in which exactly the stores `failed` have failed.
-    pub fn of(snapshot: &Snapshot<'_>, failed: &BTreeSet<StoreId>) -> Recovery {
-        let members = snapshot.regions.iter().flat_map(|facts| &facts.region.peers);
+    pub fn of(cluster: &Facts<'_>, failed: &BTreeSet<StoreId>) -> Recovery {
+        let members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
         let mut gone = BTreeSet::new();
-        gone.extend(members.map(|peer| peer.store).filter(|store| snapshot.is_gone(*store)));
+        gone.extend(members.map(|peer| peer.store).filter(|store| cluster.is_gone(*store)));
         let mut recovery = Recovery {
             failed: failed.iter().copied().collect(),
             gone: gone.into_iter().collect(),
@@ -147,19 +147,19 @@ impl Recovery {
             named: Vec::new(),
             steps: Vec::new(),
         };
-        let regions = snapshot.regions.iter();
-        recovery.actions = regions.map(|facts| recovery.action(snapshot, facts.region)).collect();
-        recovery.obstacles = recovery.find_obstacles(snapshot);
+        let regions = cluster.regions.iter();
+        recovery.actions = regions.map(|facts| recovery.action(cluster, facts.region)).collect();
+        recovery.obstacles = recovery.find_obstacles(cluster);
         // `pd-ctl store` leaves out Tombstones, but a recovery that was begun has named them.
         let has_record = |store: &StoreId| {
             let is_listed =
-                snapshot.stores.get(store).is_some_and(|it| it.record != Record::Missing);
-            is_listed || snapshot.recovery.iter().any(|shown| shown.named.contains(store))
+                cluster.stores.get(store).is_some_and(|it| it.record != Record::Missing);
+            is_listed || cluster.recovery.iter().any(|shown| shown.named.contains(store))
         };
         let given_up: BTreeSet<StoreId> = failed.iter().chain(&recovery.gone).copied().collect();
         recovery.named = given_up.into_iter().filter(has_record).collect();
-        if recovery.is_needed() && recovery.obstacles.is_empty() && !snapshot.is_recovering() {
-            recovery.steps = recovery.find_steps(snapshot);
+        if recovery.is_needed() && recovery.obstacles.is_empty() && !cluster.is_recovering() {
+            recovery.steps = recovery.find_steps(cluster);
         }
         recovery
     }
@@ -175,37 +175,37 @@ impl Recovery {
     }
 
     /// Whether a peer could become the leader by force.
-    pub fn can_lead(&self, snapshot: &Snapshot<'_>, peer: Peer) -> bool {
-        self.is_alive(peer.store) && snapshot.engine(peer.store) != Some(Engine::TiFlash)
+    pub fn can_lead(&self, cluster: &Facts<'_>, peer: Peer) -> bool {
+        self.is_alive(peer.store) && cluster.engine(peer.store) != Some(Engine::TiFlash)
     }
 
     /// The stores of an engine that are in service afterwards.
     pub fn left<'s, 'a>(
         &'s self,
-        snapshot: &'s Snapshot<'a>,
+        cluster: &'s Facts<'a>,
         engine: Engine,
     ) -> impl Iterator<Item = &'s StoreFacts<'a>> {
-        let stores = snapshot.stores.values().filter(|it| !it.is_removed() && !it.is_compute);
+        let stores = cluster.stores.values().filter(|it| !it.is_removed() && !it.is_compute);
         stores.filter(move |store| store.meta.engine == engine && self.is_alive(store.meta.id))
     }
 
-    fn action(&self, snapshot: &Snapshot<'_>, region: &Region) -> RecoveryAction {
+    fn action(&self, cluster: &Facts<'_>, region: &Region) -> RecoveryAction {
         if has_majority(region, |peer| self.is_alive(peer.store)) {
             return RecoveryAction::None;
         }
-        let living = || region.peers.iter().filter(|peer| self.can_lead(snapshot, **peer));
+        let living = || region.peers.iter().filter(|peer| self.can_lead(cluster, **peer));
         if living().next().is_none() {
             RecoveryAction::CreateEmpty
-        } else if living().all(|peer| snapshot.peer(peer.id).is_witness) {
+        } else if living().all(|peer| cluster.peer(peer.id).is_witness) {
             RecoveryAction::Fail
         } else {
             RecoveryAction::ForceLeader
         }
     }
 
-    fn find_obstacles(&self, snapshot: &Snapshot<'_>) -> Vec<Obstacle> {
+    fn find_obstacles(&self, cluster: &Facts<'_>) -> Vec<Obstacle> {
         let (mut still_up, mut offline_named, mut in_doubt) = (Vec::new(), Vec::new(), Vec::new());
-        for (id, store) in &snapshot.stores {
+        for (id, store) in &cluster.stores {
             match (store.status(), self.is_alive(*id), store.is_heard) {
                 (Some(StoreStatus::Up), false, _) => still_up.push(*id),
                 (Some(StoreStatus::Offline), false, Some(true)) => offline_named.push(*id),
@@ -219,13 +219,13 @@ impl Recovery {
         }
         let in_doubt = some(in_doubt).map(|stores| {
             let lives = |peer: Peer| self.is_alive(peer.store) && !stores.contains(&peer.store);
-            let lost = snapshot.regions.iter().filter(|facts| !has_majority(facts.region, lives));
+            let lost = cluster.regions.iter().filter(|facts| !has_majority(facts.region, lives));
             Obstacle::OfflineInDoubt { lost: lost.count(), stores }
         });
-        let fates = || snapshot.regions.iter().zip(&self.actions);
+        let fates = || cluster.regions.iter().zip(&self.actions);
         let mut without_data = fates().filter(|(it, action)| it.has_range && action.loses_all());
         let loses_metadata = without_data.any(|(RegionFacts { region, .. }, _)| {
-            let mut ranges = snapshot.definitions.iter();
+            let mut ranges = cluster.definitions.iter();
             ranges.any(|(start, end)| {
                 region.start < *end && (region.end.is_empty() || *start < region.end)
             })
@@ -233,11 +233,11 @@ impl Recovery {
         let witnessed = fates().filter(|(_, action)| **action == RecoveryAction::Fail);
         let witnessed: BTreeSet<RegionId> = witnessed.map(|(facts, _)| facts.region.id).collect();
         let is_needed = self.is_needed();
-        let has_tikv = snapshot.stores.is_empty() || self.left(snapshot, Engine::TiKv).count() > 0;
+        let has_tikv = cluster.stores.is_empty() || self.left(cluster, Engine::TiKv).count() > 0;
         let is_offered =
-            snapshot.knobs.is_none_or(|it| it.online_recovery == OnlineRecovery::Staged);
+            cluster.knobs.is_none_or(|it| it.online_recovery == OnlineRecovery::Staged);
         let all = [
-            (is_needed && !snapshot.knows_stores).then_some(Obstacle::StoresInDoubt),
+            (is_needed && !cluster.knows_stores).then_some(Obstacle::StoresInDoubt),
             in_doubt,
             (is_needed && !has_tikv).then_some(Obstacle::NoTikvStore),
             loses_metadata.then_some(Obstacle::MetadataLost),
@@ -245,30 +245,30 @@ impl Recovery {
             some(witnessed.into_iter().collect()).map(Obstacle::OnlyWitnesses),
             some(still_up).map(Obstacle::StillUp),
             some(offline_named).map(Obstacle::OfflineNamed),
-            some(self.unlisted_leaders(snapshot)).map(Obstacle::UnlistedLeaders),
+            some(self.unlisted_leaders(cluster)).map(Obstacle::UnlistedLeaders),
         ];
         all.into_iter().flatten().collect()
     }
 
     /// Unlisted stores that lead a Region, unless the Tombstones or a recovery account for them.
-    fn unlisted_leaders(&self, snapshot: &Snapshot<'_>) -> Vec<StoreId> {
+    fn unlisted_leaders(&self, cluster: &Facts<'_>) -> Vec<StoreId> {
         let is_unexplained = |store: &StoreId| {
-            !snapshot.knows_tombstones
-                && !snapshot.stores.contains_key(store)
-                && !snapshot.recovery.iter().any(|shown| shown.has_removed(*store))
-                && snapshot.regions.iter().any(|facts| facts.leader == Leader::Reported(*store))
+            !cluster.knows_tombstones
+                && !cluster.stores.contains_key(store)
+                && !cluster.recovery.iter().any(|shown| shown.has_removed(*store))
+                && cluster.regions.iter().any(|facts| facts.leader == Leader::Reported(*store))
         };
         self.gone.iter().copied().filter(is_unexplained).collect()
     }
 
-    fn find_steps(&self, snapshot: &Snapshot<'_>) -> Vec<RecoveryStep> {
+    fn find_steps(&self, cluster: &Facts<'_>) -> Vec<RecoveryStep> {
         let offline =
-            snapshot.stores.values().filter(|it| it.status() == Some(StoreStatus::Offline));
+            cluster.stores.values().filter(|it| it.status() == Some(StoreStatus::Offline));
         let kept = offline.map(|store| store.meta.id).filter(|store| self.is_alive(*store));
         let mut steps: Vec<RecoveryStep> = kept.map(RecoveryStep::CancelDelete).collect();
         steps.extend(some(self.named.clone()).map(RecoveryStep::RemoveFailedStores));
         // PD can detect failed stores from 6.3 (pd#5403), and tells TiKV of them from 6.5.
-        let detects = snapshot.knobs.is_none_or(|it| {
+        let detects = cluster.knobs.is_none_or(|it| {
             it.failed_stores_from != FailedStoresFrom::Command
                 && it.detected_stores == DetectedStores::Sent
         });

@@ -18,7 +18,7 @@ use crate::proto::fault::Node;
 
 /// A cluster at one moment, as far as it is known.
 #[derive(Clone, Debug)]
-pub struct Snapshot<'a> {
+pub struct Facts<'a> {
     /// The behavior of the cluster's release.
     pub knobs: Option<Knobs>,
     /// The present, in milliseconds since the Unix epoch. Only logs are compared with it.
@@ -53,7 +53,7 @@ pub struct Snapshot<'a> {
     pub knows_tiflash: bool,
     /// PD's placement rules, or the likeliest ones.
     pub rules: Cow<'a, RuleSet>,
-    /// Whether [`Snapshot::rules`] are all of PD's own.
+    /// Whether [`Facts::rules`] are all of PD's own.
     pub knows_rules: bool,
     /// PD's `max-replicas`.
     pub max_replicas: Option<u64>,
@@ -101,7 +101,7 @@ pub struct StoreFacts<'a> {
 pub enum Record {
     /// The store's `state_name`.
     Status(StoreStatus),
-    /// There is none. Unless [`Snapshot::knows_tombstones`], it may also be a Tombstone.
+    /// There is none. Unless [`Facts::knows_tombstones`], it may also be a Tombstone.
     Missing,
     /// Its state was not given.
     Unknown,
@@ -331,7 +331,7 @@ impl TableFacts {
     }
 }
 
-impl<'a> Snapshot<'a> {
+impl<'a> Facts<'a> {
     /// PD's record of any store.
     pub fn record(&self, store: StoreId) -> Record {
         match self.stores.get(&store) {

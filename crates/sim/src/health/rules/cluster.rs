@@ -3,8 +3,8 @@
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, StoreId};
 use crate::base::store::{SLOW_SCORE, StoreStatus};
-use crate::diagnosis::finding::Code;
-use crate::diagnosis::snapshot::{Process, Record, RecoveryFacts, Snapshot, Space, StoreFacts};
+use crate::health::facts::{Facts, Process, Record, RecoveryFacts, Space, StoreFacts};
+use crate::health::finding::Code;
 use crate::proto::event::RecoveryStage;
 use crate::proto::fault::Node;
 use crate::proto::health::HealthIssue;
@@ -14,24 +14,22 @@ use crate::proto::tiup::host_and_port;
 const USUAL_RECOVERY_MS: u64 = 3 * MINUTE;
 
 /// Reports PD's absence, its recovery, and the settings that hold it back.
-pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
-    if snapshot.is_pd_serving == Some(false) && !snapshot.is_pd_handing_over {
+pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+    if cluster.is_pd_serving == Some(false) && !cluster.is_pd_handing_over {
         sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
     }
-    match snapshot.pd_members {
+    match cluster.pd_members {
         Some((up, all)) if 2 * up <= all => sink(Case::new(Code::PdNoMajority)),
         Some((up, all)) if up < all => sink(Case::new(Code::PdMemberDown)),
         Some(_) | None => {}
     }
-    if snapshot.is_pd_new {
+    if cluster.is_pd_new {
         sink(Case::new(Code::PdLeaderNew));
     }
-    match &snapshot.recovery {
-        Some(recovery) if recovery.stage.is_running() => running(snapshot, recovery, sink),
+    match &cluster.recovery {
+        Some(recovery) if recovery.stage.is_running() => running(cluster, recovery, sink),
         Some(failed @ RecoveryFacts { stage: RecoveryStage::Failed, .. })
-            if has_lost_majority
-                || !snapshot.knows_regions
-                || has_members_left(snapshot, failed) =>
+            if has_lost_majority || !cluster.knows_regions || has_members_left(cluster, failed) =>
         {
             sink(Case::new(Code::RecoveryFailed));
         }
@@ -42,9 +40,9 @@ pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: 
         }
         Some(_) | None => {}
     }
-    let scheduling = &snapshot.scheduling;
+    let scheduling = &cluster.scheduling;
     // A recovery halts scheduling in any case.
-    if scheduling.is_halted == Some(true) && !snapshot.is_recovering() {
+    if scheduling.is_halted == Some(true) && !cluster.is_recovering() {
         sink(Case::new(Code::SchedulingHalted));
     }
     if [scheduling.leader_limit, scheduling.region_limit, scheduling.replica_limit]
@@ -59,15 +57,15 @@ pub(super) fn pd<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: 
 }
 
 /// Whether Regions still have members on the stores that a recovery has named.
-fn has_members_left(snapshot: &Snapshot<'_>, recovery: &RecoveryFacts) -> bool {
-    let mut members = snapshot.regions.iter().flat_map(|facts| &facts.region.peers);
+fn has_members_left(cluster: &Facts<'_>, recovery: &RecoveryFacts) -> bool {
+    let mut members = cluster.regions.iter().flat_map(|facts| &facts.region.peers);
     members.any(|peer| recovery.named.contains(&peer.store))
 }
 
 /// PD waits for a report of every store that it has in service and that was not named.
 /// PD: `unsafe_recovery_controller.go:CollectReport`.
-fn running<'a>(snapshot: &'a Snapshot<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 'a>) {
-    let is_silent = |id: &StoreId| snapshot.stores.get(id).is_some_and(StoreFacts::is_silent);
+fn running<'a>(cluster: &'a Facts<'a>, recovery: &RecoveryFacts, sink: Sink<'_, 'a>) {
+    let is_silent = |id: &StoreId| cluster.stores.get(id).is_some_and(StoreFacts::is_silent);
     let dead: Vec<StoreId> = recovery.awaited.iter().copied().filter(is_silent).collect();
     let is_overdue = recovery.lasted_ms.is_some_and(|ms| ms > USUAL_RECOVERY_MS);
     let (code, stores) = match (dead.is_empty(), is_overdue) {
@@ -80,8 +78,8 @@ fn running<'a>(snapshot: &'a Snapshot<'a>, recovery: &RecoveryFacts, sink: Sink<
 }
 
 /// Reports the stores that are out of service, leaving, or short of space.
-pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
-    for (&id, store) in &snapshot.stores {
+pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink<'_, 'a>) {
+    for (&id, store) in &cluster.stores {
         let mut report =
             |code, issue: Option<HealthIssue>| sink(Case::on_store(code, id).with(issue));
         let runs = store.runs() == Some(true);
@@ -102,7 +100,7 @@ pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, si
             report(Code::StoreOffline, None);
             // A recovery ends by clearing PD's Region cache, so that the store looks empty.
             // PD: `cluster.go:checkStore`.
-            if runs && !store.is_destroyed && (has_lost_majority || snapshot.is_recovering()) {
+            if runs && !store.is_destroyed && (has_lost_majority || cluster.is_recovering()) {
                 report(Code::OfflineAtRisk, Some(HealthIssue::OfflineStoreAtRisk(id)));
             }
         }
@@ -118,23 +116,23 @@ pub(super) fn stores<'a>(snapshot: &'a Snapshot<'a>, has_lost_majority: bool, si
 }
 
 /// Reports cut links between running nodes, and address lookups that fail.
-pub(super) fn connections<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    for (a, b) in &snapshot.cuts {
+pub(super) fn connections<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    for (a, b) in &cluster.cuts {
         let stores = [a, b].into_iter().filter_map(|node| match node {
             Node::Store(store) => Some(*store),
             Node::Pd => None,
         });
-        if stores.clone().all(|store| snapshot.runs(store) == Some(true)) {
+        if stores.clone().all(|store| cluster.runs(store) == Some(true)) {
             stores.for_each(|store| sink(Case::on_store(Code::NetworkFault, store)));
         }
     }
-    for lookup in &snapshot.lookups {
+    for lookup in &cluster.lookups {
         let store = lookup.target;
         if !lookup.is_blacklisted {
-            let is_in_vain = snapshot.record(store) == Record::Missing;
+            let is_in_vain = cluster.record(store) == Record::Missing;
             let issue = is_in_vain.then_some(HealthIssue::LookedUpInVain { by: lookup.by, store });
             sink(Case::on_store(Code::AddressLookup, store).with(issue));
-        } else if snapshot.stores.get(&store).is_some_and(StoreFacts::is_up) {
+        } else if cluster.stores.get(&store).is_some_and(StoreFacts::is_up) {
             sink(Case::on_store(Code::StoreBlacklisted, store));
         }
     }

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use super::{Case, Sink};
 use crate::base::ids::{MINUTE, RegionId, StoreId};
 use crate::base::store::Engine;
-use crate::diagnosis::finding::Code;
-use crate::diagnosis::log::{Message, Sighting};
-use crate::diagnosis::snapshot::{Record, Snapshot, Space, StoreFacts};
+use crate::health::facts::{Facts, Record, Space, StoreFacts};
+use crate::health::finding::Code;
+use crate::health::log::{Message, Sighting};
 
 /// A retry is logged every 5 s, or once a minute from 8.5.8. After twice that, it has ended.
 const QUIET_MS: u64 = 2 * MINUTE;
@@ -23,10 +23,10 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
-    pub(super) fn of(snapshot: &Snapshot<'_>) -> Evidence {
+    pub(super) fn of(cluster: &Facts<'_>) -> Evidence {
         let mut evidence = Evidence::default();
-        for sighting in snapshot.sightings.unwrap_or_default() {
-            if let Some(Code::NetworkFault | Code::StoreBlacklisted) = code(snapshot, sighting) {
+        for sighting in cluster.sightings.unwrap_or_default() {
+            if let Some(Code::NetworkFault | Code::StoreBlacklisted) = code(cluster, sighting) {
                 evidence.unreachable.extend(sighting.message.store());
             }
             let region = sighting.message.region().filter(|_| repeats(sighting));
@@ -52,9 +52,9 @@ impl Evidence {
     }
 }
 
-pub(super) fn check<'a>(snapshot: &'a Snapshot<'a>, sink: Sink<'_, 'a>) {
-    for (at, sighting) in snapshot.sightings.unwrap_or_default().iter().enumerate() {
-        let Some(code) = code(snapshot, sighting) else { continue };
+pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
+    for (at, sighting) in cluster.sightings.unwrap_or_default().iter().enumerate() {
+        let Some(code) = code(cluster, sighting) else { continue };
         let table =
             if let Message::TiflashNotReady(id) = sighting.message { Some(id) } else { None };
         let store = sighting.message.store();
@@ -73,21 +73,21 @@ fn repeats(sighting: &Sighting) -> bool {
 }
 
 /// The finding that a message is evidence of; `None` where PD's answers say the same better.
-fn code(snapshot: &Snapshot<'_>, sighting: &Sighting) -> Option<Code> {
+fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
     let is_after = |moment: Option<u64>| moment.zip(sighting.last_ms).is_some_and(|(a, b)| a > b);
     // The log does not say whose it is, so only a restart of every store surely ends a loop.
-    let mut tikv = snapshot.in_service(Engine::TiKv).peekable();
+    let mut tikv = cluster.in_service(Engine::TiKv).peekable();
     let is_restarted = tikv.peek().is_some() && tikv.all(|store| is_after(store.started_ms));
     let is_fresh =
-        lasts(sighting) && !is_after(snapshot.now_ms.map(|now| now.saturating_sub(QUIET_MS)));
-    let target = sighting.message.store().and_then(|store| snapshot.stores.get(&store));
+        lasts(sighting) && !is_after(cluster.now_ms.map(|now| now.saturating_sub(QUIET_MS)));
+    let target = sighting.message.store().and_then(|store| cluster.stores.get(&store));
     let is_up = target.is_some_and(StoreFacts::is_up);
-    let is_unknown = |store| snapshot.record(store) == Record::Unknown;
+    let is_unknown = |store| cluster.record(store) == Record::Unknown;
     // A silent store shows the space that it had last.
     let has_room = |store: &StoreFacts<'_>| store.is_up() && store.space == Some(Space::Enough);
     let (code, holds) = match sighting.message {
         Message::StoreNotFound(store) => {
-            let has_record = matches!(snapshot.record(store), Record::Status(_));
+            let has_record = matches!(cluster.record(store), Record::Status(_));
             (Code::AddressLookup, lasts(sighting) && !is_restarted && !has_record)
         }
         Message::StoreTombstone(_) if is_up => (Code::StoreBlacklisted, !is_restarted),
@@ -101,22 +101,22 @@ fn code(snapshot: &Snapshot<'_>, sighting: &Sighting) -> Option<Code> {
         }
         Message::ConnectFailed(store) => {
             let is_back = target.is_some_and(|store| is_after(store.started_ms));
-            let is_alive = snapshot.runs(store) == Some(true) || is_unknown(store);
+            let is_alive = cluster.runs(store) == Some(true) || is_unknown(store);
             (Code::NetworkFault, is_fresh && repeats(sighting) && is_alive && !is_back)
         }
-        Message::DestroyedPeer(_) | Message::SnapshotCanceled(_) if snapshot.knows_regions => {
+        Message::DestroyedPeer(_) | Message::SnapshotCanceled(_) if cluster.knows_regions => {
             return None;
         }
         Message::DestroyedPeer(_) => (Code::DeadPeer, repeats(sighting)),
         Message::SnapshotCanceled(_) => (Code::SnapshotCanceled, repeats(sighting)),
         Message::DiskFull => {
-            let mut stores = snapshot.stores.values().filter(|store| !store.is_removed());
-            (Code::DiskFull, !snapshot.knows_stores || !stores.all(has_room))
+            let mut stores = cluster.stores.values().filter(|store| !store.is_removed());
+            (Code::DiskFull, !cluster.knows_stores || !stores.all(has_room))
         }
         Message::WriteRefused(_) => (Code::DiskFull, is_fresh && !target.is_some_and(has_room)),
         Message::HeartbeatRefused(_) => (Code::StoreUnregistered, is_fresh && !is_up),
         Message::AddressHeld(holder) => {
-            let is_free = snapshot.knows_stores && target.is_none_or(StoreFacts::is_removed);
+            let is_free = cluster.knows_stores && target.is_none_or(StoreFacts::is_removed);
             (Code::StartRefused, !is_free || is_unknown(holder))
         }
         Message::RefusedAsTombstone
@@ -129,7 +129,7 @@ fn code(snapshot: &Snapshot<'_>, sighting: &Sighting) -> Option<Code> {
         Message::Panic => (Code::StorePanic, true),
         Message::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         Message::TombstoneKept(_) => (Code::TombstoneKept, true),
-        Message::TiflashNotReady(_) if snapshot.knows_tiflash => return None,
+        Message::TiflashNotReady(_) if cluster.knows_tiflash => return None,
         Message::TiflashNotReady(_) => (Code::TiflashMissing, true),
     };
     Some(if holds { code } else { Code::PastErrors })

@@ -2,12 +2,12 @@
 //! report, within a scope. Proposed for tikv#18440, where such a change met members that were left
 //! over from a recovery.
 
+use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
-use super::snapshot::{RegionFacts, Snapshot};
 use crate::base::ids::{StoreId, TableId};
 use crate::proto::health::{HealthIssue, Scope};
 
-impl Snapshot<'_> {
+impl Facts<'_> {
     /// Everything that is wrong within `scope`: first what concerns the whole cluster, then Region
     /// by Region in the order of their keys. Empty if it is healthy.
     pub fn issues(&self, scope: Scope) -> Vec<HealthIssue> {
