@@ -2,7 +2,7 @@
 
 use scenario::{LineFilter, Outcome, Request, Run, Target, parse};
 use view::Lang;
-use view::tools::answer;
+use view::console::answer;
 
 /// What is answered to a line.
 pub fn type_line(run: &mut Run, line: &str) -> String {

@@ -7,8 +7,8 @@ use sim::raftstore::PeerFsm;
 use sim::region::Region;
 use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId};
-use view::tools::answer;
-use view::tools::log::{self, LogFile};
+use view::console::answer;
+use view::console::log::{self, LogFile};
 
 /// Answers `print …`.
 ///

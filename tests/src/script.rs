@@ -22,7 +22,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::release::Knob;
 use sim::{Command, Knobs, Millis, Release};
 use view::Lang;
-use view::tools::answer;
+use view::console::answer;
 
 use crate::facts::{facts, terse};
 use crate::golden;

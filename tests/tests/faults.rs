@@ -3,7 +3,7 @@
 use sim::Release;
 use sim::ids::{MINUTE, SECOND};
 use tests::rig::{ONE_REGION, Rig};
-use view::tools::log;
+use view::console::log;
 
 /// The cluster 5 s after its start, with clients that write.
 fn written() -> Rig {

@@ -5,8 +5,8 @@ use sim::monitor::AlertRule;
 use sim::{Millis, Release};
 use tests::rig::{ONE_REGION, Rig};
 use view::Lang;
+use view::console::answer;
 use view::monitoring::{Chart, Dashboard, Window};
-use view::tools::answer;
 
 const SIX_REGIONS: &str = "store 1,2,3 tikv\ntable test.t regions 6\n";
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use scenario::{Claim, Condition, Issued, LineCheck, Origin, Request, Run, Wait};
 use serde::Serialize;
 use sim::Cluster;
-use view::tools::log;
+use view::console::log;
 
 /// The checks that apply to a run's first cluster, by the number of the line that they follow.
 pub(crate) struct Checks(BTreeMap<usize, Vec<LineCheck>>);

@@ -16,8 +16,8 @@ use scenario::{Input, Request, Run, RunInput, Saved, Target, World, help_first, 
 use sim::ids::SECOND;
 use sim::{Millis, Release};
 use view::Lang;
+use view::console::answer::Precheck;
 use view::export::summary::WorldSummary;
-use view::tools::answer::Precheck;
 use view::why::refused::{command, full_width};
 use view::words::clock::Elapsed;
 

@@ -6,7 +6,7 @@ use anyhow::{Result, anyhow};
 use clap::Args;
 use sim::{Cluster, Millis, Release};
 use view::Lang;
-use view::tools::answer::Precheck;
+use view::console::answer::Precheck;
 
 use crate::Ending;
 use crate::progress::Progress;

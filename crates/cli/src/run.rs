@@ -9,8 +9,8 @@ use scenario::{Origin, Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
 use view::Lang;
+use view::console::log::{self, LogFile, LogLine};
 use view::export::summary::WorldSummary;
-use view::tools::log::{self, LogFile, LogLine};
 
 use crate::Ending;
 use crate::report::{self, Expected};
@@ -109,7 +109,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }
         if options.metrics {
-            let text = view::tools::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
+            let text = view::console::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }

@@ -7,7 +7,7 @@ use scenario::{Issued, LineFilter, Origin, Outcome, Query, Request, Run, Scenari
 use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
-use view::tools::answer;
+use view::console::answer;
 use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 

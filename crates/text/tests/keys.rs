@@ -76,8 +76,8 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
 /// Where text stands that is no sentence of ours.
 const NOT_OURS: [&str; 39] = [
     // What the real tools print and log.
-    "view/src/tools/answer/",
-    "view/src/tools/log",
+    "view/src/console/answer/",
+    "view/src/console/log",
     "commands/src/error.rs",
     "commands/src/pd.rs",
     "commands/src/pd_config.rs",

@@ -8,7 +8,7 @@
 
 pub mod export;
 pub mod control;
-pub mod tools;
+pub mod console;
 pub mod words;
 pub mod state;
 pub mod guide;

@@ -8,6 +8,8 @@ use scenario::{Outcome, Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
 use sim::{Cluster, EventId, Millis, Release};
+use view::console::answer;
+use view::console::log::FoldedLog;
 use view::control::actions;
 use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
@@ -16,8 +18,6 @@ use view::inspect::{Focus, Tab, inspect};
 use view::picture::{self, Detail, Side, Size, Traffic, heat};
 use view::scene::{Distance, Scene};
 use view::state::replicas::Replicas;
-use view::tools::answer;
-use view::tools::log::FoldedLog;
 use view::why::{self, Question};
 use view::words::narration::{Names, describe};
 use view::{ClusterView, EntityRef, Lang, Projector};
@@ -118,7 +118,7 @@ impl Session {
         let (events, names) = (cluster.events(), Names::of_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
-            view::tools::log::lines(event, &cluster.knobs());
+            view::console::log::lines(event, &cluster.knobs());
         }
         self.described = events.len();
         self.log.read(events, &cluster.knobs());

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use view::Lang;
-use view::tools::log::Level;
+use view::console::log::Level;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;

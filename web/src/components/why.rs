@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use text::text;
 use view::Lang;
-use view::tools::answer::advice_text;
+use view::console::answer::advice_text;
 use view::why::{Cause, Path};
 use view::words::clock::Elapsed;
 use view::words::narration::Importance;

@@ -8,7 +8,7 @@ use scenario::{Issued, Outcome, Query, Request, Run, World};
 use sim::health::Scope;
 use sim::{Cluster, Millis};
 use view::Lang;
-use view::tools::answer::{AdviceText, Advisor, advice_text};
+use view::console::answer::{AdviceText, Advisor, advice_text};
 use view::why;
 use view::why::refused::unhealthy;
 

@@ -6,7 +6,7 @@ use scenario::{LineFilter, Outcome, Query, Request, Run, Target, help_first};
 use sim::Refusal;
 use text::text;
 use view::Lang;
-use view::tools::answer;
+use view::console::answer;
 use view::why::Question;
 use view::why::refused::{Instead, full_width, question, right};
 use view::words::clock::Elapsed;

@@ -10,9 +10,9 @@ use scenario::{
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
+use view::console::log::FoldedLog;
 use view::state::cluster_view::{RegionRow, differing_rows};
 use view::state::timeline::{Frame, Mark, MarkKind, Stretch};
-use view::tools::log::FoldedLog;
 use view::words::narration::{Failure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 

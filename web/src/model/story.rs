@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use sim::{Event, EventId, EventKind, Millis, StoreId};
 use view::Lang;
-use view::tools::log::{self, Level, Repeats};
+use view::console::log::{self, Level, Repeats};
 use view::why::Question;
 use view::words::narration::{Importance, Names, describe, describe_fixed};
 use view::words::phrases;

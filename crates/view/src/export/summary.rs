@@ -9,8 +9,8 @@ use sim::tidb::Table;
 use sim::{Cluster, Release};
 
 use crate::Lang;
+use crate::console::log;
 use crate::state::affected::AffectedTable;
-use crate::tools::log;
 use crate::words::clock::WallClock;
 use crate::words::knob::{self, Knob};
 use crate::words::phrases;
@@ -69,7 +69,7 @@ pub struct PdSummary {
     pub gives_timestamps: bool,
 }
 
-/// What one store's process counts; see [`crate::tools::metrics`].
+/// What one store's process counts; see [`crate::console::metrics`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ResolveSummary {
     /// Addresses found.

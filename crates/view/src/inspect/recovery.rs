@@ -8,8 +8,8 @@ use sim::pd::unsafe_recovery::StoreProgress;
 
 use super::{Block, Tone, list, plain, toned};
 use crate::Lang;
+use crate::console::answer;
 use crate::state::entity::EntityRef;
-use crate::tools::answer;
 use crate::why::Question;
 use crate::words::clock::{Elapsed, WallClock};
 use crate::words::phrases;

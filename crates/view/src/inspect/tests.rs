@@ -3,7 +3,7 @@
 use sim::{RegionId, StoreId};
 
 use super::*;
-use crate::tools::answer::test_clusters;
+use crate::console::answer::test_clusters;
 
 fn focus() -> Focus {
     Focus { region: Some(RegionId(20)), store: Some(StoreId(4)), table: Some(TableId(45)) }

@@ -17,12 +17,12 @@ use sim::event::RecoveryStage;
 use sim::health::Diagnosis;
 use sim::{Cluster, Event, EventKind, Millis, StoreId, TableId};
 
+use crate::console::log;
 use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
 use crate::state::findings::{self, Findings};
 use crate::state::marks::State;
 use crate::state::requests::RequestCounts;
-use crate::tools::log;
 
 /// Turns one cluster into views, moment by moment.
 #[derive(Clone, Debug, Default)]

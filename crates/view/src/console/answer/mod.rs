@@ -29,8 +29,8 @@ use sim::setting::LabelChange;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
 
 use crate::Lang;
+use crate::console::metrics as store_metrics;
 use crate::monitoring::Alerts;
-use crate::tools::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
 pub use diagnosis::simulated::Advisor;

@@ -119,7 +119,7 @@ mod tests {
     use sim::{Millis, RegionId, Release};
 
     use super::*;
-    use crate::tools::log::lines;
+    use crate::console::log::lines;
 
     fn failed(verdict: ResolveVerdict, error: GetStoreError) -> Event {
         let kind = EventKind::ResolveFailed {
@@ -192,7 +192,7 @@ mod tests {
             let event = failed(verdict, GetStoreError::NotFound);
             let knobs = release.knobs();
             assert_eq!(
-                crate::tools::log::count(&event, &knobs),
+                crate::console::log::count(&event, &knobs),
                 lines(&event, &knobs).len() as u64
             );
         }

@@ -471,7 +471,7 @@ mod tests {
     use sim::{Command, PdCommand};
 
     use super::*;
-    use crate::tools::answer::test_clusters;
+    use crate::console::answer::test_clusters;
 
     #[test]
     fn keys_are_read_as_tidb_reads_them() {
@@ -505,7 +505,7 @@ mod tests {
         let cluster = test_clusters::learner_lost();
         let printed = |line: &str| match commands::parse(line) {
             Ok(commands::Request::Query(query)) => {
-                crate::tools::answer::query(&cluster, &query, Lang::En).expect("PD is there")
+                crate::console::answer::query(&cluster, &query, Lang::En).expect("PD is there")
             }
             other => panic!("{line}: {other:?}"),
         };

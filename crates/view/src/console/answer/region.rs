@@ -143,7 +143,7 @@ mod tests {
     use sim::TableId;
 
     use super::*;
-    use crate::tools::answer::test_clusters;
+    use crate::console::answer::test_clusters;
 
     #[test]
     fn a_region_names_members_leader_and_what_its_leader_misses() {

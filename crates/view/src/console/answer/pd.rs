@@ -250,7 +250,7 @@ fn store_metric(status: StoreStatus) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tools::answer::test_clusters;
+    use crate::console::answer::test_clusters;
 
     #[test]
     fn rules_are_shown_all_or_by_group() {

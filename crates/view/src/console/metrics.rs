@@ -7,7 +7,7 @@ use sim::raftstore::Store;
 use sim::{Cluster, Refusal, StoreId};
 
 use crate::Lang;
-use crate::tools::answer::refused;
+use crate::console::answer::refused;
 
 /// The counters of one store, or of every store that runs.
 ///

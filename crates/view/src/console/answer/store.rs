@@ -347,7 +347,7 @@ pub(super) fn remove_tombstone(cluster: &Cluster) -> Result<String, sim::Refusal
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tools::answer::test_clusters;
+    use crate::console::answer::test_clusters;
 
     #[test]
     fn sizes_have_four_digits_that_count() {

@@ -143,7 +143,7 @@ fn kind(issue: &HealthIssue) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tools::answer::test_clusters;
+    use crate::console::answer::test_clusters;
 
     #[test]
     fn precheck_says_that_a_table_is_healthy() {

@@ -65,7 +65,7 @@ pub(crate) fn removal_asked() -> Cluster {
 
 /// Compares an answer with the recorded one; with `UPDATE_EXPECT` set it is recorded anew.
 pub(super) fn compare(name: &str, answer: &str) {
-    let path = format!("{}/src/tools/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/src/console/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
     expect_test::expect_file![path].assert_eq(&format!("{answer}\n"));
 }
 
