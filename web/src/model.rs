@@ -34,7 +34,7 @@ pub(crate) mod session;
 pub(crate) mod share;
 pub(crate) mod sheet;
 pub(crate) mod storage;
-pub(crate) mod story;
+pub(crate) mod side_texts;
 pub(crate) mod stage;
 pub(crate) mod tour;
 mod update;
@@ -78,7 +78,7 @@ use session::OnReady;
 use session::{Session, WorldKnobs};
 pub(crate) use share::{AddressMsg, Share, ShareMsg};
 pub(crate) use sheet::Sheet;
-use story::Story;
+use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
 use update::Settings;
 use viewing::{ViewMsg, Viewing};
@@ -417,7 +417,7 @@ pub(crate) struct Model {
     /// What is shown: the views of the moment looked at.
     pub(crate) frame: Rc<Frame>,
     /// What the side of the page tells of it.
-    pub(crate) story: Story,
+    pub(crate) side_texts: SideTexts,
     /// The side panel.
     pub(crate) side: Side,
     /// The rows in which some world differs from the first.
@@ -503,7 +503,7 @@ impl Model {
             share: Share::default(),
             saving: Saving::default(),
             frame,
-            story: Story::default(),
+            side_texts: SideTexts::default(),
             side: Side::default(),
             differing: Rc::default(),
         };
@@ -522,8 +522,8 @@ impl Model {
     }
 
     /// Whether the scenario has steps that are taken in turn, not only some to try.
-    pub(crate) fn has_course(&self) -> bool {
-        self.run().scenario().has_course()
+    pub(crate) fn has_steps(&self) -> bool {
+        self.run().scenario().has_steps()
     }
 
     /// The view of a world at the moment that is shown.
@@ -569,7 +569,8 @@ impl Model {
         let frame = frame.expect("a run has recorded its beginning").clone();
         let timeline = self.runs.shown.timeline();
         let marks = timeline.marks().len();
-        if frame == self.frame && self.story.is_ready() && self.story.marks.len() == marks {
+        if frame == self.frame && self.side_texts.is_ready() && self.side_texts.marks.len() == marks
+        {
             self.inspect();
             return;
         }
@@ -590,7 +591,12 @@ impl Model {
 
     /// Tells again what changed with the moment, the language or the filter.
     fn tell(&mut self) {
-        self.story.update(self.runs.on_screen(), &self.frame, self.lang, self.settings.log_filter);
+        self.side_texts.update(
+            self.runs.on_screen(),
+            &self.frame,
+            self.lang,
+            self.settings.log_filter,
+        );
         self.inspect();
         self.refresh_guide();
     }

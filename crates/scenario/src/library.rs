@@ -169,7 +169,7 @@ mod tests {
         for (id, title) in clusters() {
             let scenario = load(id).expect("the id is one of the list");
             assert_eq!((scenario.id.as_str(), &scenario.title), (id, &title));
-            assert!(!scenario.has_course(), "{id}");
+            assert!(!scenario.has_steps(), "{id}");
             assert!(has(&scenario), "{id}");
         }
         let mut changed = load("own-cluster").expect("it is in the list");

@@ -107,7 +107,7 @@ fn scenarios(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let (open, own) = (&model.runs.on_screen().run().scenario().id, model.own_title());
     let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
-    let label = lang.text(if model.has_course() { "incident" } else { "cluster" });
+    let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
     html! {
         <select {onchange} aria-label={label} data-testid="incident">
             if let Some(title) = own {

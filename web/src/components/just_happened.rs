@@ -10,7 +10,7 @@ use yew::{Callback, Component, Context, Html, Properties, classes, html};
 use super::sends;
 use super::side::why_button;
 use super::world::name;
-use crate::model::story::{DivergenceText, Item, Side};
+use crate::model::side_texts::{DivergenceText, Item, Side};
 use crate::model::{Msg, Seek};
 
 #[derive(PartialEq, Properties)]

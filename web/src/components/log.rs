@@ -8,7 +8,7 @@ use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;
 use super::world::name;
-use crate::model::story::LogEntry;
+use crate::model::side_texts::LogEntry;
 use crate::model::{LogFilter, Msg, Preference};
 
 #[derive(PartialEq, Properties)]

@@ -85,7 +85,7 @@ fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let is_exercise = model.frame.worlds.len() == 1 && model.shows_exercise();
     html! {
         <>
-            if model.has_course() && has_button && !is_exercise {
+            if model.has_steps() && has_button && !is_exercise {
                 { next_button(model, send) }
             }
             { guide::actions(model, send) }

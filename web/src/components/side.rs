@@ -69,8 +69,9 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     let before = match open {
         Tab::Story => {
             return html! {
-                <JustHappened {lang} items={model.story.items.clone()} nothing={nothing_yet(model)}
-                    divergence={model.story.divergence.clone()} send={send.clone()} />
+                <JustHappened {lang} items={model.side_texts.items.clone()}
+                    nothing={nothing_yet(model)}
+                    divergence={model.side_texts.divergence.clone()} send={send.clone()} />
             };
         }
         Tab::Log => return log_panel(model, send),
@@ -84,7 +85,7 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
 /// What there is to be done before anything has happened.
 fn nothing_yet(model: &Model) -> String {
     let lang = model.lang;
-    match model.has_course() {
+    match model.has_steps() {
         true => lang.text("no-event-yet-incident").to_owned(),
         false => lang.text("no-event-yet").to_owned(),
     }
@@ -125,7 +126,7 @@ pub(super) fn log_panel(model: &Model, send: &Callback<Msg>) -> Html {
     let lines = Vec::from_iter(model.frame.worlds.iter().map(|view| view.log_lines));
     html! {
         <LogPanel lang={model.lang} filter={model.settings.log_filter} {lines}
-            logs={model.story.logs.clone()} send={send.clone()} />
+            logs={model.side_texts.logs.clone()} send={send.clone()} />
     }
 }
 

@@ -13,7 +13,7 @@ pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
         <nav class="steps" aria-label={lang.text("steps")}>
-            if model.has_course() {
+            if model.has_steps() {
                 <div class="course">
                     <ol>{ chips(model, false, send) }</ol>
                     <button type="button" data-testid="play-all"

@@ -10,7 +10,7 @@ use yew::{Callback, Component, Context, Html, Properties, classes, html};
 use super::sends;
 use crate::model::branches::BranchRow;
 use crate::model::session::Bookmark;
-use crate::model::story::MarkLabel;
+use crate::model::side_texts::MarkLabel;
 use crate::model::{BranchMsg, Msg, Seek};
 
 #[derive(PartialEq, Properties)]

@@ -24,7 +24,7 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
             { speeds(model, send) }
             { extras(model, send) }
             <time class="mute">{ &WallClock::at(model.shown_at()).time()[..10] }</time>
-            <TimeMarks lang={model.lang} marks={model.story.marks.clone()}
+            <TimeMarks lang={model.lang} marks={model.side_texts.marks.clone()}
                 branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.clone()}
                 send={send.clone()} />
             { button("redo", model.lang, redo, ("redo", model.can_redo()), on_redo) }

@@ -142,7 +142,7 @@ impl Model {
     /// The step whose text is shown: the last one at the moment looked at, or the first of all. In
     /// a cluster without a course none is once something else was done.
     pub(crate) fn explained_step(&self) -> Option<usize> {
-        if self.has_course() {
+        if self.has_steps() {
             return self.shown_step().or(Some(0));
         }
         let mut issued = self.runs.on_screen().run().issued().iter();

@@ -235,7 +235,7 @@ impl Model {
 
     /// A story has its own next step, and a suggestion would give away an exercise.
     fn has_suggestions(&self) -> bool {
-        let has_steps = self.has_course() || self.is_on_tour();
+        let has_steps = self.has_steps() || self.is_on_tour();
         !has_steps && self.run().scenario().exercise.is_none() && !self.is_in_course()
     }
 

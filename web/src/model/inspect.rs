@@ -11,7 +11,7 @@ use view::{EntityRef, Lang};
 
 use super::advice::Fix;
 use super::history::History;
-use super::story::{LogEntry, connection_log};
+use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, Mode, Model, Seek, Update};
 
 /// How often an inspector is made anew while time passes, in milliseconds of the page.

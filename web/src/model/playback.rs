@@ -292,7 +292,7 @@ impl Model {
             return self.pause();
         }
         // Before its first step an incident is a healthy cluster, in which nothing happens.
-        if self.run().record().inputs.is_empty() && self.has_course() && !self.is_in_course() {
+        if self.run().record().inputs.is_empty() && self.has_steps() && !self.is_in_course() {
             return self.step(None);
         }
         self.play_freely();
@@ -311,7 +311,7 @@ impl Model {
     /// decide when time passes.
     pub(super) fn show_effect(&mut self) {
         let is_write = self.guide.pace.is_slowed(self.run().now());
-        if self.runs_by_itself() || self.is_in_exercise() || !self.has_course() || is_write {
+        if self.runs_by_itself() || self.is_in_exercise() || !self.has_steps() || is_write {
             self.play_freely();
         }
     }
@@ -427,14 +427,14 @@ impl Model {
         let steps = &self.run().scenario().steps;
         if let Some(beside) = step.filter(|step| steps.get(*step).is_some_and(|s| s.optional)) {
             let input = RunInput::StartStep(beside);
-            let has_course = self.has_course() || self.run().scenario().exercise.is_some();
+            let has_steps = self.has_steps() || self.run().scenario().exercise.is_some();
             if turn_start(self.run()).is_none() {
                 return Update::nothing();
             }
             self.playback.clock.playing = Playing::Step;
             self.playback.clock.notice();
             self.exercise.is_awaited = true;
-            return match has_course {
+            return match has_steps {
                 true => self.go_on_from_turn(vec![input]),
                 false => self.perform(input),
             };

@@ -11,7 +11,7 @@ use super::clock::Playing;
 use super::exercise::Exercise;
 use super::journal::Section;
 use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
-use super::story::Story;
+use super::side_texts::SideTexts;
 use super::viewing::Split;
 use super::{Effect, Graph, Model, Notice, Update, journal};
 
@@ -361,7 +361,7 @@ impl Model {
             self.exercise = Exercise::default();
         }
         if self.runs.before.is_none() {
-            self.story = Story::default();
+            self.side_texts = SideTexts::default();
             self.viewing.split = Split::default();
         }
         self.look();
@@ -370,7 +370,7 @@ impl Model {
     /// Takes the run before from the screen.
     pub(super) fn leave_screen(&mut self) {
         if self.runs.before.take().is_some() {
-            self.story = Story::default();
+            self.side_texts = SideTexts::default();
             self.viewing.split = Split::default();
             self.side.renew();
         }

@@ -116,14 +116,14 @@ pub const FIRST_ELECTIONS: Millis = Millis(10_000);
 
 impl Scenario {
     /// Whether it has steps that are taken in turn, not only some to try.
-    pub fn has_course(&self) -> bool {
+    pub fn has_steps(&self) -> bool {
         self.warm_up().is_none() && self.steps.iter().any(|step| !step.optional)
     }
 
     /// The moment that is shown first. A cluster without a course is there to be changed, so that
     /// it is shown with leaders.
     pub fn opens_at(&self) -> Millis {
-        if self.has_course() { Millis::ZERO } else { self.warm_up().unwrap_or(FIRST_ELECTIONS) }
+        if self.has_steps() { Millis::ZERO } else { self.warm_up().unwrap_or(FIRST_ELECTIONS) }
     }
 
     /// The step before which the exercise and what there is to try begin; the number of all steps

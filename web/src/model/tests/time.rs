@@ -361,5 +361,5 @@ fn one_goes_to_where_the_clusters_look_different() {
     let mut model = played_through("tikv-18440");
     send(&mut model, Msg::Seek(Seek::Divergence));
     assert!(!model.differing.is_empty());
-    assert!(model.story.divergence.is_some(), "and reads why");
+    assert!(model.side_texts.divergence.is_some(), "and reads why");
 }

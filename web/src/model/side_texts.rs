@@ -21,7 +21,7 @@ const LOG_ENTRIES: usize = 16;
 
 /// The texts at the side of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Story {
+pub(crate) struct SideTexts {
     /// The recent notable events, newest first.
     pub(crate) items: Rc<Vec<Item>>,
     /// Where the worlds diverge.
@@ -85,7 +85,7 @@ pub(crate) struct LogEntry {
     pub(crate) repeats: Option<String>,
 }
 
-impl Story {
+impl SideTexts {
     /// Whether the texts were made at all.
     pub(crate) fn is_ready(&self) -> bool {
         self.items_from.is_some()
