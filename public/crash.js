@@ -47,6 +47,8 @@ export function holdRuns(name, journal, isStored) {
 export function report(reason) {
   if (crashed) return;
   crashed = true;
+  // Whatever was pending will never be done.
+  element("app").removeAttribute("data-busy");
   setCount((count() ?? 0) + 1);
   element("crash-reason").textContent = reason;
   element("crash-saved").hidden = !runs.journal || !runs.isStored;

@@ -12,6 +12,7 @@
     // Without WebAssembly, no download would help.
     const hasWasm = typeof WebAssembly !== "undefined";
     const dialog = /** @type {HTMLDialogElement} */ (element(hasWasm ? "load-failure" : "no-wasm"));
+    delete document.documentElement.dataset.busy;
     if (dialog.open) return;
     element("load-reason").textContent = reason;
     element("load-again").onclick = () => location.reload();

@@ -32,7 +32,10 @@ Object.assign(window, { crashGuard, filterJson, startExploring, stopExploring })
 const { dataset } = document.documentElement;
 if ("waits" in dataset || "leaving" in dataset) {
   await new Promise((resolve) => addEventListener("regionscope-touched", resolve));
-} else if (dataset.mode === "playground" && !document.hidden) {
+}
+// The page is not at rest until the app has taken over: see web/src/effects/rest.rs.
+dataset.busy = "";
+if (dataset.mode === "playground" && !document.hidden) {
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
@@ -40,6 +43,7 @@ if ("waits" in dataset || "leaving" in dataset) {
 await init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
 dispatchEvent(new Event("regionscope-loaded"));
 page.start(document.documentElement.lang);
+delete dataset.busy;
 // What the module exports, for the tests.
 window.regionscope = page;
 // Then the page can be loaded without a network. Where a browser keeps nothing, it cannot. To

@@ -9,6 +9,7 @@ use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::components::live_picture::SceneFeed;
 use crate::components::page;
+use crate::effects::rest::Busy;
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, Gesture, Gestures, crash, editor, screen, share};
 use crate::model::classroom::editor::EditorMsg;
@@ -59,6 +60,8 @@ pub(crate) struct App {
     /// Whether the first run has been drawn.
     is_ready: bool,
     frame: Option<AnimationFrame>,
+    /// Held while the next frames finish something that has begun.
+    busy: Option<Busy>,
     /// The element that gets the focus once it is drawn.
     focus: Option<String>,
     /// The part of a picture that had the focus before the redraw.
@@ -101,6 +104,7 @@ impl Component for App {
             model,
             storage,
             frame: None,
+            busy: None,
             focus: None,
             focused_part: None,
             last_frame: None,
@@ -221,7 +225,7 @@ impl App {
 
     fn send_after(&self, ms: u32, msg: Msg) {
         let send = self.send.clone();
-        effects::deferred(ms, move || send.emit(msg)).forget();
+        effects::defer(ms, move || send.emit(msg));
     }
 
     fn mark_address_applied(&self) {
@@ -234,6 +238,11 @@ impl App {
     }
 
     fn ask_for_frame(&mut self, ctx: &Context<Self>) {
+        if self.model.is_at_rest() || self.model.is_suspended() {
+            self.busy = None;
+        } else if self.busy.is_none() {
+            self.busy = Some(Busy::begin());
+        }
         if !self.model.wants_frames() || self.model.is_suspended() {
             self.frame = None;
             self.last_frame = None;
@@ -282,7 +291,7 @@ impl App {
                     effects::exploring::start(task, &run, move |batch| reported.emit(batch));
                 }
                 Effect::StopExploring(task) => effects::exploring::stop(task),
-                Effect::FocusPicture => _ = effects::deferred(0, screen::focus_picture).forget(),
+                Effect::FocusPicture => effects::defer(0, screen::focus_picture),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),
                 Effect::TellParent(line) => screen::tell_parent(&line),

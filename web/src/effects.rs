@@ -15,6 +15,7 @@ pub(crate) mod editor;
 pub(crate) mod exploring;
 pub(crate) mod history;
 mod overlays;
+pub(crate) mod rest;
 pub(crate) mod share;
 pub(crate) mod storage;
 pub(crate) mod screen;
@@ -119,9 +120,14 @@ pub(crate) fn next_frame(callback: impl FnOnce(f64) + 'static) -> AnimationFrame
     request_animation_frame(callback)
 }
 
-/// Calls back after so many milliseconds; dropped, it does not.
-pub(crate) fn deferred(ms: u32, callback: impl FnOnce() + 'static) -> Timeout {
-    Timeout::new(ms, callback)
+/// Calls back after so many milliseconds. The page is not at rest until then.
+pub(crate) fn defer(ms: u32, callback: impl FnOnce() + 'static) {
+    let busy = rest::Busy::begin();
+    let timeout = Timeout::new(ms, move || {
+        callback();
+        drop(busy);
+    });
+    timeout.forget();
 }
 
 /// Calls back for each key that is pressed where it has no meaning of its own: not in a field, not

@@ -55,7 +55,7 @@ pub(crate) fn begin(lang: Lang) {
 }
 
 fn next_turn(work: impl FnOnce() + 'static) {
-    effects::deferred(0, work).forget();
+    effects::defer(0, work);
 }
 
 fn replay(mut opened: Opened, deadline: f64) {

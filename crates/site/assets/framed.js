@@ -6,7 +6,10 @@
   if (parent === window) return;
   /** The keys of a presentation remote, and of a speaker who steps through slides. */
   const SPEAKERS_KEYS = ["PageUp", "PageDown", "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", " ", "Escape", "b", ".", "F5"];
-  /** For so long after a slide begins, reveal.js takes the focus away from its frames. */
+  /**
+   * After a slide begins, reveal.js takes the focus away from its frames ten times, within a second
+   * or, on a busy machine, more. The dispute is over when that has not happened for so long.
+   */
   const GUARDED_MS = 1_500;
   /** The frame that lies over a story's scene. Its parent is the story, of the same origin. */
   const isStage = window.name === "stage";
@@ -14,7 +17,21 @@
 
   /** Whether Tab has led to the focus. After a click, nobody expects keys to work the controls. */
   let isByKeyboard = false;
-  let slideBegan = -Infinity;
+  /** @type {ReturnType<typeof setTimeout> | undefined} Ends the dispute about the focus. */
+  let guard;
+
+  const guardFocus = () => {
+    clearTimeout(guard);
+    guard = setTimeout(releaseFocus, GUARDED_MS);
+    root.dataset.busy = "";
+  };
+
+  const releaseFocus = () => {
+    if (guard === undefined) return;
+    clearTimeout(guard);
+    guard = undefined;
+    delete root.dataset.busy;
+  };
 
   const isInDeck = () => {
     try {
@@ -30,7 +47,7 @@
     const keystroke = { key, code, keyCode, shiftKey, bubbles: true };
     if (isInDeck()) {
       // The deck may unload this frame, and would then get no more keys.
-      slideBegan = -Infinity;
+      releaseFocus();
       parent.focus();
       parent.postMessage(JSON.stringify({ method: "triggerKey", args: [keyCode] }), "*");
     } else if (frameElement) {
@@ -76,17 +93,19 @@
 
   // A story takes the remote's keys while its slide is shown.
   addEventListener("blur", () => {
-    if (performance.now() - slideBegan < GUARDED_MS) setTimeout(() => window.focus());
+    if (guard === undefined) return;
+    guardFocus();
+    setTimeout(() => window.focus());
   });
   addEventListener("message", ({ data, source }) => {
     if (source !== parent) return;
     if (data === "slide:start") {
       root.dataset.deck = "";
       if (!isStory) return;
-      slideBegan = performance.now();
+      guardFocus();
       window.focus();
     } else if (data === "slide:stop") {
-      slideBegan = -Infinity;
+      releaseFocus();
       if (document.hasFocus()) parent.focus();
     } else if (typeof data?.background === "string" && CSS.supports("color", data.background)) {
       root.style.setProperty("--paper", data.background);

@@ -29,6 +29,12 @@ addEventListener("DOMContentLoaded", () => {
    */
   let live = null;
 
+  /** @param {boolean} ready The page is not at rest while its frame loads or replays. */
+  const setReady = (ready) => {
+    isReady = ready;
+    story.toggleAttribute("data-busy", !ready && !hasFailed);
+  };
+
   const current = () => steps.findIndex((step) => step.matches(".now"));
   /** @type {(step: number) => URL} */
   const address = (step) => new URL(steps[step].querySelector(".to-lab")?.getAttribute("href") ?? "", location.href);
@@ -68,8 +74,10 @@ addEventListener("DOMContentLoaded", () => {
       Object.assign(frame, { className: "detour-frame", name: "stage", title: bar.dataset.title, src: url.href, inert: true });
       bar.before(frame);
       simulated = current();
+      setReady(false);
     } else if (isReady && simulated !== current()) {
-      [simulated, isReady] = [current(), false];
+      simulated = current();
+      setReady(false);
       tell(`open ${url.search}${url.hash}`);
     }
     align();
@@ -134,7 +142,8 @@ addEventListener("DOMContentLoaded", () => {
     if (live) return stop();
     delete story.dataset.detour;
     if (canPlay && event instanceof CustomEvent && event.detail.isNext) {
-      [simulated, isReady] = [current(), false];
+      simulated = current();
+      setReady(false);
       align();
       tell("play");
       story.dataset.detour = "playing";
@@ -170,12 +179,13 @@ addEventListener("DOMContentLoaded", () => {
       tell({ background: document.documentElement.style.getPropertyValue("--paper") });
       align();
     } else if (data === "ready") {
-      isReady = true;
+      setReady(true);
       if (story.dataset.detour === "playing") delete story.dataset.detour;
       prepare();
       if (isReady) reveal();
     } else if (data === "failed") {
       hasFailed = true;
+      setReady(false);
       if (live) reveal();
     } else if (data === "back") {
       stop();

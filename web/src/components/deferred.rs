@@ -3,7 +3,7 @@
 use gloo::render::AnimationFrame;
 use yew::{Component, Context, Html, Properties};
 
-use crate::effects;
+use crate::effects::{self, rest::Busy};
 
 /// After so many milliseconds it follows in any case.
 const LATEST_MS: f64 = 1_000.0;
@@ -35,13 +35,13 @@ pub(crate) struct Deferred {
     drawn_at: f64,
     /// Whether something has moved since the last frame.
     moved: bool,
-    frame: Option<AnimationFrame>,
+    frame: Option<(AnimationFrame, Busy)>,
 }
 
 impl Deferred {
     fn ask_for_frame(&mut self, ctx: &Context<Self>) {
         let link = ctx.link().clone();
-        self.frame = Some(effects::next_frame(move |_| link.send_message(())));
+        self.frame = Some((effects::next_frame(move |_| link.send_message(())), Busy::begin()));
     }
 
     fn is_drawn(&mut self) -> bool {

@@ -38,7 +38,7 @@ fn chooser(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
     let onchange = when(send, |event: Event| {
         let tag = effects::value_of(&event);
         // An exercise above the inspector can leave it little room. Scroll once it is rendered.
-        effects::deferred(0, || effects::reveal("side")).forget();
+        effects::defer(0, || effects::reveal("side"));
         Tab::ALL.iter().find(|tab| tab.tag() == tag).map(|tab| Msg::Side(SideMsg::Open(*tab)))
     });
     let hint = lang.text("inspect-pin");

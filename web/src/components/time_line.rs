@@ -48,7 +48,6 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
             </svg>
             <input type="range" min="0" max={length.max(1).to_string()} step="1"
                 value={place.to_string()} {oninput} data-testid="scrubber"
-                data-replaying={model.is_replaying().to_string()}
                 aria-label={lang.text("time-line")}
                 aria-valuetext={Elapsed(model.shown_at()).to_string()} />
         </div>

@@ -1,6 +1,7 @@
 //! The clipboard, files and the address. Whatever is made is made here: nothing is sent anywhere.
 
 use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
 use js_sys::{Array, ArrayBuffer, Object, Reflect, Uint8Array};
 use text::Encoding;
 use wasm_bindgen::prelude::{Closure, wasm_bindgen};
@@ -88,7 +89,7 @@ pub(super) fn save_blob(name: &str, blob: &Blob) {
         anchor.click();
     }
     // The download has begun, or a moment later it will have.
-    super::deferred(10_000, move || drop(Url::revoke_object_url(&url))).forget();
+    Timeout::new(10_000, move || drop(Url::revoke_object_url(&url))).forget();
 }
 
 /// How many pixels of the file there are to one of the picture, along an edge.

@@ -68,6 +68,11 @@ impl Model {
         self.has_work() || self.pictures.is_moving()
     }
 
+    /// Whether no movement, replay or search for advice is under way. The clock may run.
+    pub(crate) fn is_at_rest(&self) -> bool {
+        !self.pictures.is_moving() && !self.is_replaying() && self.searches.is_empty()
+    }
+
     /// Whether a frame has anything to simulate.
     pub(crate) fn has_work(&self) -> bool {
         self.playback.clock.is_playing() || self.is_replaying() || !self.searches.is_empty()

@@ -1,0 +1,53 @@
+//! The signal that the page is at rest: no element of its document has `data-busy`.
+//!
+//! The app marks `#app` while a movement, a replay, a change of focus or a deferred panel is
+//! pending. A running clock alone does not count, or free play would never rest. The scripts mark
+//! elements of their own while they load the app or wait for it. Browser tests wait for this signal.
+
+use std::cell::Cell;
+
+use gloo::timers::callback::Timeout;
+
+use super::{crash, element};
+
+const BUSY: &str = "data-busy";
+
+thread_local! {
+    /// The number of [`Busy`] values that exist.
+    static PENDING: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Keeps the page from being at rest until it is dropped.
+pub(crate) struct Busy(());
+
+impl Busy {
+    pub(crate) fn begin() -> Busy {
+        let before = PENDING.replace(PENDING.get() + 1);
+        // After a crash, nothing would remove the mark again.
+        if before == 0
+            && !crash::has_crashed()
+            && let Some(app) = element("app")
+        {
+            let _ = app.set_attribute(BUSY, "");
+        }
+        Busy(())
+    }
+}
+
+impl Drop for Busy {
+    fn drop(&mut self) {
+        PENDING.set(PENDING.get() - 1);
+        if PENDING.get() == 0 {
+            // Yew handles messages after the callback that sent them, and may begin more work then.
+            Timeout::new(0, unmark_if_idle).forget();
+        }
+    }
+}
+
+fn unmark_if_idle() {
+    if PENDING.get() == 0
+        && let Some(app) = element("app")
+    {
+        let _ = app.remove_attribute(BUSY);
+    }
+}
