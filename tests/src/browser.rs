@@ -1,98 +1,172 @@
 //! The page in a browser, in the words of a test: find, click, type, read, look.
 //!
-//! Everything that may take the page a moment is waited for; what never comes is an error that
-//! says what was missing.
+//! Each action waits until the page is at rest, before and after, so that a test can go on as a
+//! person would. Everything else that may take a moment is waited for by its result, never by time.
 
-use std::fmt::{self, Display};
-use std::{cell::RefCell, env, error::Error, fs, path::PathBuf, thread, time::Duration};
+use std::cell::Cell;
+use std::fmt::Display;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::{env, fs, path::PathBuf, thread, time::Duration};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use serde_json::{Value, json};
 
 use crate::{
+    element::Element,
     engine::{Engine, Running},
     project,
-    webdriver::{ElementId, Session},
+    webdriver::{DocumentLeft, Session},
 };
 
-/// How long an element or a state of the page is waited for.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// How long an element or a state of the page is waited for. It only ends a test that has failed.
+const PATIENCE: Duration = Duration::from_secs(60);
 
 /// How often one looks meanwhile.
 const GLANCE: Duration = Duration::from_millis(50);
 
-/// The driver's errors for an element that has left the page.
-const STALE: [&str; 2] = ["stale element reference", "no such element"];
-
 /// Below this width, in CSS pixels, a page is on a phone.
 const PHONE: u32 = 600;
 
-/// A browser with the page in it. Dropping it ends the browser.
+/// Resolves to `true` when nothing has `data-busy` (see `web/src/effects/rest.rs`), or at last to
+/// the name of what still has. After an action it lets the browser paint first, because events such
+/// as a new size arrive with the next frame.
+const AT_REST: &str =
+    "const [paints] = arguments, busy = () => document.querySelector('[data-busy]');
+    const painted = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+    const loaded = () => new Promise(done => addEventListener('load', done));
+    const rest = () => new Promise(done => {
+        const look = () => busy() || (watch.disconnect(), done(true));
+        const watch = new MutationObserver(look);
+        watch.observe(document, { subtree: true, attributeFilter: ['data-busy'] });
+        setTimeout(() => done(busy()?.localName), 100000);
+        look();
+    });
+    return (async () => {
+        if (document.readyState !== 'complete') await loaded();
+        if (paints && !document.hidden) await painted();
+        return busy() ? rest() : true;
+    })();";
+
+/// The Chromium processes that earlier tests have left for the next ones.
+static IDLE: Mutex<Vec<Running>> = Mutex::new(Vec::new());
+
+/// The number of [`Browser`]s that this program has made.
+static MADE: AtomicU32 = AtomicU32::new(0);
+
+/// A browser with the page in it. Dropping it leaves a screenshot in `target/browser`, which
+/// `cargo xtask test` names if the test has failed.
 pub struct Browser {
-    running: Running,
+    /// `None` only while it is dropped.
+    running: Option<Running>,
+    number: u32,
+    /// Its own name for loopback, if its process serves other tests too. A name is an origin, with
+    /// its own storage, caches and service worker.
+    host: Option<String>,
     address: String,
+    waits_for_rest: Cell<bool>,
 }
-
-/// An element of the page that a [`Browser`] has found.
-pub struct Element<'a> {
-    session: &'a Session,
-    engine: Engine,
-    id: RefCell<ElementId>,
-    /// How it was found, and as which: the page may have made it anew since.
-    found: (String, usize),
-    /// How long its replacement is waited for.
-    patience: Duration,
-}
-
-/// An element left the page between finding and using it, and none has taken its place.
-#[derive(Debug)]
-struct Gone(String);
-
-impl Display for Gone {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} is gone", self.0)
-    }
-}
-
-impl Error for Gone {}
 
 impl Browser {
     /// Like [`Browser::blank`], with the lab at the start of tikv-18440, where time stands still,
     /// and with its tools shown.
-    pub fn open(test: &str) -> Result<Browser> {
-        let browser = Browser::blank(test)?;
-        browser.visit("?incident=tikv-18440")?;
-        crate::page::show_tools(&browser)?;
-        browser.find("[data-testid=live] svg.picture")?;
+    pub fn open() -> Result<Browser> {
+        let browser = Browser::blank()?;
+        crate::page::open_lab(&browser)?;
         Ok(browser)
     }
 
-    /// Starts a fresh browser of 1440 by 900 pixels; `test` names the folder of its profile. Errors
-    /// unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
-    pub fn blank(test: &str) -> Result<Browser> {
+    /// A tab of 1440 by 900 pixels that has never seen the site. In Chromium it has reduced motion,
+    /// and reuses the process of an earlier test.
+    pub fn blank() -> Result<Browser> {
+        if Engine::asked_for()? != Engine::Chromium {
+            return Browser::with_own_process();
+        }
+        let idle = IDLE.lock().expect("nobody panics with the list").pop();
+        let mut browser = Browser::of(idle)?;
+        browser.host = Some(format!("test-{}.localhost", browser.number));
+        browser.emulate_media("prefers-reduced-motion", "reduce")?;
+        // These belong to the test before.
+        browser.console_errors()?;
+        browser.requests()?;
+        Ok(browser)
+    }
+
+    /// A newly started browser with its usual settings, for measurements and pictures.
+    pub fn with_own_process() -> Result<Browser> {
+        Browser::of(None)
+    }
+
+    /// Errors unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
+    fn of(running: Option<Running>) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
-            .context("the page is not served; run `cargo xtask test page browser`")?;
-        let engine = Engine::asked_for()?;
-        let folder = target().join("browser").join(format!("{}-{test}", engine.name()));
-        let browser = Browser { running: Running::start(engine, &folder)?, address };
+            .context("the page is not served; run `cargo xtask test browser`")?;
+        let (engine, number) = (Engine::asked_for()?, MADE.fetch_add(1, Ordering::Relaxed));
+        let folder = target().join("browser").join(format!("{}-{number}", engine.name()));
+        let running = Some(running.map_or_else(|| Running::start(engine, &folder), Ok)?);
+        let browser =
+            Browser { running, number, host: None, address, waits_for_rest: Cell::new(true) };
         browser.resize(1440, 900)?;
         Ok(browser)
     }
 
-    /// Goes to the page, with `rest` after its address: a query, a fragment, a file.
-    pub fn visit(&self, rest: &str) -> Result<()> {
-        self.go(&format!("{}{rest}", self.address))
+    /// Takes back the reduced motion, for a test of what moves.
+    pub fn allow_motion(&self) -> Result<()> {
+        if self.engine() != Engine::Chromium {
+            return Ok(());
+        }
+        self.emulate_media("prefers-reduced-motion", "no-preference")
     }
 
-    /// Goes to an address.
+    /// An address on loopback, as this browser has to call it.
+    pub fn own_address(&self, address: &str) -> String {
+        address.replacen("127.0.0.1", self.host.as_deref().unwrap_or("127.0.0.1"), 1)
+    }
+
+    /// Goes to the lab, with `rest` after its address: a query, a fragment, a file.
+    pub fn visit(&self, rest: &str) -> Result<()> {
+        self.go(&format!("{}{rest}", self.own_address(&self.address)))
+    }
+
+    /// Goes to an address. The page that is left need not be at rest.
     pub fn go(&self, url: &str) -> Result<()> {
-        let go = || self.session().post("url", &json!({ "url": url })).map(drop);
-        match go() {
-            // Firefox gives up a page whose worker it cannot start at once on a busy machine.
-            Err(error) if error.to_string().contains("Reached error page") => go(),
-            answer => answer,
+        self.session().post("url", &json!({ "url": url }))?;
+        self.rest_after_action()
+    }
+
+    /// Does what a person does, when the page is at rest, and waits until it is at rest again.
+    pub fn act(&self, action: impl FnOnce() -> Result<()>) -> Result<()> {
+        if self.waits_for_rest.get() {
+            self.rest(false)?;
         }
+        action()?;
+        self.rest_after_action()
+    }
+
+    /// Lets the actions of `work` neither wait for the page nor be waited for, like a hasty person.
+    pub fn without_waiting<T>(&self, work: impl FnOnce() -> Result<T>) -> Result<T> {
+        let waited = self.waits_for_rest.replace(false);
+        let done = work();
+        self.waits_for_rest.set(waited);
+        done
+    }
+
+    /// Waits until no start, movement, replay, change of focus or deferred panel is pending.
+    pub fn wait_for_rest(&self) -> Result<()> {
+        self.rest(true)
+    }
+
+    fn rest_after_action(&self) -> Result<()> {
+        if self.waits_for_rest.get() { self.rest(true) } else { Ok(()) }
+    }
+
+    fn rest(&self, paints: bool) -> Result<()> {
+        self.wait_until("a document that stays", || {
+            let answer = self.execute(AT_REST, &[json!(paints)])?;
+            ensure!(answer == true, "the page does not come to rest: {answer} stays busy");
+            Ok(true)
+        })
     }
 
     /// The document's title.
@@ -102,12 +176,8 @@ impl Browser {
 
     /// The first element that matches the CSS `selector`, as soon as there is one.
     pub fn find(&self, selector: &str) -> Result<Element<'_>> {
-        let mut found = Vec::new();
-        self.wait_until(format!("an element {selector}"), || {
-            found = self.find_all(selector)?;
-            Ok(!found.is_empty())
-        })?;
-        Ok(Element { patience: PATIENCE, ..found.swap_remove(0) })
+        self.wait_until(format!("an element {selector}"), || Ok(0 < self.count(selector)?))?;
+        Ok(Element { browser: self, selector: selector.to_owned() })
     }
 
     /// The first element whose `data-testid` is `id`, as soon as there is one.
@@ -115,18 +185,12 @@ impl Browser {
         self.find(&format!("[data-testid=\"{id}\"]"))
     }
 
-    /// The elements that match the CSS `selector` at this moment.
-    pub fn find_all(&self, selector: &str) -> Result<Vec<Element<'_>>> {
-        let (session, engine) = (self.session(), self.engine());
-        let ids = session.elements(selector)?;
-        let elements = ids.into_iter().enumerate().map(|(at, id)| Element {
-            session,
-            engine,
-            id: RefCell::new(id),
-            found: (selector.to_string(), at),
-            patience: 5 * GLANCE,
-        });
-        Ok(elements.collect())
+    /// The role and the name of each matching element, as a screen reader is told them.
+    pub fn roles_and_names(&self, selector: &str) -> Result<Vec<[String; 2]>> {
+        let computed = |id, what| text(self.session().get_of(id, what)?);
+        let ids = self.session().elements(selector)?;
+        let both = |id| Ok([computed(id, "computedrole")?, computed(id, "computedlabel")?]);
+        ids.iter().map(both).collect()
     }
 
     /// How many elements match the CSS `selector` at this moment.
@@ -145,21 +209,15 @@ impl Browser {
         waited.with_context(|| format!("{found} elements match"))
     }
 
-    /// Waits until the page has painted what it was last asked to do.
-    pub fn settle(&self) -> Result<()> {
-        let script = "const painted = () =>
-                new Promise(done => requestAnimationFrame(() => setTimeout(done)));
-            return painted().then(painted);";
-        self.execute(script, &[]).map(drop)
-    }
-
     /// Focuses the first element that matches the CSS `selector`. Errors if it takes no focus.
     pub fn focus(&self, selector: &str) -> Result<()> {
         let script = "const element = document.querySelector(arguments[0]);
             element?.focus();
             return document.activeElement === element;";
-        self.wait_until(format!("the focus on {selector}"), || {
-            Ok(self.execute(script, &[json!(selector)])? == true)
+        self.act(|| {
+            self.find(selector)?;
+            ensure!(self.execute(script, &[json!(selector)])? == true, "{selector} takes no focus");
+            Ok(())
         })
     }
 
@@ -182,43 +240,34 @@ impl Browser {
 
     /// Clicks the [center](Browser::center) of an element with the mouse.
     pub fn click_at(&self, selector: &str) -> Result<()> {
-        self.mouse(self.center(selector)?, true)
+        self.act(|| self.without_waiting(|| self.mouse(self.center(selector)?, true)))
     }
 
     /// Taps the [center](Browser::center) of an element with a finger.
     pub fn tap(&self, selector: &str) -> Result<()> {
-        self.touch(self.center(selector)?, 0)
+        self.act(|| self.without_waiting(|| self.touch(self.center(selector)?, 0)))
     }
 
     /// Does `work` in the page of the frame that matches the CSS `selector`, wherever that page is
     /// from.
     pub fn within<T>(&self, selector: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
-        self.find(selector)?.with(Session::enter)?;
+        self.session().enter(&self.find(selector)?.id()?)?;
         let done = work();
         self.session().post("frame/parent", &json!({}))?;
         done
     }
 
-    /// Waits until `holds` says so; `what` completes the sentence "there was never …".
+    /// Waits until `holds` says so; `what` completes the sentence "there was never …". If the page
+    /// goes to another document meanwhile, that one is asked.
     pub fn wait_until(
         &self,
         what: impl Display,
-        holds: impl FnMut() -> Result<bool>,
-    ) -> Result<()> {
-        self.wait_longer(PATIENCE, what, holds)
-    }
-
-    /// The same, with a patience of its own. An element that is gone counts as "not yet".
-    pub fn wait_longer(
-        &self,
-        patience: Duration,
-        what: impl Display,
         mut holds: impl FnMut() -> Result<bool>,
     ) -> Result<()> {
-        for _ in 0..glances(patience) {
+        for _ in 0..PATIENCE.as_millis() / GLANCE.as_millis() {
             match holds() {
                 Ok(true) => return Ok(()),
-                Err(error) if !error.is::<Gone>() => return Err(error),
+                Err(error) if !error.is::<DocumentLeft>() => return Err(error),
                 Ok(false) | Err(_) => thread::sleep(GLANCE),
             }
         }
@@ -231,6 +280,11 @@ impl Browser {
         self.session().post("execute/sync", &json!({ "script": script, "args": arguments }))
     }
 
+    /// Runs a script that does what a person does, as an [action](Browser::act).
+    pub fn run(&self, script: &str, arguments: &[Value]) -> Result<()> {
+        self.act(|| self.execute(script, arguments).map(drop))
+    }
+
     /// Puts a text into the field whose `data-testid` is `id` at once, or chooses it in a list: key
     /// by key it could take a minute.
     pub fn type_all(&self, id: &str, text: &str) -> Result<()> {
@@ -239,7 +293,7 @@ impl Browser {
             for (const kind of ['input', 'change'])
                 field.dispatchEvent(new Event(kind, { bubbles: true }));";
         self.test_id(id)?;
-        self.execute(paste, &[json!(id), json!(text)]).map(drop)
+        self.run(paste, &[json!(id), json!(text)])
     }
 
     /// Presses and releases one key, wherever the focus is. See also [`crate::keys`].
@@ -247,7 +301,7 @@ impl Browser {
         let press =
             [json!({ "type": "keyDown", "value": key }), json!({ "type": "keyUp", "value": key })];
         let keyboard = json!({ "type": "key", "id": "keyboard", "actions": press });
-        self.session().post("actions", &json!({ "actions": [keyboard] })).map(drop)
+        self.perform(&keyboard)
     }
 
     /// Moves the mouse to a point, in CSS pixels of the window, and clicks if so asked.
@@ -275,7 +329,11 @@ impl Browser {
         let kind = json!({ "pointerType": device });
         let pointer =
             json!({ "type": "pointer", "id": device, "parameters": kind, "actions": actions });
-        self.session().post("actions", &json!({ "actions": [pointer] })).map(drop)
+        self.perform(&pointer)
+    }
+
+    fn perform(&self, device: &Value) -> Result<()> {
+        self.act(|| self.session().post("actions", &json!({ "actions": [device] })).map(drop))
     }
 
     /// Makes the page `width` by `height` CSS pixels, below 600 as a phone with a touch screen.
@@ -289,7 +347,7 @@ impl Browser {
                 });
                 self.devtools("Emulation.setDeviceMetricsOverride", &metrics)?;
                 let touch = json!({ "enabled": is_phone });
-                self.devtools("Emulation.setTouchEmulationEnabled", &touch)
+                self.devtools("Emulation.setTouchEmulationEnabled", &touch)?;
             }
             Engine::Firefox | Engine::WebKit => {
                 let script = "return [outerWidth - innerWidth, outerHeight - innerHeight];";
@@ -297,9 +355,10 @@ impl Browser {
                 let outer =
                     |inner: u32, at: usize| u64::from(inner) + frame[at].as_u64().unwrap_or(0);
                 let rect = json!({ "width": outer(width, 0), "height": outer(height, 1) });
-                self.session().post("window/rect", &rect).map(drop)
+                self.session().post("window/rect", &rect)?;
             }
         }
+        self.rest_after_action()
     }
 
     /// Sets a media feature of the system, such as `prefers-reduced-motion`. Only in Chromium.
@@ -316,9 +375,13 @@ impl Browser {
 
     /// Writes what the window shows to `target/screenshots/NAME.png` and returns its bytes.
     pub fn screenshot(&self, name: &str) -> Result<Vec<u8>> {
+        self.save_screenshot("screenshots", name)
+    }
+
+    fn save_screenshot(&self, folder: &str, name: &str) -> Result<Vec<u8>> {
         let encoded = text(self.session().get("screenshot")?)?;
         let picture = STANDARD.decode(encoded).context("the screenshot is not base64")?;
-        let folder = target().join("screenshots");
+        let folder = target().join(folder);
         fs::create_dir_all(&folder).context("no folder for screenshots")?;
         fs::write(folder.join(format!("{name}.png")), &picture).context("no screenshot")?;
         Ok(picture)
@@ -326,90 +389,37 @@ impl Browser {
 
     /// The errors on the console since the last call: see [`Running::console_errors`].
     pub fn console_errors(&self) -> Result<Vec<String>> {
-        self.running.console_errors()
+        self.running().console_errors()
     }
 
     /// The addresses asked for since the last call: see [`Running::requests`].
     pub fn requests(&self) -> Result<Vec<String>> {
-        self.running.requests()
+        self.running().requests()
     }
 
-    /// Which engine it is.
     pub fn engine(&self) -> Engine {
-        self.running.engine()
+        self.running().engine()
     }
 
     /// The WebDriver session, for commands that have no method here.
     pub fn session(&self) -> &Session {
-        self.running.session()
+        self.running().session()
+    }
+
+    fn running(&self) -> &Running {
+        self.running.as_ref().expect("it is taken only when the browser is dropped")
     }
 }
 
-impl Element<'_> {
-    /// Does `action` with the element. If the page has removed it, waits for its replacement: a
-    /// part can be absent for many frames, for example while a run is replayed.
-    fn with<T>(&self, action: impl Fn(&Session, &ElementId) -> Result<T>) -> Result<T> {
-        let (selector, at) = &self.found;
-        for _ in 0..glances(self.patience) {
-            match action(self.session, &self.id.borrow()) {
-                Err(error) if STALE.iter().any(|kind| error.to_string().starts_with(kind)) => {}
-                answer => return answer,
-            }
-            match self.session.elements(selector)?.into_iter().nth(*at) {
-                Some(replacement) => *self.id.borrow_mut() = replacement,
-                None => thread::sleep(GLANCE),
-            }
+impl Drop for Browser {
+    fn drop(&mut self) {
+        // A test's error is not known here, so each leaves its last screen. Its thread has its name.
+        let test = thread::current().name().unwrap_or_default().replace("::", ".");
+        let shown = self.save_screenshot("browser", &format!("{test}-{}", self.number));
+        if self.host.is_some() && shown.is_ok() && self.running().replace_tabs().is_ok() {
+            IDLE.lock().expect("nobody panics with the list").extend(self.running.take());
         }
-        Err(Gone(selector.clone()).into())
     }
-
-    /// Clicks its middle, scrolling there first. Errors where something lies above it.
-    pub fn click(&self) -> Result<()> {
-        // The driver does not wait for the end of the static pages' smooth scrolling.
-        let script = "document.documentElement.style.scrollBehavior = 'auto'";
-        self.session.post("execute/sync", &json!({ "script": script, "args": [] }))?;
-        self.with(|session, id| session.post_to(id, "click", &json!({}))).map(drop)
-    }
-
-    /// Focuses it and types `keys`; `\u{e007}` is Enter.
-    pub fn send_keys(&self, keys: &str) -> Result<()> {
-        self.with(|s, id| s.post_to(id, "value", &json!({ "text": keys }))).map(drop)
-    }
-
-    /// Empties an input.
-    pub fn clear(&self) -> Result<()> {
-        self.with(|session, id| session.post_to(id, "clear", &json!({}))).map(drop)
-    }
-
-    /// Its text as a reader sees it. WebKit's driver has none for what is clipped or scrolled away,
-    /// so there it is the text as it is laid out.
-    pub fn text(&self) -> Result<String> {
-        if self.engine == Engine::WebKit {
-            return text(self.property("innerText")?);
-        }
-        text(self.with(|session, id| session.get_of(id, "text"))?)
-    }
-
-    /// The value of the attribute `name`, if it has one.
-    pub fn attribute(&self, name: &str) -> Result<Option<String>> {
-        let value = self.with(|session, id| session.get_of(id, &format!("attribute/{name}")))?;
-        Ok(value.as_str().map(ToString::to_string))
-    }
-
-    /// Its role and its name, as the browser reports them to a screen reader.
-    pub fn role_and_name(&self) -> Result<[String; 2]> {
-        let computed = |what| text(self.with(|session, id| session.get_of(id, what))?);
-        Ok([computed("computedrole")?, computed("computedlabel")?])
-    }
-
-    /// The value of the DOM property `name`, such as `value` or `checked`.
-    pub fn property(&self, name: &str) -> Result<Value> {
-        self.with(|session, id| session.get_of(id, &format!("property/{name}")))
-    }
-}
-
-fn glances(patience: Duration) -> u128 {
-    patience.as_millis() / GLANCE.as_millis()
 }
 
 fn text(value: Value) -> Result<String> {

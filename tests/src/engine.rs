@@ -10,10 +10,7 @@ use std::{
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::{
-    driver::{Driver, end_orphan},
-    webdriver::Session,
-};
+use crate::{driver::Driver, webdriver::Session};
 
 /// A browser's engine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,8 +23,7 @@ pub enum Engine {
     WebKit,
 }
 
-/// Chromium without its user interface, which takes most of the time of a start. Each test starts a
-/// browser of its own.
+/// Chromium without its user interface, which takes most of the time of a start.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// Chromium without a window and without its conversations with its maker.
@@ -82,17 +78,14 @@ impl Engine {
             Engine::Chromium => {
                 let mut command = Command::new("chromedriver");
                 let log = folder.join("driver.log");
-                command.arg("--port=0").arg(format!("--log-path={}", log.display()));
-                Driver::start(command, "successfully on port ")
+                Driver::start(command.arg(format!("--log-path={}", log.display())))
             }
             Engine::Firefox => {
                 // Where `cargo xtask test` has put it, if not on the PATH.
                 let program = env::var_os("GECKODRIVER").unwrap_or_else(|| "geckodriver".into());
-                let mut command = Command::new(program);
-                command.args(["--port=0", "--profile-root"]).arg(folder);
-                Driver::start(command, "Listening on 127.0.0.1:")
+                Driver::start(Command::new(program).arg("--profile-root").arg(folder))
             }
-            Engine::WebKit => Driver::start_at_free_port(Command::new("WebKitWebDriver")),
+            Engine::WebKit => Driver::start(&Command::new("WebKitWebDriver")),
         }
     }
 
@@ -162,7 +155,6 @@ impl Engine {
 pub struct Running {
     engine: Engine,
     session: Session,
-    profile: PathBuf,
     driver: Driver,
 }
 
@@ -173,19 +165,16 @@ impl Running {
             fs::remove_dir_all(folder).context("the last run's profile cannot be removed")?;
         }
         fs::create_dir_all(folder).context("no folder for the browser")?;
-        // Now and then a driver ends before it has a port, and a second one starts.
-        let driver = engine.driver(folder).or_else(|_| engine.driver(folder))?;
+        let driver = engine.driver(folder)?;
         let profile = folder.join("profile");
         let session = Session::new(driver.port(), engine.capabilities(&profile)?)?;
-        Ok(Running { engine, session, profile, driver })
+        Ok(Running { engine, session, driver })
     }
 
-    /// What it is.
     pub fn engine(&self) -> Engine {
         self.engine
     }
 
-    /// What the browser is commanded through.
     pub fn session(&self) -> &Session {
         &self.session
     }
@@ -227,6 +216,18 @@ impl Running {
         Ok(asked)
     }
 
+    /// Leaves one new tab, which has no history, session storage, emulation or injected script.
+    pub fn replace_tabs(&self) -> Result<()> {
+        let switch = |tab: &Value| self.session.post("window", &json!({ "handle": tab }));
+        let old = self.session.get("window/handles")?;
+        let new = self.session.post("window/new", &json!({ "type": "tab" }))?;
+        for tab in old.as_array().context("not a list of tabs")? {
+            switch(tab)?;
+            self.session.close_tab()?;
+        }
+        switch(&new["handle"]).map(drop)
+    }
+
     fn log(&self, kind: &str) -> Result<Vec<Value>> {
         let entries = self.session.post("se/log", &json!({ "type": kind }))?;
         entries.as_array().cloned().context("not a list of log entries")
@@ -235,8 +236,7 @@ impl Running {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        if self.session.close().is_err() {
-            end_orphan(self.session.capabilities()["goog:processID"].as_u64(), &self.profile);
-        }
+        // If the browser does not answer, it ends with its driver.
+        let _closed = self.session.close();
     }
 }

@@ -30,26 +30,20 @@ pub mod source;
 mod seeds;
 pub use seeds::seeds;
 
-#[cfg(feature = "browser")]
 pub mod browser;
 
-#[cfg(feature = "browser")]
+pub mod element;
+
 pub mod webdriver;
 
-#[cfg(feature = "browser")]
 pub mod driver;
 
-#[cfg(feature = "browser")]
 pub mod engine;
 
-#[cfg(feature = "browser")]
 pub mod keys;
 
-#[cfg(feature = "browser")]
 pub mod page;
 
-#[cfg(feature = "browser")]
 pub mod playground;
 
-#[cfg(feature = "browser")]
 pub mod site;

@@ -1,14 +1,10 @@
 //! Drives the live page for tests, benchmarks and screenshots, and reads what it shows.
 
-use std::time::Duration;
-
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
 
-/// How long playing an incident may take here; no claim about speed.
-const LONG: Duration = Duration::from_secs(180);
 /// The scenario's end.
 const TWO_HOURS_MS: &str = "7200000";
 /// The value of 1024 × in the list of speeds.
@@ -20,20 +16,31 @@ pub const STORES: &str = "[data-testid=live] [data-world='0'] [role=switch]";
 /// The Enter key, as a text for `send_keys`.
 pub const ENTER: &str = "\u{e007}";
 
+/// Opens the lab at the start of tikv-18440, where time stands still, and shows its tools.
+pub fn open_lab(browser: &Browser) -> Result<()> {
+    browser.visit("?incident=tikv-18440")?;
+    show_tools(browser)?;
+    browser.find("[data-testid=live] svg.picture").map(drop)
+}
+
 /// Shows the lab's further tools, and leaves the focus where it is.
 pub fn show_tools(browser: &Browser) -> Result<()> {
-    browser.wait_until("the lab's tools", || {
-        let click = "document.querySelector('[data-testid=tools][aria-expanded=false]')?.click()";
-        browser.execute(click, &[])?;
-        Ok(browser.count("[data-testid=speed]")? == 1)
-    })
+    browser.test_id("tools")?;
+    browser
+        .run("document.querySelector('[data-testid=tools][aria-expanded=false]')?.click()", &[])?;
+    browser.test_id("speed").map(drop)
+}
+
+/// Lets three seconds pass in the lab, by keyboard.
+pub fn three_seconds(browser: &Browser) -> Result<()> {
+    (0..3).try_for_each(|_| browser.press('.'))
 }
 
 /// Plays all steps as fast as the page can, to the scenario's end.
 pub fn play_to_the_end(browser: &Browser) -> Result<()> {
     browser.type_all("speed", FASTEST)?;
     browser.test_id("play-all")?.click()?;
-    browser.wait_longer(LONG, "the end of the run", || Ok(elapsed(browser)? == TWO_HOURS_MS))
+    browser.wait_until("the end of the run", || Ok(elapsed(browser)? == TWO_HOURS_MS))
 }
 
 /// The end of the last step of tikv-18440, in milliseconds.
@@ -42,8 +49,7 @@ pub const STORY_END_MS: &str = "2175100";
 /// Opens tikv-18440 after its last step. That draws few frames, and is much quicker than playing.
 pub fn open_story_end(browser: &Browser) -> Result<()> {
     browser.visit(&format!("?incident=tikv-18440&a=8.5.2&b=8.5.8&at={STORY_END_MS}"))?;
-    browser.wait_longer(LONG, "the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
-    browser.wait_for_count("[data-testid=replaying]", 0)?;
+    browser.wait_until("the end of the story", || Ok(elapsed(browser)? == STORY_END_MS))?;
     show_tools(browser)
 }
 
@@ -57,9 +63,8 @@ pub fn elapsed(browser: &Browser) -> Result<String> {
 pub fn scrub(browser: &Browser, place: f64) -> Result<()> {
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         slider.value = arguments[0];
-        slider.dispatchEvent(new Event('input', { bubbles: true }));
-        return new Promise(done => requestAnimationFrame(() => setTimeout(done, 300)));";
-    browser.execute(script, &[json!(place)]).map(drop)
+        slider.dispatchEvent(new Event('input', { bubbles: true }));";
+    browser.run(script, &[json!(place)])
 }
 
 /// Opens an incident of the list.
@@ -101,18 +106,8 @@ pub fn show_whole_clusters(browser: &Browser) -> Result<()> {
     browser.find("[data-testid=live] svg.picture")?;
     let choose = "document.querySelector(\"[data-touch='distance:cluster']\").click();
         document.querySelector('[data-testid=show-both]:not(:checked)')?.click();";
-    browser.execute(choose, &[])?;
-    browser.find("[data-world='1']")?;
-    wait_for_rest(browser)
-}
-
-/// Waits until no shape of the scene is on its way any more.
-pub fn wait_for_rest(browser: &Browser) -> Result<()> {
-    let script = "const shapes = () => document.querySelector(arguments[0])?.innerHTML;
-        const frame = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
-        return frame().then(shapes)
-            .then(before => frame().then(frame).then(() => before === shapes()));";
-    browser.wait_until("a scene at rest", || Ok(browser.execute(script, &[json!(DRAWN)])? == true))
+    browser.run(choose, &[])?;
+    browser.find("[data-world='1']").map(drop)
 }
 
 /// Errors if the page has logged an error.
@@ -126,8 +121,7 @@ pub fn ensure_no_errors(browser: &Browser) -> Result<()> {
 pub fn choose(browser: &Browser, preference: &str, value: &str) -> Result<()> {
     let button = format!("[data-testid='{preference}-{value}']");
     browser.find(&button)?;
-    browser.execute("document.querySelector(arguments[0]).click()", &[json!(button)])?;
-    browser.settle()
+    browser.run("document.querySelector(arguments[0]).click()", &[json!(button)])
 }
 
 /// Switches to `en` or `zh-CN`. The header offers only the language that is not shown.
@@ -147,7 +141,7 @@ pub fn enter(browser: &Browser, line: &str) -> Result<()> {
 
 /// Reloads the page, and waits for the new document.
 pub fn reload(browser: &Browser) -> Result<()> {
-    browser.session().post("refresh", &json!({})).map(drop)
+    browser.act(|| browser.session().post("refresh", &json!({})).map(drop))
 }
 
 /// The text of the first element that matches a CSS selector, or nothing if there is none.

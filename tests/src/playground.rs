@@ -5,7 +5,7 @@ use serde_json::json;
 use view::Lang;
 
 use crate::browser::Browser;
-use crate::page::{text_of, wait_for_rest, wait_for_text};
+use crate::page::{text_of, wait_for_text};
 
 /// The screens that the layout is made for: a desktop, a projector, a frame and a phone.
 pub const SIZES: [(u32, u32); 4] = [(1440, 900), (1280, 720), (700, 420), (390, 844)];
@@ -49,5 +49,5 @@ pub fn skip_to_contrast(browser: &Browser) -> Result<()> {
         take_step(browser, words)?;
     }
     browser.find("[data-world='1']")?;
-    wait_for_rest(browser)
+    browser.wait_for_rest()
 }

@@ -7,7 +7,7 @@ use anyhow::Result;
 use server::{Request, Response, Server};
 use site::Files;
 
-use crate::project;
+use crate::{browser::Browser, project};
 
 /// The site lies below a path, as on GitHub Pages.
 const BASE: &str = "project/";
@@ -35,23 +35,25 @@ struct State {
 
 /// A running host, which lets browsers cache everything for ten minutes. Dropping it stops it.
 pub struct Site {
-    server: Server,
+    _server: Server,
     state: Arc<Mutex<State>>,
+    address: String,
 }
 
 impl Site {
-    /// Serves `dist/` at a free port of this machine.
-    pub fn start() -> Result<Site> {
+    /// Serves `dist/` at a free port of this machine, under the name that `browser` has for it.
+    pub fn start(browser: &Browser) -> Result<Site> {
         let state = Arc::new(Mutex::default());
         let shared = Arc::clone(&state);
         let listener = server::listen("127.0.0.1", [0])?;
         let server = Server::start(listener, move |request| answer(request, &shared))?;
-        Ok(Site { server, state })
+        let address = browser.own_address(&format!("{}{BASE}", server.url()));
+        Ok(Site { _server: server, state, address })
     }
 
     /// The address of the site's root.
     pub fn address(&self) -> String {
-        format!("{}{BASE}", self.server.url())
+        self.address.clone()
     }
 
     /// Replaces the whole site.

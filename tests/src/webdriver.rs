@@ -1,5 +1,7 @@
 //! The little of W3C WebDriver that our browser tests speak: JSON over HTTP, one call at a time.
 
+use std::error::Error;
+use std::fmt::{self, Display};
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow};
@@ -14,11 +16,26 @@ const PATIENCE: Duration = Duration::from_secs(150);
 /// How long a script in the page may run.
 const SCRIPT_LIMIT: Duration = Duration::from_secs(120);
 
+/// How the drivers say that the page has gone to another document during a command. Chromium's says
+/// that a script has timed out.
+const LEFT: [&str; 4] =
+    ["script timeout", "aborted by navigation", "document unloaded", "Document was unloaded"];
+
+/// The page has gone to another document before it answered, for example by a link.
+#[derive(Debug)]
+pub struct DocumentLeft(String);
+
+impl Display for DocumentLeft {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl Error for DocumentLeft {}
+
 /// One browser under a driver's command.
 pub struct Session {
     address: String,
-    /// What the driver tells of the browser, among it how its process is called.
-    capabilities: Value,
 }
 
 /// An element of the page, as the driver knows it.
@@ -33,15 +50,7 @@ impl Session {
         let driver = format!("http://127.0.0.1:{port}/session");
         let answer = ask(minreq::post(&driver), Some(&wish)).context("no browser")?;
         let id = answer["sessionId"].as_str().context("a session without an id")?;
-        Ok(Session {
-            address: format!("{driver}/{id}"),
-            capabilities: answer["capabilities"].clone(),
-        })
-    }
-
-    /// What the driver tells of the browser.
-    pub fn capabilities(&self) -> &Value {
-        &self.capabilities
+        Ok(Session { address: format!("{driver}/{id}") })
     }
 
     /// Reads what is at `path` of this session.
@@ -52,6 +61,11 @@ impl Session {
     /// Does what `path` of this session stands for.
     pub fn post(&self, path: &str, body: &Value) -> Result<Value> {
         ask(minreq::post(format!("{}/{path}", self.address)), Some(body))
+    }
+
+    /// Closes the current tab.
+    pub fn close_tab(&self) -> Result<()> {
+        ask(minreq::delete(format!("{}/window", self.address)), None).map(drop)
     }
 
     /// Closes the browser.
@@ -95,8 +109,10 @@ fn ask(request: minreq::Request, body: Option<&Value>) -> Result<Value> {
     let text = response.as_str().context("the driver's answer is not text")?;
     let mut answer: Value = serde_json::from_str(text).context("the answer is not JSON")?;
     let value = answer["value"].take();
-    match value["error"].as_str() {
-        Some(error) => Err(anyhow!("{error}: {}", value["message"].as_str().unwrap_or_default())),
-        None => Ok(value),
+    let Some(error) = value["error"].as_str() else { return Ok(value) };
+    let message = format!("{error}: {}", value["message"].as_str().unwrap_or_default());
+    if LEFT.iter().any(|words| message.contains(words)) {
+        return Err(DocumentLeft(message).into());
     }
+    Err(anyhow!(message))
 }

@@ -31,7 +31,7 @@ const FIGURE: &str = "iframe:not([height])";
 
 #[test]
 fn figures_work_in_documentation() -> Result<()> {
-    let browser = Browser::blank("embed")?;
+    let browser = Browser::with_own_process()?;
     // Low enough for the picture not to be in view.
     browser.resize(1100, 300)?;
     for site in SITES {

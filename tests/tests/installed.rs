@@ -15,9 +15,12 @@ fn regionscope(arguments: &str, folder: &Path) -> Result<Command> {
 #[test]
 fn served_site_shows_the_bug_beside_its_fix_and_plans() -> Result<()> {
     let empty = tempfile::tempdir()?;
-    let server = Driver::start(regionscope("serve --port 0", empty.path())?, "http://127.0.0.1:")?;
+    let serve = regionscope("serve", empty.path())?;
+    let mut bare = Command::new("env");
+    bare.arg("-i").arg(serve.get_program()).args(serve.get_args()).current_dir(empty.path());
+    let server = Driver::start(&bare)?;
     let site = format!("http://127.0.0.1:{}/", server.port());
-    let browser = Browser::blank("installed")?;
+    let browser = Browser::with_own_process()?;
     browser.go(&site)?;
     playground::skip_to_contrast(&browser)?;
     browser.go(&format!("{site}plan.html"))?;

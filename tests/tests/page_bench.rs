@@ -2,17 +2,12 @@
 //! and what was measured, with a tab between.
 #![expect(clippy::print_stdout, reason = "a bench prints what it measured")]
 
-use std::time::Duration;
-
 use anyhow::{Context, Result, ensure};
 use scenario::library;
 use serde_json::{Value, json};
 use tests::keys::ESCAPE;
 use tests::page::{elapsed, enter, part};
 use tests::{browser::Browser, playground};
-
-/// How long one measurement may take.
-const LONG: Duration = Duration::from_secs(120);
 
 /// Defines `painted()`, which resolves after the current frame, and `percentile(times, share)`.
 const TIMING: &str = "const painted = () => new Promise(done => {
@@ -31,15 +26,16 @@ const SHAPES_MOVE: &str = ".p-shapes";
 const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
 
 fn main() -> Result<()> {
-    let browser = Browser::blank("bench")?;
+    let browser = Browser::with_own_process()?;
     playground::open(&browser)?;
     show_both(&browser)?;
     println!("frame\t{}", frames(&browser, MESSAGES_FLY)?);
     println!("movement\t{}", movements(&browser)?);
-    clicks(&browser)?;
+    browser.without_waiting(|| clicks(&browser))?;
     drop(browser);
 
-    let browser = Browser::open("bench")?;
+    let browser = Browser::with_own_process()?;
+    tests::page::open_lab(&browser)?;
     wasm(&browser)?;
     show_both(&browser)?;
     browser.test_id("skip-quiet")?.click()?;
@@ -147,7 +143,7 @@ fn clicks(browser: &Browser) -> Result<()> {
         browser.click_at(target)?;
         times.extend(measure::<1>(browser, "return window.clicked")?);
         browser.press(ESCAPE)?;
-        browser.settle()?;
+        browser.wait_for_rest()?;
     }
     times.sort_by(f64::total_cmp);
     println!("click\t{:.0} ms (median {:.0})", times[times.len() - 1], times[times.len() / 2]);
@@ -158,9 +154,8 @@ fn clicks(browser: &Browser) -> Result<()> {
 /// shows it. What that frame takes until it is painted, over ten recorded minutes.
 fn scrubbing(browser: &Browser) -> Result<()> {
     browser.type_all("speed", "6")?;
-    browser.wait_longer(LONG, "ten recorded minutes", || {
-        Ok(600_000 <= elapsed(browser)?.parse::<u64>()?)
-    })?;
+    browser
+        .wait_until("ten recorded minutes", || Ok(600_000 <= elapsed(browser)?.parse::<u64>()?))?;
     browser.test_id("play")?.click()?;
     let script = "const slider = document.querySelector('[data-testid=scrubber]');
         const shown = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
@@ -236,9 +231,7 @@ fn large(browser: &Browser) -> Result<()> {
     tests::page::wait_for_text(browser, "[data-testid=headline]", "A large cluster")?;
     browser.type_all("speed", "1")?;
     enter(browser, "load bench.hot 1/s")?;
-    if let Some(play) = browser.find_all("[data-testid=play][aria-label=Play]")?.first() {
-        play.click()?;
-    }
+    browser.run("document.querySelector('[data-testid=play][aria-label=Play]')?.click()", &[])?;
     println!("large-page\t{}", frames(browser, MESSAGES_FLY)?);
     Ok(())
 }

@@ -60,12 +60,13 @@ const ICON: &str = "const [size] = arguments;
 const ICONS: [u32; 3] = [32, 180, 512];
 
 fn main() -> Result<()> {
-    let browser = Browser::blank("screenshots")?;
+    let browser = Browser::with_own_process()?;
     take_playground(&browser)?;
     take_card(&browser)?;
     take_stories(&browser)?;
     drop(browser);
-    let browser = Browser::open("screenshots")?;
+    let browser = Browser::with_own_process()?;
+    tests::page::open_lab(&browser)?;
     take_lab(&browser)?;
     draw_icons(&browser)
 }
@@ -92,7 +93,7 @@ fn take_card(browser: &Browser) -> Result<()> {
     browser.resize(1200, 630)?;
     browser.mouse((0.0, 0.0), false)?;
     browser.execute(CARD, &[])?;
-    browser.settle()?;
+    browser.wait_for_rest()?;
     publish("card.png", &browser.screenshot("card")?)
 }
 
@@ -152,7 +153,6 @@ fn draw_icons(browser: &Browser) -> Result<()> {
 
 /// Takes a view of the live page in each size, scrolled to `place`, and ends in the largest.
 fn take(browser: &Browser, view: &str, looks: &[(&str, &str)], place: &str) -> Result<()> {
-    browser.wait_for_count("[data-testid=replaying]", 0)?;
     for (theme, lang) in looks {
         choose(browser, "theme", theme)?;
         set_language(browser, lang)?;
@@ -169,7 +169,7 @@ fn take(browser: &Browser, view: &str, looks: &[(&str, &str)], place: &str) -> R
 }
 
 fn save(browser: &Browser, name: &str) -> Result<()> {
-    browser.settle()?;
+    browser.wait_for_rest()?;
     browser.screenshot(name)?;
     println!("target/screenshots/{name}.png");
     Ok(())

@@ -9,7 +9,7 @@ use tests::{browser::Browser, engine::Engine, project};
 
 #[test]
 fn addresses_of_earlier_releases_still_open() -> Result<()> {
-    let browser = Browser::blank("addresses")?;
+    let browser = Browser::blank()?;
     for (release, count) in [("55eb78a", 12), ("c5760fc", 201)] {
         let list = project::root().join("tests/compat").join(release).join("addresses.txt");
         let list = fs::read_to_string(list)?;
@@ -25,7 +25,7 @@ fn addresses_of_earlier_releases_still_open() -> Result<()> {
 
 #[test]
 fn places_of_the_former_front_page_lead_to_the_story() -> Result<()> {
-    let browser = Browser::blank("addresses-front")?;
+    let browser = Browser::blank()?;
     for (address, shown) in [
         ("#step-5", "[data-story=tikv-18440] .now #step-5"),
         ("zh/index.html#step-2", ".now #step-2:lang(zh)"),
@@ -51,7 +51,7 @@ fn a_chinese_browser_gets_the_chinese_front_page_until_english_is_chosen() -> Re
         eprintln!("left out: only Chromium's language can be changed");
         return Ok(());
     }
-    let browser = Browser::blank("addresses-language")?;
+    let browser = Browser::blank()?;
     let chinese = json!({ "userAgent": "Chromium", "acceptLanguage": "zh-CN" });
     browser.devtools("Emulation.setUserAgentOverride", &chinese)?;
     browser.visit("../")?;

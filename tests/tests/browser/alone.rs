@@ -35,7 +35,7 @@ pub(crate) fn without_requests(browser: &Browser, work: fn(&Browser) -> Result<(
 
 #[test]
 fn content_policy_allows_webassembly_and_nothing_unsafe() -> Result<()> {
-    let browser = Browser::open("policy")?;
+    let browser = Browser::open()?;
     let policy = browser.execute(
         "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content",
         &[],

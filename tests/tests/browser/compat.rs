@@ -1,16 +1,45 @@
-//! The browser storage and the embed codes of 89ff3086 open in the pages that its README names.
+//! The browser storage and the embed codes of earlier commits open in the pages that their READMEs
+//! name.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::page::{elapsed, ensure_no_errors, wait_for_text};
 
+pub(crate) fn fill_storage(browser: &Browser, items: &str) -> Result<()> {
+    browser.visit("../404.html")?;
+    browser.run("Object.assign(localStorage, JSON.parse(arguments[0]))", &[json!(items)])
+}
+
+#[test]
+fn the_storage_and_the_embed_code_of_89868bde_open() -> Result<()> {
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/89868bde/local-storage.json"))?;
+    browser.visit("../course/")?;
+    wait_for_text(&browser, ".learner", "learner-2")?;
+    wait_for_text(&browser, "[data-testid=drill] + span", "1 of 1")?;
+    for title in ["Storage on call: <A> & \"B\"", "Retire a store", "An unfinished draft"] {
+        wait_for_text(&browser, "[data-testid=own-items]", title)?;
+    }
+    browser.visit("../course/?page=write&own=lesson-181230653d")?;
+    ensure!(browser.test_id("draft-title")?.property("value")? == "Draft from a run");
+
+    let addresses = addresses(include_str!("../../compat/89868bde/embed-codes.txt"));
+    ensure!(addresses.len() == 2, "not a frame and a link: {addresses:?}");
+    for address in addresses {
+        browser.go("about:blank")?;
+        browser.visit(&format!("../{address}"))?;
+        browser.find(".poster-cover img:not([hidden])").context("the picture of the address")?;
+        browser.click_at(".poster-cover .poster-start")?;
+        ensure!(elapsed(&browser)?.parse::<u64>()? >= 278_000, "the run does not reach 04:38");
+    }
+    ensure_no_errors(&browser)
+}
+
 #[test]
 fn the_course_shows_the_stored_progress_run_and_drafts() -> Result<()> {
-    let browser = Browser::blank("compat-storage")?;
-    browser.visit("../404.html")?;
-    let storage = include_str!("../../compat/89ff3086/local-storage.json");
-    browser.execute("Object.assign(localStorage, JSON.parse(arguments[0]))", &[json!(storage)])?;
+    let browser = Browser::blank()?;
+    fill_storage(&browser, include_str!("../../compat/89ff3086/local-storage.json"))?;
 
     browser.visit("../course/")?;
     wait_for_text(&browser, ".learner", "learner-1")?;
@@ -39,7 +68,7 @@ fn addresses(code: &str) -> Vec<String> {
 
 #[test]
 fn embed_codes_show_their_cluster_story_or_lesson() -> Result<()> {
-    let browser = Browser::blank("compat-embeds")?;
+    let browser = Browser::blank()?;
     let codes = include_str!("../../compat/89ff3086/embed-codes.txt");
     let codes = Vec::from_iter(codes.split("<iframe ").skip(1).map(addresses));
     let [run, playground, story, lesson] = codes.as_slice() else {
@@ -51,7 +80,7 @@ fn embed_codes_show_their_cluster_story_or_lesson() -> Result<()> {
         browser.visit(&format!("../{address}"))
     };
     let go_live = || {
-        browser.execute("dispatchEvent(new Event('regionscope-touched'))", &[])?;
+        browser.run("dispatchEvent(new Event('regionscope-touched'))", &[])?;
         browser.test_id("live").map(drop)
     };
 

@@ -1,5 +1,5 @@
-//! Every control of the page does what it says, pressed by a pointer and by keys alone. The keys
-//! press in Chinese and in the dark.
+//! Every control of the page can be reached by a pointer and by keys, and does what it says. The page
+//! is in Chinese and in the dark.
 
 use std::fs;
 
@@ -8,54 +8,30 @@ use serde_json::json;
 use tests::keys::{DOWN, ENTER, TAB, UP};
 use tests::page::{
     STORES, STORY_END_MS, choose, elapsed, ensure_no_errors, open_incident, open_story_end,
-    set_language, show_whole_clusters, state,
+    set_language, show_whole_clusters, state, three_seconds,
 };
 use tests::{browser::Browser, engine::Engine, project};
 
-/// How a control is pressed.
-#[derive(Clone, Copy)]
-enum How {
-    Pointer,
-    Keys,
-}
-
-/// A page, and how its controls are pressed.
 struct Page {
     browser: Browser,
-    how: How,
 }
 
 impl Page {
-    fn open(test: &str, how: How) -> Result<Page> {
-        let named = format!("{test} {}", if matches!(how, How::Keys) { "keys" } else { "pointer" });
-        let browser = Browser::open(&named)?;
-        if let How::Keys = how {
-            set_language(&browser, "zh-CN")?;
-            choose(&browser, "theme", "dark")?;
-        }
-        Ok(Page { browser, how })
-    }
-
-    /// Presses the first element of a selector.
+    /// Presses the first element of a selector by Enter. Errors if a pointer could not hit it.
     fn press(&self, selector: &str) -> Result<()> {
-        let element = self.browser.find(selector)?;
-        match self.how {
-            How::Pointer => element.click(),
-            How::Keys => {
-                self.focus(selector)?;
-                self.browser.press(ENTER)
-            }
-        }
+        self.focus(selector)?;
+        self.browser.press(ENTER)
     }
 
     fn press_id(&self, id: &str) -> Result<()> {
         self.press(&format!("[data-testid=\"{id}\"]"))
     }
 
-    /// Gives an element the focus; errors where that is not seen, or not reached by Tab.
+    /// Gives an element the focus; errors where that is covered, not seen, or not reached by Tab.
     fn focus(&self, selector: &str) -> Result<()> {
+        self.browser.center(selector)?;
         // Whoever moves by keys sees where the focus is from then on.
-        self.browser.press(TAB)?;
+        self.browser.without_waiting(|| self.browser.press(TAB))?;
         let script = "const it = document.querySelector(arguments[0]);
             it.focus();
             return document.activeElement === it && 0 <= it.tabIndex
@@ -70,21 +46,14 @@ impl Page {
     /// Chooses the option of a value in the list of this name.
     fn choose(&self, id: &str, value: &str) -> Result<()> {
         let list = format!("[data-testid=\"{id}\"]");
-        match self.how {
-            How::Pointer => {
-                self.browser.find(&format!("{list} option[value=\"{value}\"]"))?.click()
-            }
-            How::Keys => {
-                self.focus(&list)?;
-                let to = "const list = document.querySelector(arguments[0]);
-                    return [...list.options].findIndex(option => option.value === arguments[1])
-                        - list.selectedIndex";
-                let by = self.browser.execute(to, &[json!(list), json!(value)])?;
-                let by = by.as_i64().context("a number of steps")?;
-                let key = if by < 0 { UP } else { DOWN };
-                (0..by.abs()).try_for_each(|_| self.browser.press(key))
-            }
-        }
+        self.focus(&list)?;
+        let to = "const list = document.querySelector(arguments[0]);
+            return [...list.options].findIndex(option => option.value === arguments[1])
+                - list.selectedIndex";
+        let by = self.browser.execute(to, &[json!(list), json!(value)])?;
+        let by = by.as_i64().context("a number of steps")?;
+        let key = if by < 0 { UP } else { DOWN };
+        (0..by.abs()).try_for_each(|_| self.browser.press(key))
     }
 
     fn wait_for(&self, selector: &str) -> Result<()> {
@@ -97,19 +66,17 @@ impl Page {
     }
 }
 
-/// Once by pointer and once by keys.
-fn both(test: &str, check: impl Fn(&Page) -> Result<()>) -> Result<()> {
-    for how in [How::Pointer, How::Keys] {
-        let page = Page::open(test, how)?;
-        check(&page)?;
-        ensure_no_errors(&page.browser)?;
-    }
-    Ok(())
+fn in_the_lab(check: impl Fn(&Page) -> Result<()>) -> Result<()> {
+    let page = Page { browser: Browser::open()? };
+    set_language(&page.browser, "zh-CN")?;
+    choose(&page.browser, "theme", "dark")?;
+    check(&page)?;
+    ensure_no_errors(&page.browser)
 }
 
 #[test]
 fn time_is_stepped_by_units_bookmarked_and_come_back_to() -> Result<()> {
-    both("time", |page| {
+    in_the_lab(|page| {
         page.choose("step-unit", "1")?;
         for ms in ["1000", "2000", "3000"] {
             page.press_id("step-event")?;
@@ -144,7 +111,7 @@ fn time_is_stepped_by_units_bookmarked_and_come_back_to() -> Result<()> {
 
 #[test]
 fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
-    both("steps", |page| {
+    in_the_lab(|page| {
         page.choose("speed", "6")?;
         page.press_id("next-step")?;
         page.wait_for("[data-testid='step-0'].done")?;
@@ -158,7 +125,7 @@ fn steps_are_taken_one_by_one_and_begun_again() -> Result<()> {
 
 #[test]
 fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
-    both("divergence", |page| {
+    in_the_lab(|page| {
         open_story_end(&page.browser)?;
         page.press(".mark-label.divergence")?;
         page.wait_for("[data-testid='chip-differs']:not(.none)")?;
@@ -191,7 +158,7 @@ fn where_the_worlds_part_is_found_and_what_differs_is_filtered() -> Result<()> {
 
 #[test]
 fn a_world_is_given_another_behaviour_and_another_release() -> Result<()> {
-    both("knobs", |page| {
+    in_the_lab(|page| {
         let release = || page.browser.test_id("release-0")?.attribute("data-release");
         ensure!(release()?.as_deref() == Some("8.5.2"), "{:?}", release()?);
         page.press("[data-testid='knobs-0'] summary")?;
@@ -203,17 +170,21 @@ fn a_world_is_given_another_behaviour_and_another_release() -> Result<()> {
             .wait_until("another release", || Ok(release()?.as_deref() == Some("8.5.7")))?;
         page.press_id("copy-world-0")?;
         page.wait_for("[data-testid=release-2]")?;
+        page.press_id("copy-world-1")?;
+        page.wait_for("[data-testid=release-3]")?;
+        ensure!(page.browser.count("[data-testid^=copy-world]")? == 0, "a fifth is offered");
+        let print =
+            |at| page.browser.test_id(&format!("fingerprint-{at}"))?.property("textContent");
+        ensure!(print(0)? == print(2)? && print(1)? == print(3)?, "a copy is not as its original");
         page.press_id("remove-world-2")?;
-        page.browser.wait_for_count(".release-choice", 2)
+        page.browser.wait_for_count(".release-choice", 3)
     })
 }
 
 #[test]
 fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
-    both("inspectors", |page| {
-        for _ in 0..3 {
-            page.browser.press('.')?;
-        }
+    in_the_lab(|page| {
+        three_seconds(&page.browser)?;
         for tab in ["region", "store", "pd", "recovery", "tables", "metrics", "invariants", "log"] {
             page.choose("inspector", tab)?;
             page.wait_for(&format!("#sheet[data-tab='{tab}']"))?;
@@ -230,10 +201,8 @@ fn inspectors_are_opened_pinned_and_drawn() -> Result<()> {
 
 #[test]
 fn branches_and_runs_that_were_left_are_switched_to_by_the_sheet() -> Result<()> {
-    both("branches", |page| {
-        for _ in 0..3 {
-            page.browser.press('.')?;
-        }
+    in_the_lab(|page| {
+        three_seconds(&page.browser)?;
         let old = state(&page.browser)?;
         page.choose("step-unit", "1")?;
         page.press_id("step-back")?;
@@ -242,14 +211,16 @@ fn branches_and_runs_that_were_left_are_switched_to_by_the_sheet() -> Result<()>
         page.focus("[data-testid=console-input]")?;
         page.browser.press(ENTER)?;
         page.wait_for("[data-testid='branch-2']")?;
+        page.wait_for_time("2000")?;
+        ensure!(state(&page.browser)? != old, "the two futures are the same");
         page.press_id("history")?;
+        let sheet = page.browser.test_id("sheet")?.text()?;
+        ensure!(sheet.contains("stop store 5"), "the branch is not named: {sheet}");
         page.press_id("switch-1")?;
         page.browser.wait_until("the old future", || Ok(state(&page.browser)? == old))?;
         page.press_id("delete-2")?;
         page.press_id("close-sheet")?;
-        page.browser.wait_until("one branch", || {
-            Ok(page.browser.count("[data-testid='branch-2']")? == 0)
-        })?;
+        page.browser.wait_for_count("#keys-sheet[open], [data-testid='branch-2']", 0)?;
         open_incident(&page.browser, "own-cluster")?;
         page.wait_for_time("10000")?;
         page.press_id("close-notice")?;
@@ -302,10 +273,8 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
     let utf16 = [0xFEFF].into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes);
     fs::write(&own, utf16.collect::<Vec<u8>>())?;
     let own = own.to_str().context("a path in Unicode")?.to_owned();
-    both("files", |page| {
-        for _ in 0..3 {
-            page.browser.press('.')?;
-        }
+    in_the_lab(|page| {
+        three_seconds(&page.browser)?;
         page.browser.execute(KEEP_FILES, &[])?;
         page.press_id("open-share")?;
         page.press_id("export-world-1")?;
@@ -336,7 +305,7 @@ fn runs_are_saved_exported_copied_and_opened_from_a_file() -> Result<()> {
 
 #[test]
 fn tab_reaches_every_part_of_the_page_in_its_order_and_leaves_it() -> Result<()> {
-    let browser = Browser::open("tab order")?;
+    let browser = Browser::open()?;
     let mut order: Vec<String> = Vec::new();
     for _ in 0..200 {
         browser.press(TAB)?;

@@ -7,8 +7,9 @@ use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{ENTER, TAB};
 use tests::page::{ensure_no_errors, enter, part, text_of, wait_for_text};
+use view::Lang;
 
-use crate::access::Axe;
+use crate::{access::Axe, own_course::choose_option};
 
 /// Presses Tab until an element has the focus, and then Enter.
 pub(crate) fn press(browser: &Browser, selector: &str) -> Result<()> {
@@ -41,8 +42,8 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
     for _ in 0..100 {
         let mut name = json!("");
         browser.wait_until("a stage that waits for the learner", || {
-            browser.settle()?;
             name = browser.execute(stage, &[])?;
+            browser.wait_for_rest()?;
             Ok(name != "")
         })?;
         if name == "task" {
@@ -57,21 +58,26 @@ fn take_steps(browser: &Browser, select: impl Fn(&str) -> Result<()>) -> Result<
     panic!("the lesson does not reach its task");
 }
 
-#[test]
-fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
-    let (browser, axe) = (Browser::blank("course")?, Axe::load()?);
+/// The switch that solves the lesson `majority`, and the command that it stands for.
+fn solution_of_majority() -> Result<(String, String)> {
     let scenario = Lesson::built_in("majority").context("no lesson")?.scenario(0)?;
-    let solution = scenario.steps[scenario.solution().context("no solution")?].lines[0].clone();
+    let solution = &scenario.steps[scenario.solution().context("no solution")?].lines[0];
     let solution = solution.request.to_string();
     let store = solution.strip_prefix("start store ").context("it starts no store")?;
-    let switch = part(0, &format!("switch:{store}"));
-    let solve = || {
-        browser.wait_until("the solved task", || {
-            browser.execute("document.querySelector('[data-testid=skip]')?.click()", &[])?;
-            Ok(text_of(&browser, &id("exercise-outcome"))?.contains("Solved with 1 command"))
-        })
-    };
+    Ok((part(0, &format!("switch:{store}")), solution))
+}
 
+/// Skips each wait until the task has this outcome.
+pub(crate) fn skip_until(browser: &Browser, outcome: &str) -> Result<()> {
+    browser.wait_until(format!("the outcome {outcome:?}"), || {
+        browser.run("document.querySelector('[data-testid=skip]')?.click()", &[])?;
+        Ok(text_of(browser, &id("exercise-outcome"))?.contains(outcome))
+    })
+}
+
+#[test]
+fn journey_lesson_is_taken_by_keyboard() -> Result<()> {
+    let (browser, (switch, solution)) = (Browser::blank()?, solution_of_majority()?);
     browser.visit("../course/")?;
     press(&browser, "a[href='?lesson=majority']")?;
     ensure!(0 < take_steps(&browser, |selector| press(&browser, selector))?, "no prediction");
@@ -79,37 +85,72 @@ fn lesson_is_taken_by_keyboard_and_on_a_phone() -> Result<()> {
     ensure!(!browser.test_id("lesson")?.text()?.contains(&solution), "the solution is shown");
     press(&browser, &id("exercise-hint"))?;
     browser.find(".hints li")?;
-    axe.look(&browser, "task")?;
     browser.focus(&switch)?;
     browser.press(ENTER)?;
-    solve()?;
+    skip_until(&browser, "Solved with 1 command")?;
     press(&browser, &id("next-lesson"))?;
     wait_for_text(&browser, ".kicker", "lesson 4")?;
-
-    browser.resize(390, 844)?;
     browser.visit("../zh/course/")?;
     browser.wait_for_count(".overview .done", 1)?;
-    axe.look(&browser, "overview")?;
     browser.visit("../course/?lesson=majority")?;
-    browser.tap(&id("restart-lesson"))?;
+    browser.test_id("restart-lesson")?.click()?;
+    browser.find("[data-stage=before]")?;
+    ensure_no_errors(&browser)
+}
+
+#[test]
+fn lesson_is_taken_on_a_phone() -> Result<()> {
+    let (browser, axe, (switch, _)) = (Browser::blank()?, Axe::load()?, solution_of_majority()?);
+    browser.resize(390, 844)?;
+    browser.visit("../course/?lesson=majority")?;
     browser.find("[data-stage=before]")?;
     axe.look(&browser, "step")?;
     take_steps(&browser, |selector| browser.tap(selector))?;
     browser.test_id("exercise-outcome")?;
     ensure!(browser.execute("return scrollY", &[])? == 0, "the picture is scrolled out of view");
+    browser.resize(1440, 900)?;
+    browser.click_at(&id("exercise-hint"))?;
+    browser.find(".hints li")?;
+    axe.look(&browser, "task")?;
+    browser.resize(390, 844)?;
     browser.tap(&switch)?;
-    solve()?;
+    skip_until(&browser, "Solved with 1 command")?;
     let fits = "return document.documentElement.scrollWidth <= 390";
     ensure!(browser.execute(fits, &[])? == true, "the page is wider than the phone");
+    browser.visit("../zh/course/")?;
+    browser.wait_for_count(".overview .done", 1)?;
+    axe.look(&browser, "overview")?;
 
     browser.visit("../course/?drill=1")?;
     browser.test_id("alarm")?;
-    ensure!(browser.count(".picture, .time-labels")? == 0, "the drill shows its cluster");
     axe.look(&browser, "drill")?;
     browser.tap(&id("finish-drill"))?;
     browser.test_id("debrief")?;
-    browser.find("svg.picture")?;
     axe.look(&browser, "debrief")?;
+    ensure_no_errors(&browser)
+}
+
+/// Ticket 7 is "Data disks are not mounted", on stores 17 and 59.
+#[test]
+fn journey_drill_is_solved_in_the_console_and_reviewed() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../course/?ticket=7")?;
+    browser.test_id("alarm")?;
+    ensure!(browser.count(".picture, .time-labels")? == 0, "the drill shows its cluster");
+    choose_option(&browser, "cause", "Data disks are not mounted")?;
+    for line in [
+        "ssh tikv-17 sudo mount -a",
+        "ssh tikv-59 sudo mount -a",
+        "tiup cluster start regionscope -N tikv-17:20160,tikv-59:20160",
+        "wait 3m",
+    ] {
+        enter(&browser, line)?;
+    }
+    wait_for_text(&browser, &id("alarm"), Lang::En.text("oncall-resolved"))?;
+    browser.test_id("finish-drill")?.click()?;
+    wait_for_text(&browser, &id("debrief"), Lang::En.text("oncall-passed"))?;
+    wait_for_text(&browser, &id("reviewed"), "ssh tikv-17 sudo mount -a")?;
+    browser.find("svg.picture")?;
     ensure_no_errors(&browser)
 }
 
@@ -132,7 +173,7 @@ pub(crate) fn answer(lesson: &Lesson, name: &str, is_whole: bool) -> Result<Stri
 #[test]
 fn trainer_writes_a_lesson_hands_it_out_and_checks_twenty_answers() -> Result<()> {
     const TITLE: &str = "Replace a store <img src=x>";
-    let (browser, axe) = (Browser::blank("trainer")?, Axe::load()?);
+    let (browser, axe) = (Browser::blank()?, Axe::load()?);
     browser.visit("?incident=own-cluster&a=8.5.8")?;
     browser.find("[data-testid=live] svg.picture")?;
     tests::page::show_tools(&browser)?;
@@ -196,7 +237,7 @@ fn ensure_in_sight(browser: &Browser, selectors: &[&str]) -> Result<()> {
 
 #[test]
 fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
-    let browser = Browser::blank("drill in sight")?;
+    let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit("../course/?drill=101")?;
     ensure_in_sight(
@@ -209,7 +250,7 @@ fn a_drill_keeps_its_next_step_in_sight_on_a_laptop() -> Result<()> {
 
 #[test]
 fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
-    let browser = Browser::blank("lesson console")?;
+    let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit("../course/?lesson=address-cache")?;
     browser.test_id("to-task")?.click()?;
@@ -224,7 +265,7 @@ fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
 
 #[test]
 fn a_lesson_on_a_phone_leads_to_its_console_and_skips_time() -> Result<()> {
-    let browser = Browser::blank("lesson on a phone")?;
+    let browser = Browser::blank()?;
     browser.resize(390, 844)?;
     browser.visit("../course/?lesson=full-disk")?;
     browser.test_id("to-task")?.click()?;

@@ -12,7 +12,7 @@ use tests::browser::Browser;
 use tests::keys::PAGE_DOWN;
 use tests::{project, site::Site};
 
-use crate::embeds::{switch, wait_ms};
+use crate::embeds::switch;
 
 const UNDO: &str = "[data-testid=undo]:enabled";
 
@@ -36,7 +36,7 @@ look all on 1
 /// Publishes the figure of [`OURS`], and opens a page of another origin in which `HOST/` stands
 /// for its address.
 fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
-    let (figures, host) = (Site::start()?, Site::start()?);
+    let (figures, host) = (Site::start(browser)?, Site::start(browser)?);
     let bundle = Bundle::of_site(&project::root().join("dist"))?;
     figures.publish(site::build_figure(&bundle, Story::tell(&Scenario::parse("ours", OURS)?))?);
     let page = page.replace("HOST/", &figures.address());
@@ -48,7 +48,7 @@ fn visit(browser: &Browser, page: &str, mut files: Files) -> Result<[Site; 2]> {
 
 #[test]
 fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
-    let browser = Browser::blank("deck")?;
+    let browser = Browser::blank()?;
     let reveal = PathBuf::from(env::var_os("REVEAL").context("run `cargo xtask test browser`")?);
     let mut files = Files::from([("deck.js".to_owned(), "Reveal.initialize()".into())]);
     for name in ["reveal.js", "reveal.css"] {
@@ -80,7 +80,7 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
 
     // Nobody has touched the story. reveal.js disputes its focus for the first second.
     has_focus("story")?;
-    wait_ms(&browser, 1_600)?;
+    browser.within("#story", || browser.wait_for_rest())?;
     browser.press(PAGE_DOWN)?;
     browser.within("#story", || browser.find(".now #step-2").map(drop))?;
     is_on_slide(1)?;
@@ -89,18 +89,16 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
 
     // After a click on a switch, the arrow and the space bar still belong to the deck.
     browser.within("#live", || {
-        browser.execute("document.querySelector('.poster-start').click()", &[])?;
+        browser.run("document.querySelector('.poster-start').click()", &[])?;
         browser.find(&switch(1, true))?;
         ensure!(browser.count(UNDO)? == 0, "the author's set-up can be undone");
-        browser.execute("document.querySelector(arguments[0]).focus()", &[json!(switch(2, true))])
+        browser.focus(&switch(2, true))
     })?;
     has_focus("live")?;
     browser.press('b')?;
     browser.find(".reveal.paused")?;
     browser.press('b')?;
-    browser.within("#live", || {
-        browser.execute("document.querySelector(arguments[0]).focus()", &[json!(switch(2, true))])
-    })?;
+    browser.within("#live", || browser.focus(&switch(2, true)))?;
     browser.press(' ')?;
     is_on_slide(3)?;
     browser.press(PAGE_DOWN)?;
@@ -109,7 +107,7 @@ fn a_remote_steps_through_a_story_and_on_and_switches_no_store() -> Result<()> {
 
 #[test]
 fn a_frame_takes_the_theme_and_background_of_its_page_and_passes_keys_on() -> Result<()> {
-    let browser = Browser::blank("dark-page")?;
+    let browser = Browser::blank()?;
     let style = "body { background: rgb(30, 33, 41); color: #eee }";
     let listener = "addEventListener('keydown', ({ key }) => (document.title = key))";
     let files = [("page.css", style), ("page.js", listener)];
@@ -128,9 +126,13 @@ fn a_frame_takes_the_theme_and_background_of_its_page_and_passes_keys_on() -> Re
         ensure!(commands.ends_with("\ntiup cluster display prod"), "{commands}");
         let over = "return document.documentElement.scrollHeight - innerHeight";
         ensure!(browser.execute(over, &[])? == json!(0), "the runbook scrolls in its frame");
-        let copy = browser.find(".now .commands button")?;
-        copy.click()?;
-        ensure!(copy.text()? == "Copied", "{}", copy.text()?);
+        // The button says so only for two seconds.
+        let watch = "const button = document.querySelector('.now .commands button');
+            window.said = new Promise(done => new MutationObserver(() => done(button.textContent))
+                .observe(button, { childList: true }));";
+        browser.execute(watch, &[])?;
+        browser.find(".now .commands button")?.click()?;
+        ensure!(browser.execute("return said", &[])? == "Copied", "the button does not answer");
         browser.press('s')
     })?;
     browser.wait_until("the key in the page", || Ok(browser.title()? == "s"))

@@ -22,7 +22,7 @@ fn load_probes(browser: &Browser) -> Result<()> {
 
 #[test]
 fn same_seeds_end_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> {
-    let browser = Browser::open("seeds")?;
+    let browser = Browser::open()?;
     load_probes(&browser)?;
     for first in (0..SEEDS).step_by(20) {
         let wasm = browser.execute(
@@ -46,7 +46,7 @@ fn same_seeds_end_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> 
 
 #[test]
 fn every_incident_ends_at_the_same_fingerprints_in_wasm_and_natively() -> Result<()> {
-    let browser = Browser::open("incidents")?;
+    let browser = Browser::open()?;
     load_probes(&browser)?;
     for id in scenario::library::ids() {
         let scenario = scenario::library::load(id).context("it is in the library")?;

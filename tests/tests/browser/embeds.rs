@@ -20,11 +20,6 @@ fn click_on_poster(browser: &Browser, store: u32) -> Result<()> {
     browser.find(&format!("[data-size={size}] [data-target='switch:{store}']"))?.click()
 }
 
-pub(crate) fn wait_ms(browser: &Browser, ms: u32) -> Result<()> {
-    let wait = "return new Promise(done => setTimeout(done, arguments[0]))";
-    browser.execute(wait, &[json!(ms)]).map(drop)
-}
-
 fn has_loaded_wasm(browser: &Browser) -> Result<bool> {
     let script = "return performance.getEntries().some(({ name }) => name.endsWith('.wasm'))";
     Ok(browser.execute(script, &[])? == true)
@@ -40,20 +35,21 @@ fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()
         eprintln!("left out: only Chromium runs a test's script before the page's");
         return Ok(());
     }
-    let browser = Browser::blank("early-click")?;
+    let browser = Browser::blank()?;
     let source = "const held = new Promise(done => window.release = done), get = fetch;
         window.fetch = (...request) => held.then(() => get(...request));";
     browser.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))?;
-    browser.visit("../")?;
-    for store in [1, 2, 502, 2] {
-        click_on_poster(&browser, store)?;
-    }
+    browser.without_waiting(|| {
+        browser.visit("../")?;
+        [1, 2, 502, 2].into_iter().try_for_each(|store| click_on_poster(&browser, store))
+    })?;
     wait_for_text(&browser, ".poster-status", "Your click will be applied")?;
     let boxes = "return ['header nav', '.picture-box', '.screen-time']
         .map(part => document.querySelector(part).getBoundingClientRect())
         .map(({ x, y, width, height }) => [x, y, width, height].map(Math.round))";
     let before = browser.execute(boxes, &[])?;
     browser.execute("release()", &[])?;
+    browser.wait_for_rest()?;
     for (store, is_on) in [(1, false), (502, false), (2, true)] {
         browser.find(&switch(store, is_on))?;
     }
@@ -64,8 +60,9 @@ fn an_early_click_is_acknowledged_and_performed_and_nothing_moves() -> Result<()
 }
 
 #[test]
-fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Result<()> {
-    let (browser, documentation) = (Browser::blank("embeds")?, Site::start()?);
+fn journey_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Result<()> {
+    let browser = Browser::blank()?;
+    let documentation = Site::start(&browser)?;
     browser.visit("../live.html")?;
     let root = browser.execute("return new URL('.', location).href", &[])?;
     let root = root.as_str().context("it is an address")?;
@@ -83,7 +80,8 @@ fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Resu
             Ok(())
         };
         browser.find(".poster:lang(zh)")?;
-        wait_ms(&browser, 1000)?;
+        // A frame that loads the simulation is not at rest before it has it.
+        browser.wait_for_rest()?;
         ensure!(!has_loaded_wasm(&browser)?, "the simulation loads before a touch");
         offers_only_writes()?;
         click_on_poster(&browser, 1)?;
@@ -93,12 +91,26 @@ fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Resu
     })?;
     ensure!(browser.count("iframe")? == 1, "a link in a sentence became a frame");
 
-    let now = || browser.within("iframe", || elapsed(&browser));
+    // The clock advances only in animation frames, so it stands once the page asks for none.
+    let count_frames =
+        "const { requestAnimationFrame: ask, cancelAnimationFrame: cancel } = window;
+        window.asked = new Set();
+        window.cancelAnimationFrame = id => (asked.delete(id), cancel(id));
+        window.requestAnimationFrame = callback => {
+            const id = ask(now => (asked.delete(id), callback(now)));
+            return asked.add(id), id;
+        };";
+    let asks_for_frames = |asks: bool| {
+        browser.wait_until(format!("a page that asks for frames: {asks}"), || {
+            Ok(browser.within("iframe", || browser.execute("return asked.size > 0", &[]))? == asks)
+        })
+    };
+    browser.within("iframe", || browser.execute(count_frames, &[]))?;
+    asks_for_frames(true)?;
     browser.execute("scrollTo(0, 3000)", &[])?;
-    wait_ms(&browser, 1000)?;
+    asks_for_frames(false).context("time passes out of sight")?;
+    let now = || browser.within("iframe", || elapsed(&browser));
     let paused = now()?;
-    wait_ms(&browser, 1500)?;
-    ensure!(now()? == paused, "time passes out of sight");
     browser.execute("scrollTo(0, 0)", &[])?;
     browser.wait_until("time passing again", || Ok(now()? != paused))?;
 
@@ -115,7 +127,7 @@ fn an_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() -> Resu
 
 #[test]
 fn a_run_of_the_playground_is_shared_and_embedded() -> Result<()> {
-    let browser = Browser::blank("embeds-share")?;
+    let browser = Browser::blank()?;
     browser.visit("../")?;
     browser.find(&switch(2, true))?.click()?;
     browser.find(&switch(2, false))?;
@@ -136,14 +148,14 @@ fn a_run_of_the_playground_is_shared_and_embedded() -> Result<()> {
     let code = value(&browser, ".embed-dialog [name=html]")?;
     ensure!(code.contains(&address.replace('&', "&amp;")), "the code is not the preview's: {code}");
 
-    let reader = Browser::blank("embeds-reader")?;
+    let reader = Browser::blank()?;
     reader.go(&link)?;
     reader.find(&format!("[data-mode=playground] {}", switch(2, false))).map(drop)
 }
 
 #[test]
 fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
-    let browser = Browser::blank("embeds-wrong")?;
+    let browser = Browser::blank()?;
     browser.visit("../live.html?actions=switch,<b>&theme=blue&open=x&incident=y#poster=AAAA")?;
     for expected in [
         "actions=<b>. Expected: switch, fail",

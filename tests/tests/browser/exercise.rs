@@ -1,7 +1,5 @@
 //! The exercise of an incident, in the lab: it is solved by commands, and that is told and shared.
 
-use std::time::Duration;
-
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
 use tests::keys::ESCAPE;
@@ -9,17 +7,14 @@ use tests::page::{STORY_END_MS, elapsed, ensure_no_errors, open_story_end};
 
 use crate::access::Axe;
 
-/// How long the run may take here; no claim about speed.
-const LONG: Duration = Duration::from_secs(120);
 /// Where the incident's page sends the reader.
 const EXERCISE: &str = "?incident=tikv-18440&a=8.5.2&at=2175100";
 
-fn begin(test: &str) -> Result<Browser> {
-    let browser = Browser::blank(test)?;
+fn begin() -> Result<Browser> {
+    let browser = Browser::blank()?;
     browser.visit(EXERCISE)?;
-    browser.wait_longer(LONG, "the exercise", || {
-        Ok(browser.count("[data-testid=exercise-outcome]")? == 1)
-    })?;
+    browser
+        .wait_until("the exercise", || Ok(browser.count("[data-testid=exercise-outcome]")? == 1))?;
     Ok(browser)
 }
 
@@ -34,12 +29,11 @@ fn outcome(browser: &Browser) -> Result<String> {
 
 #[test]
 fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
-    let browser = begin("exercise")?;
+    let browser = begin()?;
     ensure!(elapsed(&browser)? == STORY_END_MS, "it begins where the story ends");
     browser.test_id("exercise-hint")?.click()?;
     browser.wait_until("a hint", || Ok(browser.count(".turn ol li")? == 1))?;
     Axe::load()?.look(&browser, "exercise")?;
-    browser.screenshot("exercise")?;
     let tables = ["tpcc.stock", "tpcc.order_line"];
     for count in [0, 1] {
         let before = elapsed(&browser)?;
@@ -50,17 +44,15 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
             let what = if count == 0 { "no learners" } else { "available" };
             type_line(&browser, &format!("wait until {what} {table}"))?;
         }
-        browser.wait_longer(LONG, "the end of both waits", || {
+        browser.wait_until("the end of both waits", || {
             let is_at_rest = browser.count("[data-testid=play][aria-label=Play]")? == 1;
             Ok(is_at_rest && elapsed(&browser)? != before)
         })?;
     }
-    browser.wait_longer(LONG, "the success", || {
-        Ok(outcome(&browser)?.contains("Solved with 4 commands"))
-    })?;
+    browser
+        .wait_until("the success", || Ok(outcome(&browser)?.contains("Solved with 4 commands")))?;
     ensure!(browser.count(".turn .met")? == 3, "all goals are met");
     Axe::load()?.look(&browser, "solved exercise")?;
-    browser.screenshot("exercise-solved")?;
     browser.test_id("exercise-link")?.click()?;
     let link = "return location.hash";
     browser.wait_until("the link", || Ok(browser.execute(link, &[])? != ""))?;
@@ -69,14 +61,14 @@ fn exercise_is_solved_by_its_commands_and_the_success_is_shown() -> Result<()> {
     let run = scenario::Run::replay(saved.scenario, &saved.record)?;
     ensure!(run.attempt(0).is_some_and(|attempt| attempt.is_solved()), "the link proves it");
     browser.test_id("exercise-back")?.click()?;
-    browser.wait_longer(LONG, "its start", || {
+    browser.wait_until("its start", || {
         Ok(elapsed(&browser)? == STORY_END_MS && browser.count(".turn .met")? == 1)
     })
 }
 
 #[test]
 fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() -> Result<()> {
-    let browser = begin("in vain")?;
+    let browser = begin()?;
     tests::page::show_tools(&browser)?;
     browser.type_all("speed", "7")?;
     browser.find(".to-try summary")?.click()?;
@@ -85,8 +77,8 @@ fn what_does_not_help_is_explained_and_each_attempt_begins_at_the_same_moment() 
     let restart = "[...document.querySelectorAll('.to-try button')]
         .find(button => button.textContent.includes('Restart the stores')).click()";
     for _ in 0..2 {
-        browser.execute(restart, &[])?;
-        browser.wait_longer(LONG, "the answer", || {
+        browser.run(restart, &[])?;
+        browser.wait_until("the answer", || {
             Ok(elapsed(&browser)? == "2550100" && outcome(&browser)?.contains("address lookups"))
         })?;
     }
@@ -100,12 +92,11 @@ const COVERS: &str = "
 
 #[test]
 fn after_the_story_commands_go_to_the_cluster_to_be_repaired_and_its_text_is_seen() -> Result<()> {
-    let browser = Browser::blank("after the story")?;
+    let browser = Browser::blank()?;
     browser.resize(1280, 720)?;
     open_story_end(&browser)?;
-    browser.wait_longer(LONG, "the exercise", || {
-        Ok(browser.count("[data-testid=exercise-outcome]")? == 1)
-    })?;
+    browser
+        .wait_until("the exercise", || Ok(browser.count("[data-testid=exercise-outcome]")? == 1))?;
     let target = browser.test_id("exercise-target")?.text()?;
     ensure!(target == "Your commands run in A.", "{target}");
     ensure!(browser.find(".console-head [aria-pressed=true]")?.text()? == "A");

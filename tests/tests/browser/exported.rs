@@ -44,10 +44,10 @@ fn own_scenario_opens_in_the_lab_from_a_folder_and_from_a_single_file() -> Resul
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");
     fs::write(&file, site::single_file(&story, Lang::En, &bundle)?)?;
-    let host = Site::start()?;
+    let browser = Browser::blank()?;
+    let host = Site::start(&browser)?;
     host.publish(site::build_figure(&bundle, story)?);
 
-    let browser = Browser::blank("exported")?;
     browser.go(&host.address())?;
     ensure!(browser.count("#inj")? == 0, "the author's text became markup");
     embed_code_shows_the_figure(&browser, &host.address())?;

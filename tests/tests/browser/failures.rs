@@ -12,7 +12,7 @@ const COUNT: &str = "pd-ctl store --jq='.count * 1111'";
 
 #[test]
 fn a_failed_download_offers_to_try_again() -> Result<()> {
-    let browser = Browser::blank("failed downloads")?;
+    let browser = Browser::blank()?;
     let failures = [
         ("/regionscope_bg", Failure::Cut),
         ("/crash", Failure::Cut),
@@ -20,7 +20,7 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
     ];
     for (file, failure) in failures {
         // Each host has its own port, so nothing is cached.
-        let site = Site::start()?;
+        let site = Site::start(&browser)?;
         site.fail(file, failure);
         browser.go(&format!("{}lab/", site.address()))?;
         let again = browser.find("#load-failure[open] #load-again")?;
@@ -34,7 +34,8 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
 
 #[test]
 fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
-    let (browser, site) = (Browser::blank("jq limits")?, Site::start()?);
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
     site.fail("/jq_bg", Failure::Status(404));
     browser.go(&format!("{}lab/?incident=tikv-18440&a=8.5.8", site.address()))?;
     enter(&browser, COUNT)?;
@@ -60,7 +61,7 @@ fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
 
 #[test]
 fn each_page_that_needs_webassembly_says_that_it_is_missing() -> Result<()> {
-    let browser = Browser::blank("no wasm")?;
+    let browser = Browser::blank()?;
     if browser.engine() != Engine::Chromium {
         eprintln!("left out: only Chromium runs a test's script before the page's");
         return Ok(());

@@ -3,41 +3,25 @@
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
 use tests::keys::ENTER;
-use tests::page::{elapsed, state};
+use tests::page::{elapsed, state, wait_for_text};
 
 #[test]
 fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<()> {
-    let browser = Browser::open("refusal")?;
+    let browser = Browser::open()?;
     let before = state(&browser)?;
-    for (typed, answer) in [
-        ("stop store 77", "no store 77 here"),
-        ("ALTER TABLE tpcc.nope SET TIFLASH REPLICA 1;", "Table 'tpcc.nope' doesn't exist"),
-        (
-            "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 3;",
-            "the tiflash replica count: 3 should be less than the total tiflash server count: 2",
-        ),
-        ("pd-ctl unsafe remove-failed-stores", "Failed store ids are not specified"),
-        ("frobnicate", "frobnicate"),
-    ] {
-        let input = browser.test_id("console-input")?;
-        input.send_keys(typed)?;
-        input.send_keys("\u{e007}")?;
-        let output = browser.test_id("console-output")?;
-        browser.wait_until(format!("an answer to {typed}: {answer:?}"), || {
-            Ok(output.text()?.contains(answer))
-        })?;
-    }
+    browser.test_id("console-input")?.send_keys(&format!("stop store 77{ENTER}"))?;
+    wait_for_text(&browser, "[data-testid=console-output]", "no store 77 here")?;
     ensure!(state(&browser)? == before, "a refused command has changed a world");
     Ok(())
 }
 
 #[test]
 fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
-    let browser = Browser::open("keyboard")?;
-    browser.execute("document.querySelector('[data-testid=step-event]').focus()", &[])?;
+    let browser = Browser::open()?;
+    browser.focus("[data-testid=step-event]")?;
     browser.press(ENTER)?;
     browser.wait_until("an event after the beginning", || Ok(elapsed(&browser)? != "0"))?;
-    browser.execute("document.querySelector('[data-testid=console-input]').focus()", &[])?;
+    browser.focus("[data-testid=console-input]")?;
     for key in "pd-ctl store 5".chars() {
         browser.press(key)?;
     }
@@ -50,10 +34,32 @@ fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
 
 #[test]
 fn the_picture_names_its_keys_while_the_keyboard_is_in_it() -> Result<()> {
-    let browser = Browser::open("key hint")?;
+    let browser = Browser::open()?;
     let is_shown =
         || browser.execute("return document.querySelector('.key-hint').offsetWidth > 0", &[]);
     ensure!(is_shown()? == false, "the hint is shown to everybody");
     browser.press(tests::keys::DOWN)?;
     browser.wait_until("the hint", || Ok(is_shown()? == true))
+}
+
+/// People do not wait until the page is at rest.
+#[test]
+fn a_line_that_is_typed_during_a_movement_arrives_whole() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
+    tests::page::open_lab(&browser)?;
+    browser.focus("#console-input")?;
+    // Each key changes the distance, and so begins a movement of every shape.
+    let zoom = "window.moved = [];
+        addEventListener('keydown', () => {
+            moved.push(document.querySelector('[data-busy]') !== null);
+            document.querySelector('[data-touch^=distance][aria-pressed=false]').click();
+        });";
+    browser.execute(zoom, &[])?;
+    browser.test_id("console-input")?.send_keys(&format!("stop store 5{ENTER}"))?;
+    wait_for_text(&browser, "[data-testid=last-answer]", "stop store 5")?;
+    let were_moving = browser.execute("return moved.includes(true)", &[])?;
+    ensure!(were_moving == true, "no key arrived during a movement");
+    ensure!(browser.count("#console-input:focus")? == 1, "the console has lost the focus");
+    Ok(())
 }

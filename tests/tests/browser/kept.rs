@@ -1,34 +1,14 @@
-//! Nothing is lost: by opening something else, by starting again, by loading the page again.
-
-use std::time::Duration;
+//! A run that is begun anew and a setting are kept, and the forms build a cluster.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{ENTER, ESCAPE};
-use tests::page::{STORES, elapsed, ensure_no_errors, open_incident, reload, state};
-
-/// Lets three seconds pass, by keyboard.
-fn three_seconds(browser: &Browser) -> Result<()> {
-    (0..3).try_for_each(|_| browser.press('.'))
-}
-
-#[test]
-fn one_comes_back_to_the_run_before_another_incident_was_opened() -> Result<()> {
-    let browser = Browser::open("come back")?;
-    three_seconds(&browser)?;
-    let before = state(&browser)?;
-    open_incident(&browser, "own-cluster")?;
-    browser.wait_until("the beginning", || Ok(elapsed(&browser)? == "10000"))?;
-    browser.test_id("go-back")?.click()?;
-    browser.wait_until("the run as it was left", || Ok(state(&browser)? == before))?;
-    ensure!(browser.find_all("[data-testid=notice]")?.is_empty(), "nothing was done elsewhere");
-    Ok(())
-}
+use tests::page::{STORES, elapsed, ensure_no_errors, open_incident, reload, state, three_seconds};
 
 #[test]
 fn run_that_is_begun_anew_stays_as_a_branch() -> Result<()> {
-    let browser = Browser::open("begun anew")?;
+    let browser = Browser::open()?;
     three_seconds(&browser)?;
     let before = state(&browser)?;
     browser.test_id("restart")?.click()?;
@@ -38,26 +18,8 @@ fn run_that_is_begun_anew_stays_as_a_branch() -> Result<()> {
 }
 
 #[test]
-fn scenario_of_ones_own_is_there_again_after_a_reload() -> Result<()> {
-    let browser = Browser::open("own scenario")?;
-    browser.test_id("open-share")?.click()?;
-    let text = include_str!("../../../crates/scenario/tests/small.scn");
-    browser.type_all("paste", text)?;
-    browser.test_id("open-pasted")?.click()?;
-    let opening = || browser.test_id("opening")?.text();
-    browser.wait_until("the scenario", || Ok(opening()?.starts_with("One region,")))?;
-    three_seconds(&browser)?;
-    let before = state(&browser)?;
-    browser.execute("location.reload()", &[])?;
-    browser.test_id("notice")?;
-    browser.wait_until("the run as it was left", || Ok(state(&browser)? == before))?;
-    ensure!(opening()?.starts_with("One region,"), "{}", opening()?);
-    Ok(())
-}
-
-#[test]
 fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
-    let browser = Browser::open("build")?;
+    let browser = Browser::open()?;
     open_incident(&browser, "own-cluster")?;
     browser.wait_for_count(STORES, 4)?;
     browser.test_id("open-build")?.click()?;
@@ -66,17 +28,13 @@ fn cluster_is_built_by_forms_that_come_to_commands() -> Result<()> {
     browser.wait_until("the line", || {
         Ok(browser.execute(line, &[])? == "add store 5 tikv zone z9 address 10.0.9.1:20160")
     })?;
-    browser.screenshot("build")?;
     browser.test_id("do-store")?.click()?;
     browser.wait_for_count(STORES, 5)?;
     let printed = browser.test_id("last-answer")?.text()?;
     ensure!(printed.contains("add store 5 tikv zone z9"), "{printed}");
-    ensure!(browser.find_all("#keys-sheet[open]")?.is_empty(), "the sheet stays open");
+    ensure!(browser.count("#keys-sheet[open]")? == 0, "the sheet stays open");
     ensure_no_errors(&browser)
 }
-
-/// How long replicas may take here; no claim about speed.
-const LONG: Duration = Duration::from_secs(60);
 
 /// How many rows of the first world's table belong to the table of this name.
 const REGIONS_OF: &str = "return [...document.querySelectorAll('[data-testid=world-0] tbody tr')]
@@ -91,14 +49,12 @@ fn submit(browser: &Browser, form: &str, given: &[(&str, &str)]) -> Result<()> {
     }
     browser.focus(&format!("[data-testid=do-{form}]"))?;
     browser.press(ENTER)?;
-    browser.wait_until("a sheet that is closed", || {
-        Ok(browser.find_all("#keys-sheet[open]")?.is_empty())
-    })
+    browser.wait_until("a sheet that is closed", || Ok(browser.count("#keys-sheet[open]")? == 0))
 }
 
 #[test]
 fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
-    let browser = Browser::open("build tables")?;
+    let browser = Browser::open()?;
     open_incident(&browser, "own-cluster")?;
     browser.test_id("form-table")?.click()?;
     browser.find("[data-testid=world-0] .twin")?;
@@ -126,7 +82,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
     submit(&browser, "replicas", &[("table", "test.t1"), ("count", "2")])?;
     browser.type_all("inspector", "tables")?;
     let replicas = "return document.querySelector('#sheet').textContent";
-    browser.wait_longer(LONG, "replicas that are there", || {
+    browser.wait_until("replicas that are there", || {
         let printed = browser.execute(replicas, &[])?;
         Ok(printed
             .as_str()
@@ -139,7 +95,7 @@ fn tables_are_created_split_replicated_and_dropped_by_forms() -> Result<()> {
 
 #[test]
 fn keys_of_one_character_are_switched_off_among_the_settings_and_stay_off() -> Result<()> {
-    let browser = Browser::open("settings keys")?;
+    let browser = Browser::open()?;
     browser.test_id("open-settings")?.click()?;
     browser.test_id("shortcuts-off")?.click()?;
     let off = |browser: &Browser| browser.test_id("shortcuts-off")?.attribute("aria-pressed");

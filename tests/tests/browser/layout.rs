@@ -1,7 +1,7 @@
 //! On each screen nothing overlaps or is too small to read, and the scene has the most room.
 
 use anyhow::{Result, ensure};
-use tests::page::{enter, set_language, wait_for_rest, wait_for_text};
+use tests::page::{enter, set_language, wait_for_text};
 use tests::playground::{self, SIZES};
 use tests::{browser::Browser, engine::Engine};
 
@@ -114,7 +114,7 @@ fn faults_on_all_screens(browser: &Browser, view: &str) -> Result<Vec<String>> {
         for (width, height) in SIZES.into_iter().rev() {
             browser.resize(width, height)?;
             browser.execute("scrollTo({ top: 0, behavior: 'instant' })", &[])?;
-            wait_for_rest(browser)?;
+            browser.wait_for_rest()?;
             let faults = faults(browser, (width, height))?;
             if !faults.is_empty() {
                 let name = format!("layout-{view}-{width}-{lang}");
@@ -128,7 +128,7 @@ fn faults_on_all_screens(browser: &Browser, view: &str) -> Result<Vec<String>> {
 
 #[test]
 fn nothing_overlaps_and_the_scene_has_the_most_room() -> Result<()> {
-    let browser = Browser::blank("layout")?;
+    let browser = Browser::blank()?;
     if browser.engine() != Engine::Chromium {
         eprintln!("left out: only Chromium's window takes each size exactly");
         return Ok(());

@@ -1,5 +1,8 @@
 //! The page in a real browser. `cargo xtask test` builds and serves it first, and says by
 //! REGIONSCOPE_BROWSER which browser it is.
+//!
+//! Tests whose names begin with `journey_` run in the README's command, so they need nothing but
+//! Chromium. The others run in CI.
 
 mod access;
 mod addresses;

@@ -8,7 +8,7 @@ use crate::access::Axe;
 
 #[test]
 fn a_figure_becomes_a_live_cluster_by_keyboard_and_returns() -> Result<()> {
-    let browser = Browser::blank("manual-figure")?;
+    let browser = Browser::blank()?;
     browser.visit("../incidents/")?;
     browser.find(".site-header a[href$='docs/index.html']")?.click()?;
     browser.find("#manual-contents a[href$='playground.html']")?.click()?;
@@ -27,7 +27,7 @@ fn a_figure_becomes_a_live_cluster_by_keyboard_and_returns() -> Result<()> {
 
 #[test]
 fn pages_are_accessible_and_fit_their_window() -> Result<()> {
-    let (browser, axe) = (Browser::blank("manual-layout")?, Axe::load()?);
+    let (browser, axe) = (Browser::blank()?, Axe::load()?);
     if browser.engine() != Engine::Chromium {
         eprintln!("left out: only Chromium's window takes each size exactly");
         return Ok(());

@@ -27,17 +27,17 @@ fn focused(browser: &Browser) -> Result<String> {
 
 #[test]
 fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
-    let browser = Browser::open("menu")?;
+    let browser = Browser::open()?;
 
     let taken = browser.execute(RIGHT_CLICK, &[part(0, "store:5").into()])?;
+    browser.wait_for_rest()?;
     ensure!(taken == true, "the browser's own menu is not held back");
     let menu = browser.test_id("menu")?;
     ensure!(menu.text()?.contains("stop store 5"), "the command is not shown");
-    browser.screenshot("menu")?;
     browser.wait_until("the focus in the menu", || Ok(focused(&browser)?.starts_with("menu")))?;
     browser.press(ENTER)?;
     wait_for_switch(&browser, 5, false)?;
-    ensure!(browser.find_all("[data-testid=menu]")?.is_empty(), "the menu stays open");
+    ensure!(browser.count("[data-testid=menu]")? == 0, "the menu stays open");
     ensure!(browser.test_id("last-answer")?.text()?.contains("stop store 5"));
     ensure!(browser.console_errors()?.is_empty());
     Ok(())
@@ -45,10 +45,9 @@ fn right_click_on_a_store_stops_it_and_says_which_command_did() -> Result<()> {
 
 #[test]
 fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
-    let browser = Browser::blank("menu-keyboard")?;
+    let browser = Browser::blank()?;
     tests::playground::open(&browser)?;
     browser.click_at("[data-touch='distance:cluster']")?;
-    tests::page::wait_for_rest(&browser)?;
     browser.focus(&part(0, "region:30"))?;
     for (key, target) in [(RIGHT, "peer:30:1"), (RIGHT, "peer:30:2"), (DOWN, "peer:40:2")] {
         browser.press(key)?;
@@ -58,15 +57,13 @@ fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
     wait_for_text(&browser, "[data-testid=menu]", "remove-peer 40 2")?;
     ensure!(focused(&browser)?.starts_with("menu"), "the menu has not got the focus");
     browser.press(ESCAPE)?;
-    browser.wait_until("the end of the menu", || {
-        Ok(browser.find_all("[data-testid=menu]")?.is_empty())
-    })?;
+    browser.wait_until("the end of the menu", || Ok(browser.count("[data-testid=menu]")? == 0))?;
     browser.find(&format!("{}:focus", part(0, "peer:40:2"))).map(drop)
 }
 
 #[test]
 fn palette_finds_a_command_asks_for_its_parameter_and_runs_it() -> Result<()> {
-    let browser = Browser::open("palette")?;
+    let browser = Browser::open()?;
     browser.test_id("palette-open")?;
     let taken = browser.execute(PALETTE_KEY, &[])?;
     ensure!(taken == true, "Ctrl+K is left to the browser");
@@ -75,7 +72,6 @@ fn palette_finds_a_command_asks_for_its_parameter_and_runs_it() -> Result<()> {
     browser.wait_until("the command", || {
         Ok(browser.test_id("palette")?.text()?.contains("slow disk of 6 by 200ms"))
     })?;
-    browser.screenshot("palette")?;
     browser.press(ENTER)?;
     let input = browser.test_id("palette-input")?;
     browser.wait_until("the line", || {
@@ -96,7 +92,7 @@ fn palette_finds_a_command_asks_for_its_parameter_and_runs_it() -> Result<()> {
 
 #[test]
 fn console_completes_what_exists_and_tab_still_leaves_it() -> Result<()> {
-    let browser = Browser::open("completion")?;
+    let browser = Browser::open()?;
     let input = browser.test_id("console-input")?;
     input.send_keys("pd-ctl operator add transfer-l")?;
     browser.press(TAB)?;

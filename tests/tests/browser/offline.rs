@@ -12,17 +12,19 @@ use tests::{browser::Browser, engine::Engine, project};
 
 use crate::plan::plan_the_example;
 
+/// Less than a stalled host takes to answer.
 const LONG: Duration = Duration::from_secs(60);
 
 /// Runs a test with a browser and a host of its own.
-fn with_host(name: &str, test: impl FnOnce(&Browser, Site, &str) -> Result<()>) -> Result<()> {
+fn with_host(test: impl FnOnce(&Browser, Site, &str) -> Result<()>) -> Result<()> {
     if Engine::asked_for()? == Engine::WebKit {
         eprintln!("left out: under automation WebKit keeps no page");
         return Ok(());
     }
-    let site = Site::start()?;
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
     let address = site.address();
-    test(&Browser::blank(name)?, site, &address)
+    test(&browser, site, &address)
 }
 
 /// Waits until the worker is in charge, and so many builds have kept the page at `address`.
@@ -34,7 +36,7 @@ fn wait_until_kept(browser: &Browser, address: &str, builds: usize) -> Result<()
             .map(cacheName => caches.match(arguments[0], { cacheName }));
         return (await Promise.all(found)).filter(Boolean).length;
     })();";
-    browser.wait_longer(LONG, format!("{address} in {builds} caches"), || {
+    browser.wait_until(format!("{address} in {builds} caches"), || {
         Ok(browser.execute(count, &[json!(address)])? == builds)
     })
 }
@@ -92,15 +94,15 @@ fn open_build(browser: &Browser, root: &str, number: u8) -> Result<()> {
 }
 
 #[test]
-fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
-    with_host("offline", |browser, site, root| {
+fn journey_offline_page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
+    with_host(|browser, site, root| {
         browser.go(&format!("{root}lab/?incident=tikv-18440"))?;
         wait_until_kept(browser, "index.html", 1)?;
         browser.press('.')?;
         browser.wait_until("a second", || Ok(elapsed(browser)? == "1000"))?;
         let before = state(browser)?;
         disconnect(browser, site)?;
-        browser.execute("location.reload()", &[])?;
+        tests::page::reload(browser)?;
         browser.test_id("notice")?;
         browser.wait_until("the run as it was", || Ok(state(browser)? == before))?;
         browser.go(&format!("{root}lab/?incident=pd-9624"))?;
@@ -114,7 +116,7 @@ fn page_that_was_loaded_once_is_loaded_again_without_a_network() -> Result<()> {
 
 #[test]
 fn update_never_mixes_two_builds() -> Result<()> {
-    with_host("update", |browser, site, root| {
+    with_host(|browser, site, root| {
         site.publish(build(1)?);
         open_build(browser, root, 1)?;
         wait_until_kept(browser, "index.html", 1)?;
@@ -144,15 +146,12 @@ fn update_never_mixes_two_builds() -> Result<()> {
 
 #[test]
 fn whole_site_is_kept_on_request_and_stands_in_for_a_failing_host() -> Result<()> {
-    with_host("offline-all", |browser, site, root| {
+    with_host(|browser, site, root| {
         browser.go(&format!("{root}incidents/"))?;
-        let press_and_read =
-            |expected: &str| {
-                browser.find(".offline:not([hidden])")?.send_keys(ENTER)?;
-                browser.wait_longer(LONG, expected, || {
-                    Ok(browser.find(".offline")?.text()? == expected)
-                })
-            };
+        let press_and_read = |expected: &str| {
+            browser.find(".offline:not([hidden])")?.send_keys(ENTER)?;
+            browser.wait_until(expected, || Ok(browser.find(".offline")?.text()? == expected))
+        };
         site.fail("pd-5044", Failure::Cut);
         press_and_read("The download failed. Try again")?;
         site.mend();
@@ -182,11 +181,11 @@ fn wait_for_cards(browser: &Browser, images: &str) -> Result<()> {
 
 #[test]
 fn tour_has_its_ending_without_a_network() -> Result<()> {
-    with_host("offline-tour", |browser, site, root| {
+    with_host(|browser, site, root| {
         browser.go(root)?;
         wait_until_kept(browser, "pictures/tour-replica-card.svg", 1)?;
         disconnect(browser, site)?;
-        browser.execute("location.reload()", &[])?;
+        tests::page::reload(browser)?;
         tests::playground::skip_to_contrast(browser)?;
         wait_for_cards(browser, ".tour-ending img")
     })
@@ -194,7 +193,7 @@ fn tour_has_its_ending_without_a_network() -> Result<()> {
 
 #[test]
 fn one_page_of_the_manual_keeps_the_others_of_its_language() -> Result<()> {
-    with_host("offline-manual", |browser, site, root| {
+    with_host(|browser, site, root| {
         browser.go(&format!("{root}zh/docs/"))?;
         for page in ["playground.html", "architecture.html"] {
             wait_until_kept(browser, page, 1)?;
@@ -209,7 +208,7 @@ fn one_page_of_the_manual_keeps_the_others_of_its_language() -> Result<()> {
 
 #[test]
 fn planner_explains_a_failed_download_and_then_works_without_a_network() -> Result<()> {
-    with_host("offline-plan", |browser, site, root| {
+    with_host(|browser, site, root| {
         for (part, failure) in [("plan-worker", Failure::Status(503)), ("planner_bg", Failure::Cut)]
         {
             site.fail(part, failure);

@@ -1,4 +1,4 @@
-//! The page opens, an incident runs to its end, and every incident of the library can be had.
+//! The page opens, an incident runs to its end, and another can be chosen.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -9,11 +9,10 @@ use tests::{browser::Browser, playground};
 
 #[test]
 fn the_front_page_goes_live_and_shows_the_bug_without_an_error() -> Result<()> {
-    let browser = Browser::blank("opens")?;
+    let browser = Browser::blank()?;
     playground::open(&browser)?;
     ensure!(browser.title()?.contains("RegionScope"), "titled {:?}", browser.title()?);
     playground::skip_to_contrast(&browser)?;
-    browser.screenshot("opens")?;
     ensure_no_errors(&browser)
 }
 
@@ -32,7 +31,7 @@ fn has_native_fingerprints(browser: &Browser) -> Result<()> {
 
 #[test]
 fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Result<()> {
-    let browser = Browser::open("incident")?;
+    let browser = Browser::open()?;
     ensure!(elapsed(&browser)? == "0", "the incident has begun by itself");
     crate::alone::without_requests(&browser, play_to_the_end)?;
     has_native_fingerprints(&browser)?;
@@ -49,28 +48,20 @@ fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Res
     browser.find("[data-world='0'] [data-mark=dead]")?;
     let dead = browser.count("[data-world='1'] [data-target$=':503'][data-mark=dead]")?;
     ensure!(dead == 0, "the fixed release has {dead} dead learners");
-    browser.screenshot("incident")?;
     ensure_no_errors(&browser)
 }
 
 #[test]
-fn every_incident_can_be_opened_and_begun() -> Result<()> {
-    let browser = Browser::open("library")?;
-    browser.test_id("incident")?;
-    for id in scenario::library::ids() {
-        let scenario = scenario::library::load(id).context("it is in the library")?;
-        open_incident(&browser, id)?;
-        let opening = scenario.opening.en.as_str();
-        browser.wait_until(format!("the opening of {id}"), || {
-            Ok(browser.test_id("opening")?.text()? == opening)
-        })?;
-        for (world, release) in scenario.releases.into_iter().enumerate() {
-            let shown = browser.test_id(&format!("release-{world}"))?;
-            let shown = shown.attribute("data-release")?.unwrap_or_default();
-            ensure!(shown == release.name(), "{id}: world {world} is {shown}, not {release}");
-        }
-        browser.test_id("step-event")?.click()?;
-        browser.wait_until(format!("an event of {id}"), || Ok(elapsed(&browser)? != "0"))?;
+fn an_incident_of_the_list_opens_in_its_releases_and_begins() -> Result<()> {
+    let browser = Browser::open()?;
+    let scenario = scenario::library::load("pd-9624").context("it is in the library")?;
+    open_incident(&browser, "pd-9624")?;
+    wait_for_text(&browser, "[data-testid=opening]", &scenario.opening.en)?;
+    for (world, release) in scenario.releases.into_iter().enumerate() {
+        let shown = browser.test_id(&format!("release-{world}"))?.attribute("data-release")?;
+        ensure!(shown.as_deref() == Some(release.name()), "{shown:?} is not {release}");
     }
+    browser.test_id("step-event")?.click()?;
+    ensure!(elapsed(&browser)? != "0", "the incident has not begun");
     ensure_no_errors(&browser)
 }

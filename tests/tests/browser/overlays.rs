@@ -34,11 +34,11 @@ const SETTINGS: [Setting; 6] = [
 type LookAt<'a> = &'a mut dyn FnMut(&str);
 
 /// Takes a tour through views in each setting, and reports the violations of all views together.
-fn audit(name: &str, tour: fn(&Browser, &Setting, LookAt<'_>) -> Result<()>) -> Result<()> {
+fn audit(tour: fn(&Browser, &Setting, LookAt<'_>) -> Result<()>) -> Result<()> {
     let count = if env::var_os("AXE_LOOKS").is_some() { SETTINGS.len() } else { 1 };
     let (axe, mut faults) = (Axe::load()?, Vec::new());
     for setting in &SETTINGS[..count] {
-        let browser = Browser::blank(name)?;
+        let browser = Browser::blank()?;
         let mut look_at = |view: &str| faults.extend(look(&browser, &axe, setting, view).err());
         let toured = tour(&browser, setting, &mut look_at);
         faults.extend(toured.err());
@@ -98,7 +98,7 @@ const OVERLAYS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// The words that the scripts above use. A step of one waits until the page has followed.
+/// The words that the scripts above use. `later` waits until the page has followed.
 const WORDS: &str = "
     const one = selector => document.querySelector(selector);
     const click = selector => one(selector).click();
@@ -123,14 +123,13 @@ const WORDS: &str = "
         document.elementFromPoint(x, y).dispatchEvent(new MouseEvent('contextmenu',
             { clientX: x, clientY: y, button: 2, bubbles: true, cancelable: true }));
     };
-    const followed = () => new Promise(done => requestAnimationFrame(() => setTimeout(done, 50)));
-    let more = () => {};
-    const later = script => { more = script; };
+    window.more = () => {};
+    const later = script => { window.more = script; };
 ";
 
 fn run(browser: &Browser, view: &str, script: &str) -> Result<()> {
-    let whole = format!("{WORDS} {script};\nreturn followed().then(() => more()).then(followed);");
-    browser.execute(&whole, &[]).map(drop).with_context(|| format!("to come to: {view}"))
+    let done = browser.run(&format!("{WORDS} {script}"), &[]);
+    done.and_then(|()| browser.run("more()", &[])).with_context(|| format!("to come to: {view}"))
 }
 
 /// Looks at a view in every look of the setting: with all of axe's rules in the first, and with
@@ -165,7 +164,7 @@ fn look_at_views(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> R
 
 #[test]
 fn axe_finds_nothing_in_any_view() -> Result<()> {
-    audit("axe views", look_at_views)
+    audit(look_at_views)
 }
 
 fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -> Result<()> {
@@ -196,7 +195,7 @@ fn look_at_playground(browser: &Browser, setting: &Setting, look_at: LookAt<'_>)
 
 #[test]
 fn axe_finds_nothing_in_the_playground() -> Result<()> {
-    audit("axe playground", look_at_playground)
+    audit(look_at_playground)
 }
 
 fn look_at_story_and_embed(
@@ -220,7 +219,7 @@ fn look_at_story_and_embed(
 
 #[test]
 fn axe_finds_nothing_in_a_story_or_an_embed() -> Result<()> {
-    audit("axe story_and_embed", look_at_story_and_embed)
+    audit(look_at_story_and_embed)
 }
 
 /// Looks at all that lies over the page, and at its notices.
@@ -238,7 +237,8 @@ fn look_at_overlays(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -
     browser.visit("#v7.A")?;
     browser.test_id("share-notice")?;
     look_at("a wrong link");
-    browser.execute("location.hash = ''; location.reload()", &[])?;
+    browser.run("location.hash = ''", &[])?;
+    tests::page::reload(browser)?;
     browser.test_id("notice")?;
     look_at("a run that goes on");
     Ok(())
@@ -246,7 +246,7 @@ fn look_at_overlays(browser: &Browser, setting: &Setting, look_at: LookAt<'_>) -
 
 #[test]
 fn axe_finds_nothing_in_what_lies_over_the_page() -> Result<()> {
-    audit("axe overlays", look_at_overlays)
+    audit(look_at_overlays)
 }
 
 /// What has the focus: its name in the tests, else its id; `lost` where it is nothing that one can
@@ -274,7 +274,7 @@ const OPENERS: [(&str, &str); 8] = [
 
 #[test]
 fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
-    let browser = Browser::open("focus")?;
+    let browser = Browser::open()?;
     for (opener, opened) in OPENERS {
         let focus = "document.querySelector(`[data-testid=${arguments[0]}]`).focus()";
         browser.execute(focus, &[json!(opener)])?;
@@ -296,16 +296,15 @@ fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
 
 #[test]
 fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
-    let browser = Browser::open("refusal causes")?;
+    let browser = Browser::open()?;
     for _ in 0..2 {
         browser.type_all("console-input", "stop store 6")?;
-        browser.execute("document.getElementById('console-input').focus()", &[])?;
+        browser.focus("#console-input")?;
         browser.press(ENTER)?;
     }
     browser.execute("document.activeElement.blur()", &[])?;
     let answer = browser.test_id("last-answer")?;
     ensure!(answer.text()?.contains("tiup cluster display"), "what shows it: {}", answer.text()?);
-    browser.screenshot("refusal")?;
     browser.focus("[data-testid=last-answer] [id^=why-]")?;
     let opener = focused(&browser)?;
     browser.press(ENTER)?;

@@ -11,7 +11,7 @@ use tests::page::{ensure_no_errors, enter, reload, text_of, wait_for_text};
 use tests::project;
 
 use crate::access::Axe;
-use crate::course::{answer, id, link, press};
+use crate::course::{answer, id, link, press, skip_until};
 use crate::saved_runs::{download, new_tab, switch_tab};
 
 const WRITE: &str = "../course/?page=write";
@@ -36,7 +36,7 @@ fn choose_file(browser: &Browser, field: &str, name: &str, bytes: &[u8]) -> Resu
 }
 
 /// Chooses the option that contains a text.
-fn choose_option(browser: &Browser, list: &str, text: &str) -> Result<()> {
+pub(crate) fn choose_option(browser: &Browser, list: &str, text: &str) -> Result<()> {
     wait_for_text(browser, &id(list), text)?;
     let script = "return [...document.querySelector(arguments[0]).options]
         .find(it => it.text.includes(arguments[1])).value";
@@ -52,7 +52,7 @@ fn ensure_fits(browser: &Browser) -> Result<()> {
 
 #[test]
 fn two_tabs_of_the_editor_lose_nothing() -> Result<()> {
-    let browser = Browser::blank("two editors")?;
+    let browser = Browser::blank()?;
     let titled = |title: &str| LESSON.replace("Two stores stop", title);
     browser.visit(WRITE)?;
     browser.type_all("source", &titled("Begun"))?;
@@ -89,7 +89,7 @@ fn a_full_or_denied_storage_warns_the_author_and_offers_the_lesson() -> Result<(
     let deny = "for (const method of ['getItem', 'setItem', 'removeItem', 'key'])
         Storage.prototype[method] = () => { throw new DOMException('', 'SecurityError'); };";
     for (name, script) in [("full editor", fill), ("denied editor", deny)] {
-        let browser = Browser::blank(name)?;
+        let browser = Browser::blank()?;
         browser.visit(WRITE)?;
         browser.type_all("source", "# short")?;
         ensure!(!asks_before_leaving(&browser)?, "{name}: stored work needs no question");
@@ -109,8 +109,8 @@ fn a_full_or_denied_storage_warns_the_author_and_offers_the_lesson() -> Result<(
 }
 
 #[test]
-fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()> {
-    let (trainer, axe) = (Browser::blank("own course")?, Axe::load()?);
+fn journey_own_course_three_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()> {
+    let trainer = Browser::blank()?;
     // The three share their ID, as lessons from the form of version 0.1.0 do.
     let texts = [1, 2, 3].map(|number| {
         let text = LESSON.replace("Two stores stop", &format!("Part {number} <img src=x>"));
@@ -132,13 +132,12 @@ fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()
     trainer.find("#earlier-1:focus")?;
     trainer.press(ENTER)?;
     wait_for_text(&trainer, "[data-testid=course-lessons] li", "1. Part 1")?;
-    axe.look(&trainer, "own course")?;
     let class = link(&trainer)?;
     let file = download(&trainer, &id("save-handout"))?;
     let course = Course::read(&file).and_then(Result::ok).context("the file is no course")?;
     ensure!(course.lessons.iter().map(Lesson::source).eq(&texts), "{file}");
 
-    let learner = Browser::blank("own course, learner")?;
+    let learner = Browser::blank()?;
     learner.resize(390, 844)?;
     learner.go(&class)?;
     learner.test_id("learner")?.send_keys(&format!("Ann{ENTER}"))?;
@@ -154,10 +153,7 @@ fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()
         let scenario = lesson.for_learner("Ann")?;
         let solution = &scenario.steps[scenario.solution().context("no solution")?];
         enter(&learner, &solution.lines[0].request.to_string())?;
-        learner.wait_until("the solved task", || {
-            learner.execute("document.querySelector('[data-testid=skip]')?.click()", &[])?;
-            Ok(text_of(&learner, &id("exercise-outcome"))?.contains("Solved with"))
-        })?;
+        skip_until(&learner, "Solved with")?;
         learner.test_id("exercise-link")?.click()?;
         chat += &format!("Ann: {}\n", link(&learner)?);
         chat += &format!("Bo: {}\n", answer(lesson, "Bo", true)?);
@@ -176,7 +172,6 @@ fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()
     chat += &format!("Cy: {}\n", answer(&Lesson::parse(LESSON)?, "Cy", true)?);
     learner.test_id("all-lessons")?.click()?;
     learner.test_id("reset-progress")?.click()?;
-    axe.look(&learner, "own course's overview")?;
     press(&learner, &id("confirm-reset"))?;
     wait_for_text(&learner, &id("continue"), "Start the first lesson")?;
     ensure_no_errors(&learner)?;
@@ -194,20 +189,39 @@ fn three_own_lessons_go_out_as_one_link_and_three_learners_answer() -> Result<()
 }
 
 #[test]
+fn axe_finds_nothing_in_an_own_course() -> Result<()> {
+    let (browser, axe) = (Browser::blank()?, Axe::load()?);
+    crate::compat::fill_storage(
+        &browser,
+        include_str!("../../compat/89868bde/local-storage.json"),
+    )?;
+    browser.visit(TRAINER)?;
+    choose_option(&browser, "hand-out", "Storage on call")?;
+    browser.test_id("course-lessons")?;
+    axe.look(&browser, "own course")?;
+    browser.go(&link(&browser)?)?;
+    browser.test_id("reset-progress")?.click()?;
+    browser.test_id("confirm-reset")?;
+    axe.look(&browser, "own course's overview")
+}
+
+#[test]
 fn the_page_stays_usable_while_an_answer_waits_for_thirty_days() -> Result<()> {
-    let browser = Browser::blank("long answer")?;
+    let browser = Browser::blank()?;
     browser.visit(TRAINER)?;
     browser
         .type_all("answers", include_str!("../../inputs/own-course/answer-waits-30-days.txt"))?;
-    browser.test_id("check-answers")?.click()?;
-    wait_for_text(&browser, &id("class-status"), "Checking… 0 of")?;
-    browser.test_id("clear-answers")?.click()?;
+    browser.without_waiting(|| {
+        browser.test_id("check-answers")?.click()?;
+        wait_for_text(&browser, &id("class-status"), "Checking… 0 of")?;
+        browser.test_id("clear-answers")?.click()
+    })?;
     browser.wait_until("an empty table", || Ok(text_of(&browser, &id("class-status"))?.is_empty()))
 }
 
 #[test]
 fn files_are_decoded_as_the_program_does() -> Result<()> {
-    let browser = Browser::blank("encodings")?;
+    let browser = Browser::blank()?;
     browser.visit(WRITE)?;
     let titled = |title: &[u8]| [b"scenario x\ntitle en ", title, b"\n"].concat();
     let cases: [&[u8]; 4] = [

@@ -10,7 +10,7 @@ const CLOSE_BY: &str = "[data-touch='distance:region'][aria-pressed=true]";
 
 #[test]
 fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
-    let browser = Browser::blank("selection")?;
+    let browser = Browser::blank()?;
     browser.visit("")?;
     show_whole_clusters(&browser)?;
     for (target, command) in
@@ -22,7 +22,6 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
         browser.press(ESCAPE)?;
         browser.wait_for_count("[data-testid=menu]", 0)?;
     }
-    tests::page::wait_for_rest(&browser)?;
     browser.click_at(&part(0, "region:60"))?;
     browser.find(CLOSE_BY)?;
     wait_for_text(&browser, DRAWN, "Region 60")?;
@@ -31,7 +30,6 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
 
     // The Region is drawn elsewhere from close by, and the focus has to stay in the picture.
     let region = part(0, "region:60");
-    tests::page::wait_for_rest(&browser)?;
     browser.focus(&region)?;
     browser.press(ENTER)?;
     browser.find(CLOSE_BY)?;
@@ -40,7 +38,7 @@ fn a_store_a_peer_and_a_region_are_selected_in_both_clusters() -> Result<()> {
 
 #[test]
 fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
-    let browser = Browser::open("filter")?;
+    let browser = Browser::open()?;
     let (all, drawn) = (30, regions(&browser, 0)?);
     browser.press('/')?;
     for key in "stock".chars() {
@@ -62,7 +60,7 @@ fn filter_folds_the_rows_and_says_how_many_there_are() -> Result<()> {
 
 #[test]
 fn the_heatmap_is_walked_by_keys_and_remembered() -> Result<()> {
-    let browser = Browser::open("heatmap")?;
+    let browser = Browser::open()?;
     browser.test_id("form-heat")?.click()?;
     reload(&browser)?;
     browser.focus("#heat-0")?;

@@ -1,7 +1,5 @@
 //! "Check your cluster": from files to a verdict, and on to the lab and the playground.
 
-use std::time::Duration;
-
 use anyhow::{Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
@@ -15,7 +13,7 @@ const PAGE: &str = "../plan.html";
 fn wait_for(browser: &Browser, headline: &str) -> Result<()> {
     let said = "return document.querySelector('.result h1')?.textContent ?? \
                 document.querySelector('[role=status]').textContent";
-    browser.wait_longer(Duration::from_secs(60), headline, || {
+    browser.wait_until(headline, || {
         Ok(browser.execute(said, &[])?.as_str().is_some_and(|said| said.contains(headline)))
     })
 }
@@ -27,7 +25,7 @@ pub(crate) fn plan_the_example(browser: &Browser) -> Result<()> {
 
 #[test]
 fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<()> {
-    let browser = Browser::blank("plan")?;
+    let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     plan_the_example(&browser)?;
     let axe = Axe::load()?;
@@ -67,8 +65,17 @@ fn example_is_planned_and_a_store_that_comes_back_changes_the_plan() -> Result<(
 }
 
 #[test]
+fn axe_finds_nothing_in_the_findings() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    browser.find("[data-do=inside]")?.click()?;
+    wait_for(&browser, "Degraded")?;
+    Axe::load()?.look(&browser, "the findings")
+}
+
+#[test]
 fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
-    let browser = Browser::blank("plan-live")?;
+    let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     // The lab would be in another tab, which has a copy of this one's storage.
     let paste = "window.open = () => {
@@ -89,7 +96,7 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
     browser.execute("sessionStorage.setItem('regionscope.open', window.given)", &[])?;
     browser.visit("")?;
     let head = "return /bug|fix/.test(document.querySelector('.p-shapes')?.textContent ?? 'bug')";
-    browser.wait_longer(Duration::from_secs(60), "the cluster in the lab", || {
+    browser.wait_until("the cluster in the lab", || {
         let text = browser.execute("return document.body.innerText", &[])?;
         let is_shown = text.as_str().is_some_and(|text| text.contains("Your cluster"));
         // A newer release need not fix anything here.
@@ -98,15 +105,15 @@ fn pasted_cluster_is_shown_live_before_its_recovery() -> Result<()> {
 }
 
 #[test]
-fn cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it() -> Result<()> {
-    let browser = Browser::blank("plan-cure")?;
+fn journey_diagnosis_cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it()
+-> Result<()> {
+    let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     browser.find("[data-do=inside]")?.click()?;
     wait_for(&browser, "Degraded: dead learners block TiFlash replicas")?;
     let cure = browser.execute("return document.querySelector('.cure').innerText", &[])?;
     let reset = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
     ensure!(cure.as_str().is_some_and(|cure| cure.contains(reset)), "{cure}");
-    Axe::load()?.look(&browser, "the findings")?;
     // Where no new tab may open, this one goes to the playground.
     let try_it = "window.open = () => null; document.querySelector('[data-do=cure]').click()";
     browser.execute(try_it, &[])?;
@@ -117,9 +124,7 @@ fn cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it() -> Resu
                 && document.body.textContent.includes('table_106')
                 && !document.querySelector('[data-mark=dead]') === {is_over}"
         );
-        browser.wait_longer(Duration::from_secs(60), what, || {
-            Ok(browser.execute(&shown, &[])? == json!(true))
-        })
+        browser.wait_until(what, || Ok(browser.execute(&shown, &[])? == json!(true)))
     };
     wait_until("dead learners in the playground", false)?;
     browser.find("[data-testid=next-step]")?.click()?;
@@ -128,7 +133,7 @@ fn cluster_inside_tikv_18440_gets_its_cure_and_the_playground_plays_it() -> Resu
 
 #[test]
 fn folder_is_read_with_the_folders_in_it() -> Result<()> {
-    let browser = Browser::blank("plan-folder")?;
+    let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     let drop = "const folder = (...entries) =>
             ({ createReader: () => ({ readEntries: (found) => found(entries.splice(0)) }) });

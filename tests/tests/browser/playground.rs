@@ -1,7 +1,5 @@
 //! A newcomer gets from the front page to the bug beside its fix: by mouse, touch and keyboard.
 
-use std::time::Duration;
-
 use anyhow::{Result, bail, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE, TAB};
@@ -12,23 +10,14 @@ use tests::page::{
 use tests::playground::{self, SUGGESTION, SUGGESTIONS};
 use tests::{browser::Browser, engine::Engine};
 
-/// How long one action may take at the page's own pace; no claim about speed.
-const LONG: Duration = Duration::from_secs(90);
-
 /// The live region from which screen readers announce the verdicts.
 const ANNOUNCEMENT: &str = "[role=status][data-testid=outcome]";
 
 const HEADLINE: &str = "[data-testid=headline]";
 
-fn watch_until(browser: &Browser, selector: &str, words: &str) -> Result<()> {
-    browser.wait_longer(LONG, format!("{words:?} in {selector}"), || {
-        Ok(text_of(browser, selector)?.contains(words))
-    })
-}
-
 /// Waits for the contrast: the two releases side by side, each with its learner and its value.
 fn shows_the_bug_beside_its_fix(browser: &Browser) -> Result<()> {
-    watch_until(browser, HEADLINE, "the replica never comes back")?;
+    wait_for_text(browser, HEADLINE, "the replica never comes back")?;
     for (cluster, mark) in [(0, "dead"), (1, "learner")] {
         browser.find(&format!("{}[data-mark={mark}]", part(cluster, "peer:60:503")))?;
     }
@@ -41,12 +30,13 @@ fn shows_the_bug_beside_its_fix(browser: &Browser) -> Result<()> {
 }
 
 #[test]
-fn three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
-    let browser = Browser::blank("by mouse")?;
+fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
     playground::open(&browser)?;
     ensure!(browser.count("[data-world]")? == 1, "equal releases have two pictures");
     for (words, drawn) in SUGGESTIONS.into_iter().zip(["Leader", "ahead", "Destroyed"]) {
-        watch_until(&browser, SUGGESTION, words)?;
+        wait_for_text(&browser, SUGGESTION, words)?;
         wait_for_text(&browser, DRAWN, drawn)?;
         browser.click_at(SUGGESTION)?;
     }
@@ -69,7 +59,7 @@ fn three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Result<()> {
 
 #[test]
 fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
-    let browser = Browser::blank("acts")?;
+    let browser = Browser::blank()?;
     playground::open(&browser)?;
     playground::skip_to_contrast(&browser)?;
     browser.click_at(SUGGESTION)?;
@@ -92,8 +82,8 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
 }
 
 #[test]
-fn own_action_leaves_the_tour_and_one_click_returns() -> Result<()> {
-    let browser = Browser::blank("free play")?;
+fn journey_free_play_own_action_leaves_the_tour_and_one_click_returns() -> Result<()> {
+    let browser = Browser::blank()?;
     playground::open(&browser)?;
     playground::take_step(&browser, SUGGESTIONS[0])?;
     let on_tour = text_of(&browser, HEADLINE)?;
@@ -115,10 +105,10 @@ fn own_action_leaves_the_tour_and_one_click_returns() -> Result<()> {
 
 #[test]
 fn three_taps_on_a_phone_show_the_bug_and_its_fix_together() -> Result<()> {
-    let Some(browser) = crate::touch::phone("by touch")? else { return Ok(()) };
+    let Some(browser) = crate::touch::phone()? else { return Ok(()) };
     playground::open(&browser)?;
     for words in SUGGESTIONS {
-        watch_until(&browser, SUGGESTION, words)?;
+        wait_for_text(&browser, SUGGESTION, words)?;
         browser.tap(SUGGESTION)?;
     }
     shows_the_bug_beside_its_fix(&browser)?;
@@ -147,7 +137,7 @@ fn tab_to(browser: &Browser, selector: &str) -> Result<()> {
 
 #[test]
 fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
-    let browser = Browser::blank("by keyboard")?;
+    let browser = Browser::blank()?;
     playground::open(&browser)?;
     wait_for_text(&browser, ANNOUNCEMENT, "8.5.2: Healthy")?;
     // A live region that is replaced instead of changed is not read out.
@@ -155,16 +145,15 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
         .execute("window.region = document.querySelector(arguments[0])", &[json!(ANNOUNCEMENT)])?;
     tab_to(&browser, SUGGESTION)?;
     for (words, health) in SUGGESTIONS.into_iter().zip(["Unavailable", "Degraded", "Degraded"]) {
-        watch_until(&browser, SUGGESTION, words)?;
+        wait_for_text(&browser, SUGGESTION, words)?;
         ensure!(has_focus(&browser, SUGGESTION)?, "the focus is lost before {words:?}");
         browser.press(ENTER)?;
-        watch_until(&browser, ANNOUNCEMENT, &format!("8.5.2: {health}"))?;
+        wait_for_text(&browser, ANNOUNCEMENT, &format!("8.5.2: {health}"))?;
     }
     shows_the_bug_beside_its_fix(&browser)?;
     // Both releases are degraded, so only the finding tells them apart. It is read out in a pause,
     // which may have begun by itself.
-    browser
-        .execute("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])?;
+    browser.run("document.querySelector('[data-testid=play][aria-label=Pause]')?.click()", &[])?;
     wait_for_text(&browser, ANNOUNCEMENT, "block TiFlash")?;
     let is_read = "return window.region.checkVisibility() && !region.closest('[aria-hidden]')";
     ensure!(browser.execute(is_read, &[])? == true, "the live region was replaced or hidden");
@@ -173,11 +162,9 @@ fn keys_lead_to_the_bug_and_each_verdict_is_announced() -> Result<()> {
 
 #[test]
 fn each_store_has_a_switch_with_its_name() -> Result<()> {
-    let browser = Browser::blank("switches")?;
+    let browser = Browser::blank()?;
     playground::open(&browser)?;
-    let switches = browser.find_all(STORES)?;
-    let found =
-        switches.iter().map(tests::browser::Element::role_and_name).collect::<Result<Vec<_>>>()?;
+    let found = browser.roles_and_names(STORES)?;
     let names = ["TiKV 1", "TiKV 2", "TiFlash 502", "TiKV 5", "TiFlash 503"];
     ensure!(found == names.map(|name| ["switch", name]), "{found:?}");
     tab_to(&browser, &part(0, "switch:1"))?;
@@ -218,13 +205,14 @@ fn ensure_no_motion(browser: &Browser) -> Result<()> {
 
 #[test]
 fn messages_move_unless_motion_is_reduced() -> Result<()> {
-    let browser = Browser::blank("motion")?;
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
     playground::open(&browser)?;
     wait_for_motion(&browser)?;
     if browser.engine() == Engine::Chromium {
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
         ensure_no_motion(&browser)?;
-        browser.emulate_media("prefers-reduced-motion", "no-preference")?;
+        browser.allow_motion()?;
         wait_for_motion(&browser)?;
     }
     choose(&browser, "motion", "less")?;

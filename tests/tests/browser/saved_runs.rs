@@ -60,7 +60,7 @@ pub(crate) fn new_tab(browser: &Browser) -> Result<()> {
 
 #[test]
 fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()> {
-    let browser = Browser::blank("crash")?;
+    let browser = Browser::blank()?;
     begin_work(&browser)?;
     for (script, reason) in [(PANIC, "panicked at"), (TRAP, "RuntimeError")] {
         crash(&browser, script)?;
@@ -78,7 +78,7 @@ fn a_panic_and_a_trap_give_the_run_back_without_its_last_command() -> Result<()>
 
 #[test]
 fn a_second_tab_erases_nothing() -> Result<()> {
-    let browser = Browser::open("two tabs")?;
+    let browser = Browser::open()?;
     let first = browser.session().get("window")?;
     new_tab(&browser)?;
     begin_work(&browser)?;
@@ -93,7 +93,7 @@ fn a_second_tab_erases_nothing() -> Result<()> {
 
 #[test]
 fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<()> {
-    let browser = Browser::blank("address once")?;
+    let browser = Browser::blank()?;
     browser.visit("?incident=pd-10350&a=8.5.8&at=630000&lang=en")?;
     browser.wait_until("the exercise", || Ok(elapsed(&browser)? == "630000"))?;
     enter(&browser, "pd-ctl store cancel-delete 4")?;
@@ -114,7 +114,7 @@ fn a_reload_continues_the_work_instead_of_opening_the_address_again() -> Result<
 
 #[test]
 fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()> {
-    let browser = Browser::open("full storage")?;
+    let browser = Browser::open()?;
     let fill = "for (const area of [localStorage, sessionStorage])
         for (let size = 1 << 23; size; size >>= 1)
             try { area.setItem(size, 'x'.repeat(size)); } catch {}";
@@ -133,7 +133,7 @@ fn a_full_storage_warns_and_the_download_opens_even_after_a_crash() -> Result<()
 
 #[test]
 fn a_denied_storage_warns_in_front_of_the_console_and_before_leaving() -> Result<()> {
-    let browser = Browser::blank("denied storage")?;
+    let browser = Browser::blank()?;
     begin_work(&browser)?;
     let asks = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
     ensure!(browser.execute(asks, &[])? == false, "saved work needs no question");
@@ -161,7 +161,7 @@ fn a_denied_storage_warns_in_front_of_the_console_and_before_leaving() -> Result
 
 #[test]
 fn old_storage_opens_beside_damaged_values() -> Result<()> {
-    let browser = Browser::blank("old storage")?;
+    let browser = Browser::blank()?;
     browser.visit("../404.html")?;
     let fill = "Object.assign(localStorage, JSON.parse(arguments[0]),
         { 'regionscope.lang': 'fr', 'regionscope.v2.run.0': 'damaged text' })";

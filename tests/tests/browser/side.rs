@@ -12,9 +12,9 @@ fn focused(browser: &Browser) -> Result<String> {
 
 #[test]
 fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Result<()> {
-    let browser = Browser::open("side")?;
+    let browser = Browser::open()?;
     browser.test_id("console-input")?;
-    browser.execute("document.getElementById('inspector').focus()", &[])?;
+    browser.focus("#inspector")?;
     for tab in ["region", "store"] {
         browser.press(DOWN)?;
         browser.wait_until(format!("the inspector {tab}"), || {
@@ -24,7 +24,7 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
         })?;
     }
     browser.find("#sheet table")?;
-    browser.execute("document.querySelector('[data-testid=console-input]').focus()", &[])?;
+    browser.focus("[data-testid=console-input]")?;
     for key in "stop store 502".chars() {
         browser.press(key)?;
     }
@@ -37,7 +37,7 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
             browser.execute("return document.querySelectorAll('#sheet .ask').length", &[])?;
         Ok(asks != 0)
     })?;
-    browser.execute("document.querySelector('#sheet .ask').focus()", &[])?;
+    browser.focus("#sheet .ask")?;
     let opener = focused(&browser)?;
     browser.press(ENTER)?;
     browser.wait_until("the causes".to_owned(), || Ok(focused(&browser)? == "why-close"))?;
@@ -60,7 +60,7 @@ const CUT_OFF: &str = "const all = selector => [...document.querySelectorAll(sel
 
 #[test]
 fn the_lab_opens_with_one_inspector_and_cuts_nothing_off_on_a_laptop() -> Result<()> {
-    let browser = Browser::blank("calm lab")?;
+    let browser = Browser::blank()?;
     browser.resize(1366, 768)?;
     browser.visit(&format!("?incident=tikv-18440&at={STORY_END_MS}"))?;
     browser.wait_until("the end of the story", || Ok(elapsed(&browser)? == STORY_END_MS))?;
@@ -81,7 +81,7 @@ fn the_lab_opens_with_one_inspector_and_cuts_nothing_off_on_a_laptop() -> Result
 
 #[test]
 fn back_and_forward_lead_between_playground_and_lab() -> Result<()> {
-    let browser = Browser::blank("lab history")?;
+    let browser = Browser::blank()?;
     tests::playground::open(&browser)?;
     let is_lab = |wanted: bool| browser.wait_for_count("[data-testid=tools]", u64::from(wanted));
     browser.click_at("[data-testid=toggle-lab]")?;

@@ -34,9 +34,14 @@ fn press(browser: &Browser, button: &str) -> Result<()> {
     browser.find(&format!(".steps {button}"))?.click()
 }
 
+/// A static step is there at once, while the hidden frame may replay for much longer.
+fn turn_page(browser: &Browser, key: char) -> Result<()> {
+    browser.without_waiting(|| browser.press(key))
+}
+
 #[test]
 fn story_is_stepped_through_without_webassembly() -> Result<()> {
-    let browser = Browser::blank("story")?;
+    let browser = Browser::blank()?;
     browser.requests()?;
     browser.visit(STORY)?;
     browser.find(".live")?;
@@ -45,14 +50,20 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
     // The frame with the simulation never gets an address.
     let no_frames = "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
     browser.execute(no_frames, &[])?;
-    let outcome = shown(&browser)?;
-    press(&browser, ".go")?;
-    let first = shown(&browser)?;
-    ensure!(first != outcome, "the first step looks like the outcome: {first}");
-    press(&browser, ".go")?;
-    ensure!(browser.execute("return location.hash", &[])? == json!("#step-2"), "in the address");
-    browser.press(PAGE_UP)?;
-    ensure!(shown(&browser)? == first, "one goes back to the same step");
+    browser.without_waiting(|| {
+        let outcome = shown(&browser)?;
+        press(&browser, ".go")?;
+        let first = shown(&browser)?;
+        ensure!(first != outcome, "the first step looks like the outcome: {first}");
+        press(&browser, ".go")?;
+        ensure!(
+            browser.execute("return location.hash", &[])? == json!("#step-2"),
+            "in the address"
+        );
+        browser.press(PAGE_UP)?;
+        ensure!(shown(&browser)? == first, "one goes back to the same step");
+        Ok(())
+    })?;
     browser.visit("../incidents/tikv-18440.html?step=5&theme=dark")?;
     ensure!(browser.execute("return document.documentElement.dataset.theme", &[])? == "dark");
     ensure!(browser.count(".live .step.now #step-5")? == 1, "the address names the step");
@@ -63,7 +74,7 @@ fn story_is_stepped_through_without_webassembly() -> Result<()> {
 
 #[test]
 fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Result<()> {
-    let browser = Browser::blank("story-sizes")?;
+    let browser = Browser::blank()?;
     let axe = Axe::load()?;
     for page in ["../incidents/tikv-18440.html", "../zh/incidents/tikv-18440.html"] {
         for (width, height) in SIZES {
@@ -88,7 +99,7 @@ fn both_releases_can_be_compared_at_every_width_and_nothing_is_cut_off() -> Resu
 /// `embed.js` and the examples for documentation give a frame one height for all steps.
 #[test]
 fn no_step_scrolls_or_has_small_text_in_a_frame() -> Result<()> {
-    let browser = Browser::blank("story-frame")?;
+    let browser = Browser::blank()?;
     for page in ["../embed/tikv-18440.html", "../zh/embed/tikv-18440.html"] {
         for (width, height) in [(700, 420), (320, 760)] {
             browser.resize(width, height)?;
@@ -102,7 +113,7 @@ fn no_step_scrolls_or_has_small_text_in_a_frame() -> Result<()> {
                 let smallest = browser.execute(SMALLEST_TEXT, &[json!(".story")])?;
                 let is_legible = smallest.as_f64() >= Some(13.0);
                 ensure!(is_legible, "{page}, {width} px, step {step}: text of {smallest} px");
-                browser.press(PAGE_DOWN)?;
+                turn_page(&browser, PAGE_DOWN)?;
             }
         }
     }
@@ -136,20 +147,20 @@ const ON_STAGE: &str = "const story = document.querySelector('.story');
 
 #[test]
 fn every_incident_can_be_read_on_a_stage() -> Result<()> {
-    let browser = Browser::blank("story-readable")?;
+    let browser = Browser::blank()?;
     for page in library::ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
     {
         browser.visit(&format!("../{page}.html"))?;
-        browser.find(".live .stage")?.click()?;
+        browser.without_waiting(|| browser.find(".live .stage")?.click())?;
         let is_full = "return document.fullscreenElement !== null";
         browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
         let count = browser.count(".step")?;
         // Forward at one size and back at the other, because resizing is slow.
         for (width, height, key) in [(1024, 768, PAGE_DOWN), (1280, 720, PAGE_UP)] {
-            browser.resize(width, height)?;
+            browser.without_waiting(|| browser.resize(width, height))?;
             for presses in 0..=count {
                 if 0 < presses {
-                    browser.press(key)?;
+                    turn_page(&browser, key)?;
                 }
                 let step = if key == PAGE_DOWN { presses } else { count - presses };
                 let wrong = browser.execute(ON_STAGE, &[])?;
@@ -162,7 +173,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
 
 #[test]
 fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
-    let browser = Browser::blank("story-unknown")?;
+    let browser = Browser::blank()?;
     browser.visit("../embed/tikv-18440.html?step=99")?;
     let note = browser.find("[role=alert]")?.text()?;
     ensure!(note.contains("step=99") && note.contains("8"), "it says {note:?}");
@@ -171,7 +182,7 @@ fn an_unknown_step_is_answered_with_those_there_are() -> Result<()> {
 
 #[test]
 fn picture_in_documentation_becomes_the_figure_whatever_the_page_around_it_does() -> Result<()> {
-    let browser = Browser::blank("story-embedded")?;
+    let browser = Browser::blank()?;
     browser.resize(1024, 768)?;
     browser.visit("../404.html")?;
     // The server allows no inline script or style, as strict hosts do.
@@ -200,7 +211,7 @@ fn picture_in_documentation_becomes_the_figure_whatever_the_page_around_it_does(
 
 #[test]
 fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
-    let browser = Browser::blank("story-stage")?;
+    let browser = Browser::blank()?;
     browser.visit(STORY)?;
     leave_and_return(&browser).context("on the site")?;
     // The same from one file, with nothing beside it and no server.
@@ -222,7 +233,6 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 0..3 {
         browser.press(PAGE_DOWN)?;
     }
-    browser.wait_for_count("[data-detour=playing]", 0)?;
     browser.click_at(".now .for-medium [data-target='switch:5']")?;
     wait_for_live_switches(browser, [(5, false), (503, true)])?;
     // The frame has the focus.
@@ -254,7 +264,7 @@ fn wait_for_live_switches(browser: &Browser, stores: [(u64, bool); 2]) -> Result
 
 #[test]
 fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
-    let browser = Browser::blank("story-live")?;
+    let browser = Browser::blank()?;
     browser.resize(700, 420)?;
     browser.visit("../embed/pd-6107.html?theme=dark&actions=switch&step=2")?;
     browser.find(".live")?;
@@ -275,7 +285,8 @@ fn embedded_story_continues_live_by_keyboard_and_has_an_ending() -> Result<()> {
 
 #[test]
 fn next_plays_the_change_and_going_live_keeps_the_scene_and_its_size() -> Result<()> {
-    let browser = Browser::blank("story-plays")?;
+    let browser = Browser::blank()?;
+    browser.allow_motion()?;
     browser.resize(700, 420)?;
     browser.visit("../embed/tikv-18440.html?step=2")?;
     let still = ".now .for-low .picture";
@@ -291,16 +302,13 @@ fn next_plays_the_change_and_going_live_keeps_the_scene_and_its_size() -> Result
     ensure!(live == before, "the scene changed from {before} to {live}");
     browser.press(ESCAPE)?;
 
-    // The frame tells the story when it is back at the step.
-    let listen = "window.ready = new Promise(done =>
-        addEventListener('message', ({ data }) => data === 'ready' && setTimeout(done)))";
-    browser.execute(listen, &[])?;
-    browser.wait_until("a step that is played", || {
-        press(&browser, ".back")?;
-        browser.execute("return window.ready", &[])?;
-        press(&browser, ".go")?;
-        Ok(browser.count("[data-detour=playing]")? == 1)
-    })?;
+    press(&browser, ".back")?;
+    let watch = "const story = document.querySelector('.story');
+        new MutationObserver(() => window.hasPlayed ||= story.dataset.detour === 'playing')
+            .observe(story, { attributeFilter: ['data-detour'] })";
+    browser.execute(watch, &[])?;
+    press(&browser, ".go")?;
+    ensure!(browser.execute("return window.hasPlayed", &[])? == true, "the step is not played");
     browser.wait_for_count("[data-detour]", 0)?;
     browser.find(".now #step-2").map(drop)
 }

@@ -5,8 +5,8 @@ use tests::page::{elapsed, ensure_no_errors, part, wait_for_switch, wait_for_tex
 use tests::{browser::Browser, engine::Engine};
 
 /// A phone without a page; none where the driver has no fingers.
-pub(crate) fn phone(test: &str) -> Result<Option<Browser>> {
-    let browser = Browser::blank(test)?;
+pub(crate) fn phone() -> Result<Option<Browser>> {
+    let browser = Browser::blank()?;
     if browser.engine() == Engine::WebKit {
         eprintln!("left out: WebKit's driver has no fingers");
         return Ok(None);
@@ -17,14 +17,13 @@ pub(crate) fn phone(test: &str) -> Result<Option<Browser>> {
 
 #[test]
 fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
-    let Some(browser) = phone("touch")? else { return Ok(()) };
+    let Some(browser) = phone()? else { return Ok(()) };
     browser.visit("")?;
     browser.test_id("live")?;
     for (store, control, ms) in [(1, "store", 0), (5, "switch", 900)] {
         browser.touch(browser.center(&part(0, &format!("{control}:{store}")))?, ms)?;
         wait_for_text(&browser, ".menu-item", &format!("stop store {store}"))?;
         // The finger that opened the menu has neither chosen an item nor flipped the switch.
-        browser.settle()?;
         wait_for_switch(&browser, store, true)?;
         browser.tap(".menu-item")?;
         wait_for_switch(&browser, store, false)?;
@@ -34,7 +33,7 @@ fn a_tap_and_a_long_press_open_the_menu_of_a_store() -> Result<()> {
 
 #[test]
 fn a_finger_moves_along_the_time_line_and_opens_the_layers() -> Result<()> {
-    let Some(browser) = phone("touch time")? else { return Ok(()) };
+    let Some(browser) = phone()? else { return Ok(()) };
     browser.visit("?incident=tikv-18440&at=20000")?;
     let shown = || -> Result<u64> { Ok(elapsed(&browser)?.parse()?) };
     browser.wait_until("twenty seconds", || Ok(shown()? == 20_000))?;
