@@ -5,9 +5,10 @@
 //! a folder in which they are built already.
 
 use std::error::Error;
+use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::{env, fs, io};
+use std::process::{Command, Stdio};
+use std::{env, fs};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -87,10 +88,25 @@ fn bundle(out: &Path) -> Result<Option<PathBuf>> {
             cargo.env_remove(name);
         }
     }
-    if !cargo.env("CARGO_TARGET_DIR", &target).stdout(io::stderr()).status()?.success() {
+    tell("building the site's WebAssembly modules for the program, which takes minutes");
+    let mut xtask = cargo.env("CARGO_TARGET_DIR", &target).stdout(Stdio::piped()).spawn()?;
+    let progress = xtask.stdout.take().ok_or("xtask has no output")?;
+    for line in BufReader::new(progress).lines() {
+        tell(&line?);
+    }
+    if !xtask.wait()?.success() {
         return Err("the site does not build; --no-default-features leaves it out".into());
     }
     Ok(Some(target.join("bundle")))
+}
+
+/// Prints a line of progress. Cargo shows a build script's output only after a failure, so the line
+/// also goes straight to the terminal, if there is one, in place of Cargo's progress bar.
+fn tell(line: &str) {
+    eprintln!("{line}");
+    if let Ok(mut terminal) = fs::OpenOptions::new().write(true).open("/dev/tty") {
+        let _unseen = writeln!(terminal, "\r\x1b[K{:>12} {}", "Site", line.trim_start());
+    }
 }
 
 /// Fails before any work is done. Unlike xtask, an installation does not change the toolchain.
