@@ -9,14 +9,35 @@ on:
 permissions:
   contents: read
 jobs:
+  # The checks of .ci/run, side by side.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: lint, checks: format js licences lint doc }
+          - { name: native, checks: chromium compile unit random }
+          - { name: browser, checks: page journeys details smoke }
+    name: ${{ matrix.name }}
     runs-on: ubuntu-latest
-    # Ubuntu has its browsers only as snaps; .ci/run installs Debian's.
+    # Ubuntu has its browsers only as snaps; the checks install Debian's.
     container: rust:1.95-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - run: bash .ci/run
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /usr/local/cargo/registry
+            target
+          key: ${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'crates/xtask/**') }}
+          restore-keys: ${{ matrix.name }}-
+      - run: bash .ci/run ${{ matrix.checks }}
+      - if: failure() && matrix.name == 'browser'
+        uses: actions/upload-artifact@v7
+        with:
+          name: last-screens
+          path: target/browser/*.png
 
   install:
     if: github.event_name != 'pull_request'

@@ -9,9 +9,8 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result};
 
 use crate::{
-    browsers,
+    browser_tests, browsers,
     bundle::Profile,
-    checks,
     page::{self, Build},
     sizes,
     workspace::Workspace,
@@ -61,7 +60,7 @@ const BUDGETS: [Budget; 23] = [
 
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
-    page::build(workspace, Build { profile: Profile::Release, ..Build::TESTED })?;
+    page::build(workspace, Build::RELEASE)?;
     let mut measured = native(workspace, "regionscope-sim-checks", "bench")?;
     measured.extend(native(workspace, "regionscope-diagnosis", "plan_bench")?);
     measured.extend(in_the_page(workspace)?);
@@ -88,8 +87,8 @@ fn native(workspace: &Workspace, package: &str, example: &str) -> Result<BTreeMa
 /// What the test `page_bench` measures in a browser, by row.
 fn in_the_page(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
     browsers::chromium(workspace)?;
-    let server = page::serve(&page::with_probes(workspace, Profile::Release)?, 0)?;
-    rows(checks::browser_test(workspace, "page_bench", &page::lab(&server)).arg("--quiet"))
+    let server = page::serve(&page::copy_for_tests(workspace, Some(Profile::Release))?, 0)?;
+    rows(browser_tests::command(workspace, "page_bench", &page::lab(&server)).arg("--quiet"))
 }
 
 /// The lines `ROW<tab>MEASURED` that a measuring program prints.

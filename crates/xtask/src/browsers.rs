@@ -1,12 +1,12 @@
 //! Makes sure that there are browsers to test with, drivers for them, and what judges the page's
 //! accessibility.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Mutex};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
 use crate::{
-    npm, tools,
+    npm, quiet, tools,
     workspace::{self, Workspace},
 };
 
@@ -59,9 +59,19 @@ const REVEAL: &str = "5.2.1";
 /// Sees to Chromium and chromedriver.
 pub(crate) fn chromium(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &CHROMIUM)?;
+    font(workspace)?;
     let shell = Need { programs: &["chromium-headless-shell"], package: "chromium-headless-shell" };
     if find_or_install(workspace, &[shell]).is_err() {
         println!("no chromium-headless-shell: the tests use the full browser, which starts slower");
+    }
+    Ok(())
+}
+
+/// Sees to a font that has Chinese, where fontconfig can tell.
+pub(crate) fn font(workspace: &Workspace) -> Result<()> {
+    let fonts = workspace::answer(workspace.command("fc-list").arg(":lang=zh"));
+    if fonts.is_some_and(|fonts| fonts.is_empty()) {
+        install(workspace, &[FONT])?;
     }
     Ok(())
 }
@@ -84,6 +94,7 @@ pub(crate) fn chromium_program() -> Option<PathBuf> {
 /// Sees to Firefox, and returns where geckodriver is.
 pub(crate) fn firefox(workspace: &Workspace) -> Result<PathBuf> {
     find_or_install(workspace, &FIREFOX)?;
+    font(workspace)?;
     tools::provide(workspace, "geckodriver", GECKODRIVER)
 }
 
@@ -122,21 +133,21 @@ fn find_or_install(workspace: &Workspace, needs: &[Need]) -> Result<()> {
     if packages.is_empty() {
         return Ok(());
     }
-    let packages = [&packages[..], &[FONT]].concat();
-    let advice = format!(
-        "the browser tests need more on the PATH; on Debian: apt-get install {}",
-        packages.join(" ")
-    );
+    install(workspace, &packages)?;
+    ensure!(missing(needs).is_empty(), "{} is still not on the PATH", missing(needs).join(", "));
+    Ok(())
+}
+
+fn install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
+    // Checks run side by side, and apt-get does not wait for its own lock.
+    static APT: Mutex<()> = Mutex::new(());
+    let _turn = APT.lock().expect("nobody panics while installing");
+    let advice = format!("the tests need more; on Debian: apt-get install {}", packages.join(" "));
     let Some(privilege) = privilege(workspace) else { bail!("{advice}") };
-    println!("installing {} with apt-get", packages.join(", "));
+    println!("   installing {} with apt-get", packages.join(", "));
     apt_get(workspace, privilege, &["update"]).context(advice.clone())?;
     let install = ["install", "--yes", "--no-install-recommends"];
-    apt_get(workspace, privilege, &[&install[..], &packages[..]].concat())
-        .context(advice.clone())?;
-    if !missing(needs).is_empty() {
-        bail!("{advice}");
-    }
-    Ok(())
+    apt_get(workspace, privilege, &[&install[..], packages].concat()).context(advice)
 }
 
 /// What to put before apt-get so that it may install: nothing for root, `sudo -n` where that asks
@@ -155,5 +166,5 @@ fn privilege(workspace: &Workspace) -> Option<&'static [&'static str]> {
 fn apt_get(workspace: &Workspace, privilege: &[&str], arguments: &[&str]) -> Result<()> {
     let question_free = ["env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"];
     let words = [privilege, &question_free[..], arguments].concat();
-    workspace::run(workspace.command(words[0]).args(&words[1..]))
+    quiet::run(workspace.command(words[0]).args(&words[1..]), "installing packages").map(drop)
 }

@@ -14,6 +14,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::{
     folder, manual,
     optimise::WasmOpt,
+    quiet,
     workspace::{self, WASM, Workspace},
 };
 
@@ -58,7 +59,7 @@ pub(crate) fn modules(
     if names.contains(&PROBES) {
         cargo.args(["--features", PROBES]);
     }
-    workspace::run(&mut cargo).context("the page does not compile")?;
+    quiet::run(&mut cargo, "compiling to WebAssembly").context("the page does not compile")?;
     let (built, wasm_opt) = match profile {
         Profile::Quick => ("debug", None),
         Profile::Release => ("page", WasmOpt::find(workspace)),
@@ -96,7 +97,8 @@ pub(crate) fn add_wasm_target(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     println!("adding the target {WASM}");
-    workspace::run(workspace.command("rustup").args(["target", "add", WASM]))
+    quiet::run(workspace.command("rustup").args(["target", "add", WASM]), "downloading the target")
+        .map(drop)
         .with_context(|| format!("the target {WASM} is missing, and rustup could not add it"))
 }
 

@@ -1,265 +1,262 @@
-//! `cargo xtask test`: everything that CI runs, in order of speed, up to the first failure.
+//! `cargo xtask quick` and `cargo xtask test`: the checks, and the tier in which each runs.
 
-use std::{
-    num::NonZero,
-    path::{self, PathBuf},
-    process::Command,
-    thread,
-    time::Duration,
-};
+use std::sync::OnceLock;
+use std::thread;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 
-use crate::{
-    browsers,
-    bundle::{self, Profile},
-    javascript, licences,
-    page::{self, Build},
-    workspace::{self, Workspace},
-};
+use crate::browser_tests::{JOURNEYS, SMOKE, Visit};
+use crate::bundle::{self, Profile};
+use crate::page::{self, Build};
+use crate::stopwatch::Stopwatch;
+use crate::test_program::{Counts, TestProgram};
+use crate::workspace::Workspace;
+use crate::{browsers, javascript, licences, native_tests, quiet};
 
-/// One thing that CI checks.
 struct Check {
     /// What one types to run it alone.
     name: &'static str,
     /// What holds when it has passed.
     claim: &'static str,
-    run: fn(&Workspace, &Options) -> Result<()>,
+    run: Action,
 }
 
-/// The options of `cargo xtask test`.
-struct Options<'a> {
+enum Action {
+    Plain(fn(&Checks) -> Result<()>),
+    Tests(fn(&Checks) -> Result<Counts>),
+}
+
+/// In the order in which they run.
+const CHECKS: [Check; 19] = {
+    use Action::{Plain, Tests};
+    const fn check(name: &'static str, claim: &'static str, run: Action) -> Check {
+        Check { name, claim, run }
+    }
+    [
+        check("format", "the sources are formatted", Plain(format)),
+        check("js", "ESLint and tsc accept the JavaScript", Plain(javascript)),
+        check("licences", "cargo-deny accepts each licence", Plain(licences)),
+        check("lint", "clippy has nothing to say", Plain(lint)),
+        check("lint-wasm", "nor has it in the page for wasm32", Plain(lint_wasm)),
+        check("doc", "the documentation builds, and its links lead somewhere", Plain(doc)),
+        check("chromium", "Chromium, its driver and a Chinese font are there", Plain(chromium)),
+        check("compile", "the native tests compile", Plain(compile)),
+        check("quick", "the native tests pass, without the slow ones", Tests(quick)),
+        check("unit", "the native tests pass, with few seeds", Tests(unit)),
+        check("random", "the random tests pass with all seeds", Tests(random)),
+        check("page", "the page builds", Plain(build_page)),
+        check("journeys", "the main journeys work in Chromium", Tests(journeys)),
+        check("details", "the other browser tests pass in Chromium", Tests(details)),
+        check(
+            "browser",
+            "the page works in Chromium",
+            Tests(|it| it.visit("chromium").run(it.workspace)),
+        ),
+        check("smoke", "the page opens and ends its incident in Firefox", Tests(smoke)),
+        check("access", "axe finds nothing in any other look", Tests(access)),
+        check(
+            "firefox",
+            "the page works in Firefox",
+            Tests(|it| it.visit("firefox").run(it.workspace)),
+        ),
+        check(
+            "webkit",
+            "the page works in WebKit",
+            Tests(|it| it.visit("webkit").run(it.workspace)),
+        ),
+    ]
+};
+
+/// The README's command, `cargo xtask test`.
+const USUAL: [&str; 5] = ["chromium", "compile", "unit", "page", "journeys"];
+
+/// `cargo xtask test remaining`, which CI runs after that.
+const REMAINING: [&str; 9] =
+    ["format", "js", "licences", "lint", "doc", "random", "page", "details", "smoke"];
+
+/// The checks that run side by side, because each leaves a core idle for long: it waits for a
+/// download, for the last test of a program, or for one large crate.
+const TOGETHER: [&[&str]; 3] =
+    [&["js", "licences", "lint"], &["chromium", "compile"], &["unit", "page"]];
+
+/// One run of checks.
+struct Checks<'a> {
+    workspace: &'a Workspace,
     /// The build of the page under test: `--release` asks for the published one.
     profile: Profile,
     /// The arguments after `--`, which choose tests by name.
     filters: &'a [&'a str],
+    native_programs: OnceLock<Vec<TestProgram>>,
 }
 
-const CHECKS: [Check; 14] = [
-    Check { name: "format", claim: "the sources are formatted", run: format },
-    Check {
-        name: "js",
-        claim: "ESLint and tsc accept the JavaScript",
-        run: |workspace, _| javascript::check(workspace),
-    },
-    Check {
-        name: "licences",
-        claim: "cargo-deny accepts each licence",
-        run: |workspace, _| licences::check(workspace),
-    },
-    Check { name: "lint", claim: "clippy has nothing to say", run: lint },
-    Check { name: "lint-wasm", claim: "nor has it in the page for wasm32", run: lint_wasm },
-    Check { name: "compile", claim: "the tests compile", run: compile },
-    Check { name: "unit", claim: "unit, golden and determinism tests pass", run: unit },
-    Check { name: "doc", claim: "the documentation builds, its links lead somewhere", run: doc },
-    Check { name: "page", claim: "the page builds", run: build_page },
-    Check { name: "browser", claim: "the page works in Chromium", run: chromium },
-    Check { name: "smoke", claim: "the page opens and ends its incident in Firefox", run: smoke },
-    Check { name: "access", claim: "axe finds nothing in any other look", run: access },
-    Check { name: "firefox", claim: "the page works in Firefox", run: firefox },
-    Check { name: "webkit", claim: "the page works in WebKit", run: webkit },
-];
-
-/// The checks that run only when they are named, to keep CI within 30 minutes. `doc` concerns
-/// comments only. The rest repeat others: `lint` for wasm32, which has no code of its own; axe in
-/// more looks; the tests in more browsers.
-const ON_REQUEST: [&str; 5] = ["lint-wasm", "doc", "access", "firefox", "webkit"];
-
-/// The checks that run side by side, because each leaves a core idle for long: it waits for a
-/// download, for the last test of a program, or for one large crate. Browser tests run alone, since
-/// they wait for frames.
-const TOGETHER: [[&str; 3]; 2] = [["js", "licences", "lint"], ["unit", "doc", "page"]];
-
-/// The time between the starts of such checks. `unit` needs Cargo's lock for a moment, and would
-/// otherwise wait for the whole build of the page.
-const HEAD_START: Duration = Duration::from_secs(5);
-
-/// All packages but this one. Every test and the site generator are built with this selection, so
-/// that Cargo compiles each dependency with one set of features.
-pub(crate) const TESTED: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
-
-/// Runs the checks that `arguments` name, or all if they name none.
+/// Runs the checks that `arguments` name, or those of the README, up to the first that fails.
 pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let mut parts = arguments.splitn(2, |word| *word == "--");
     let (release, names): (Vec<&str>, Vec<&str>) =
         parts.next().unwrap_or_default().iter().partition(|word| **word == "--release");
-    let profile = if release.is_empty() { Profile::Quick } else { Profile::Release };
-    let options = Options { profile, filters: parts.next().unwrap_or_default() };
-    if let Some(stranger) = names.iter().find(|name| CHECKS.iter().all(|c| c.name != **name)) {
-        let known: Vec<&str> = CHECKS.iter().map(|check| check.name).collect();
-        bail!("no such check: {stranger}; there are {}", known.join(", "));
-    }
-    let chosen = |check: &&Check| {
-        names.contains(&check.name) || names.is_empty() && !ON_REQUEST.contains(&check.name)
+    let checks = Checks {
+        workspace,
+        profile: if release.is_empty() { Profile::Quick } else { Profile::Release },
+        filters: parts.next().unwrap_or_default(),
+        native_programs: OnceLock::new(),
     };
-    let mut times = Vec::new();
-    let checks: Vec<&Check> = CHECKS.iter().filter(chosen).collect();
     let are_together = |one: &&Check, next: &&Check| {
         TOGETHER.iter().any(|names| names.contains(&one.name) && names.contains(&next.name))
     };
-    for together in checks.chunk_by(are_together) {
+
+    let (watch, mut total) = (Stopwatch::start(), Counts::default());
+    for together in chosen(&names)?.chunk_by(are_together) {
         thread::scope(|scope| {
-            let options = &options;
-            let start = |(check, place)| {
-                scope.spawn(move || {
-                    thread::sleep(HEAD_START * place);
-                    timed(check, workspace, options)
-                })
-            };
-            for running in together.iter().copied().zip(0u32..).map(start).collect::<Vec<_>>() {
-                times.push(running.join().expect("a check does not panic")?);
+            let running = Vec::from_iter(together.iter().map(|it| scope.spawn(|| it.run(&checks))));
+            for check in running {
+                total.add(check.join().expect("a check does not panic")?);
             }
             anyhow::Ok(())
         })?;
+        if !total.failed.is_empty() {
+            break;
+        }
     }
-    println!();
-    for (name, seconds) in &times {
-        println!("{name:<12}{seconds:>8.1} s");
+
+    println!("\nThat took {watch}.");
+    if total != Counts::default() {
+        println!("{} passed, {} failed", total.passed, total.failed.len());
     }
-    println!("all checks passed");
+    ensure!(total.failed.is_empty(), "not all tests pass");
+    ensure!(0 < total.passed || checks.filters.is_empty(), "no test has such a name");
     Ok(())
 }
 
-/// Runs a check, and returns its name and how long it took, in seconds.
-#[expect(clippy::disallowed_types, reason = "how long a check takes is told, never decided upon")]
-fn timed(check: &Check, workspace: &Workspace, options: &Options) -> Result<(&'static str, f64)> {
-    let Check { name, claim, run } = *check;
-    println!("\n== {name}: {claim}");
-    let start = std::time::Instant::now();
-    let outcome = run(workspace, options);
-    let seconds = start.elapsed().as_secs_f64();
-    outcome.with_context(|| format!("check {name} failed after {seconds:.1} s"))?;
-    println!("== {name}: {seconds:.1} s");
-    Ok((name, seconds))
-}
-
-fn format(workspace: &Workspace, _: &Options) -> Result<()> {
-    workspace::run(&mut workspace.cargo(&["fmt", "--all", "--check"]))
-        .context("run `cargo fmt --all`")
-}
-
-fn lint(workspace: &Workspace, _: &Options) -> Result<()> {
-    let features = "tests/browser,wasm/site,wasm/probes";
-    let mut clippy = workspace.cargo(&["clippy", "--all-targets", "--features", features]);
-    workspace::run(clippy.args(TESTED).args(["--", "-D", "warnings"]))?;
-    let xtask = ["clippy", "--package", "xtask", "--all-targets", "--all-features", "--locked"];
-    workspace::run(workspace.cargo(&xtask).args(["--", "-D", "warnings"]))
-}
-
-fn lint_wasm(workspace: &Workspace, _: &Options) -> Result<()> {
-    bundle::add_wasm_target(workspace)?;
-    let mut clippy = bundle::cargo(workspace, "clippy", Profile::Quick)?;
-    workspace::run(clippy.args(["--examples", "--locked", "--", "-D", "warnings"]))
-}
-
-/// The commands of `cargo test`, before their last arguments. Two packages are tested apart. The
-/// unit tests and the doctest of `sim` run for seconds, but take over a minute to optimise. Among
-/// the others, xtask's large dependencies would be built again.
-fn test_commands(workspace: &Workspace) -> [Command; 3] {
-    let sim = "regionscope-sim";
-    let mut others = workspace.cargo(&["test", "--no-fail-fast", "--exclude", sim]);
-    others.args(TESTED);
-    let mut quickly = workspace.cargo(&["test", "--package", sim, "--locked", "--config"]);
-    quickly.arg(format!("profile.dev.package.{sim}.opt-level=0"));
-    [others, quickly, workspace.cargo(&["test", "--package", "xtask", "--locked"])]
-}
-
-/// Cargo builds one thing at a time, so `unit` can only run beside other builds after this.
-fn compile(workspace: &Workspace, _: &Options) -> Result<()> {
-    test_commands(workspace).iter_mut().try_for_each(|tests| workspace::run(tests.arg("--no-run")))
-}
-
-fn unit(workspace: &Workspace, options: &Options) -> Result<()> {
-    // The tests of `render` need the font that comes with the browser.
-    browsers::chromium(workspace)?;
-    for mut tests in test_commands(workspace) {
-        workspace::run(tests.arg("--").args(options.filters))?;
+fn chosen(names: &[&str]) -> Result<Vec<&'static Check>> {
+    let names = match names {
+        [] => &USUAL[..],
+        ["remaining"] => &REMAINING[..],
+        named => named,
+    };
+    if let Some(stranger) = names.iter().find(|name| CHECKS.iter().all(|it| it.name != **name)) {
+        let known = CHECKS.map(|check| check.name).join(", ");
+        bail!("no such check: {stranger}; there are {known}");
     }
-    Ok(())
+    Ok(CHECKS.iter().filter(|check| names.contains(&check.name)).collect())
 }
 
-fn doc(workspace: &Workspace, _: &Options) -> Result<()> {
-    for packages in [&TESTED[..], &["--package", "xtask", "--locked"]] {
-        let mut doc = workspace.cargo(&["doc", "--no-deps", "--document-private-items"]);
-        workspace::run(doc.args(packages).env("RUSTDOCFLAGS", "-D warnings"))?;
+impl Check {
+    fn run(&self, checks: &Checks) -> Result<Counts> {
+        let (name, watch) = (self.name, Stopwatch::start());
+        println!("== {name}: {}", self.claim);
+        let outcome = match self.run {
+            Action::Plain(run) => run(checks).map(|()| Counts::default()),
+            Action::Tests(run) => run(checks),
+        };
+        let counts = outcome.with_context(|| format!("check {name} failed after {watch}"))?;
+        match self.run {
+            Action::Plain(_) => println!("   {name} took {watch}"),
+            Action::Tests(_) => {
+                let all = counts.passed + counts.failed.len();
+                println!("   {name} took {watch}, and {} of {all} tests passed", counts.passed);
+            }
+        }
+        Ok(counts)
     }
-    Ok(())
 }
 
-fn build_page(workspace: &Workspace, options: &Options) -> Result<()> {
-    page::build(workspace, Build { profile: options.profile, ..Build::TESTED })
-}
-
-fn chromium(workspace: &Workspace, options: &Options) -> Result<()> {
-    browsers::chromium(workspace)?;
-    visit(workspace, &[("AXE", browsers::axe(workspace)?)], "chromium", options)
-}
-
-fn access(workspace: &Workspace, options: &Options) -> Result<()> {
-    browsers::chromium(workspace)?;
-    let tools = [("AXE", browsers::axe(workspace)?), ("AXE_LOOKS", "all".into())];
-    visit(workspace, &tools, "chromium", &Options { filters: &["overlays::axe"], ..*options })
-}
-
-fn smoke(workspace: &Workspace, options: &Options) -> Result<()> {
-    visit(
-        workspace,
-        &[("GECKODRIVER", browsers::firefox(workspace)?)],
-        "firefox",
-        &Options { filters: &["opening::"], ..*options },
-    )
-}
-
-fn firefox(workspace: &Workspace, options: &Options) -> Result<()> {
-    let driver = browsers::firefox(workspace)?;
-    let tools = [("GECKODRIVER", driver), ("AXE", browsers::axe(workspace)?)];
-    visit(workspace, &tools, "firefox", options)
-}
-
-/// MiniBrowser has no mode without a window: it gets a display of its own.
-fn webkit(workspace: &Workspace, options: &Options) -> Result<()> {
-    let browser = browsers::webkit(workspace)?;
-    let tools = [("MINIBROWSER", browser), ("AXE", browsers::axe(workspace)?)];
-    visit(workspace, &tools, "webkit", options)
-}
-
-/// Runs the checks on data of others, which is in `folder` and no part of the project.
-pub(crate) fn third_party(workspace: &Workspace, folder: &str) -> Result<()> {
-    let mut tests = workspace.cargo(&["test", "--test", "third_party"]);
-    workspace::run(tests.args(TESTED).env("REGIONSCOPE_THIRD_PARTY", path::absolute(folder)?))
-}
-
-/// The command that runs a test program with a browser at `address`.
-pub(crate) fn browser_test(workspace: &Workspace, name: &str, address: &str) -> Command {
-    let mut tests = workspace.cargo(&["test", "--features", "tests/browser", "--test", name]);
-    tests.args(TESTED).env("REGIONSCOPE_PAGE", address);
-    tests
-}
-
-/// Serves `dist/`, with the probes beside it, and runs the browser tests whose names contain one of
-/// the filters, or all.
-fn visit(
-    workspace: &Workspace,
-    tools: &[(&str, PathBuf)],
-    browser: &str,
-    options: &Options,
-) -> Result<()> {
-    let server = page::serve(&page::with_probes(workspace, options.profile)?, 0)?;
-    let mut tests = browser_test(workspace, "browser", &page::lab(&server));
-    tests.arg("--").args(options.filters);
-    if browser == "chromium" && std::env::var_os("RUST_TEST_THREADS").is_none() {
-        // A test often waits for the page's clock or for a frame, and leaves its core idle.
-        let cores = thread::available_parallelism().map_or(1, NonZero::get);
-        tests.env("RUST_TEST_THREADS", (cores + 1).to_string());
+impl Checks<'_> {
+    fn native_programs(&self) -> Result<&[TestProgram]> {
+        if let Some(programs) = self.native_programs.get() {
+            return Ok(programs);
+        }
+        let programs = native_tests::compile(self.workspace)?;
+        Ok(self.native_programs.get_or_init(|| programs))
     }
-    if browser == "webkit" {
-        let mut on_display = workspace.command("xvfb-run");
-        // The window of the tests is larger than the display that one gets unasked.
-        on_display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
-        on_display.arg(tests.get_program()).args(tests.get_args());
-        on_display.envs(tests.get_envs().filter_map(|(name, value)| Some((name, value?))));
-        tests = on_display;
+
+    /// The browser tests that the user has chosen, or else all.
+    fn visit(&self, browser: &'static str) -> Visit<'_> {
+        let Checks { profile, filters, .. } = *self;
+        Visit { browser, profile, filters, needs_extras: true, has_all_looks: false }
     }
-    tests.env("REGIONSCOPE_BROWSER", browser).env("REVEAL", browsers::reveal(workspace)?);
-    workspace::run(tests.envs(tools.iter().map(|(name, path)| (name, path))))
+
+    fn filters_or<'a>(&'a self, usual: &'a [&'a str]) -> &'a [&'a str] {
+        if self.filters.is_empty() { usual } else { self.filters }
+    }
+}
+
+fn format(checks: &Checks) -> Result<()> {
+    let mut rustfmt = checks.workspace.cargo(&["fmt", "--all", "--check"]);
+    quiet::run(&mut rustfmt, "checking the format").map(drop).context("run `cargo fmt --all`")
+}
+
+fn javascript(checks: &Checks) -> Result<()> {
+    javascript::check(checks.workspace)
+}
+
+fn licences(checks: &Checks) -> Result<()> {
+    licences::check(checks.workspace)
+}
+
+/// Lints all packages in one selection. Nothing is linked, so that is cheaper than two.
+fn lint(checks: &Checks) -> Result<()> {
+    let mut clippy = checks.workspace.cargo(&["clippy", "--all-targets"]);
+    clippy.args(LINTED).args(["--", "-D", "warnings"]);
+    quiet::run(&mut clippy, "linting").map(drop)
+}
+
+const LINTED: [&str; 4] =
+    ["--workspace", "--locked", "--features", "wasm/site,wasm/probes,xtask/brotli"];
+
+fn lint_wasm(checks: &Checks) -> Result<()> {
+    bundle::add_wasm_target(checks.workspace)?;
+    let mut clippy = bundle::cargo(checks.workspace, "clippy", Profile::Quick)?;
+    clippy.args(["--examples", "--locked", "--", "-D", "warnings"]);
+    quiet::run(&mut clippy, "linting").map(drop)
+}
+
+fn doc(checks: &Checks) -> Result<()> {
+    let mut doc = checks.workspace.cargo(&["doc", "--no-deps", "--document-private-items"]);
+    quiet::run(doc.args(LINTED).env("RUSTDOCFLAGS", "-D warnings"), "documenting").map(drop)
+}
+
+fn chromium(checks: &Checks) -> Result<()> {
+    browsers::chromium(checks.workspace)
+}
+
+fn compile(checks: &Checks) -> Result<()> {
+    checks.native_programs().map(drop)
+}
+
+fn quick(checks: &Checks) -> Result<Counts> {
+    native_tests::quick(checks.workspace, checks.native_programs()?, checks.filters)
+}
+
+fn unit(checks: &Checks) -> Result<Counts> {
+    // The tests of `render` need the font.
+    browsers::font(checks.workspace)?;
+    native_tests::all(checks.workspace, checks.native_programs()?, checks.filters)
+}
+
+fn random(checks: &Checks) -> Result<Counts> {
+    native_tests::random(checks.workspace, checks.native_programs()?, checks.filters)
+}
+
+fn build_page(checks: &Checks) -> Result<()> {
+    page::build(checks.workspace, Build { profile: checks.profile, ..Build::QUICK })
+}
+
+fn journeys(checks: &Checks) -> Result<Counts> {
+    let filters = checks.filters_or(&[JOURNEYS]);
+    Visit { filters, needs_extras: false, ..checks.visit("chromium") }.run(checks.workspace)
+}
+
+fn details(checks: &Checks) -> Result<Counts> {
+    let filters = checks.filters_or(&["--skip", JOURNEYS]);
+    Visit { filters, ..checks.visit("chromium") }.run(checks.workspace)
+}
+
+fn smoke(checks: &Checks) -> Result<Counts> {
+    let filters = checks.filters_or(&[SMOKE]);
+    Visit { filters, needs_extras: false, ..checks.visit("firefox") }.run(checks.workspace)
+}
+
+fn access(checks: &Checks) -> Result<Counts> {
+    let filters = checks.filters_or(&["overlays::axe"]);
+    Visit { filters, has_all_looks: true, ..checks.visit("chromium") }.run(checks.workspace)
 }

@@ -6,7 +6,7 @@ use std::{env, fs};
 use anyhow::{Context, Result};
 
 use crate::{
-    browsers, bundle, checks, folder, licences,
+    browser_tests, browsers, bundle, folder, licences,
     workspace::{self, Workspace},
 };
 
@@ -50,7 +50,7 @@ pub(crate) fn try_install(workspace: &Workspace) -> Result<()> {
     workspace::run(tar.args(["--strip-components=1", "-xzf"]).arg(archive).current_dir(&unpacked))?;
     for program in [program, program_in(&unpacked)] {
         println!("\n== {}", program.display());
-        let mut test = checks::browser_test(workspace, "installed", "about:blank");
+        let mut test = browser_tests::command(workspace, "installed", "about:blank");
         workspace::run(test.env("REGIONSCOPE_PROGRAM", program))?;
     }
     Ok(())

@@ -10,7 +10,7 @@ use std::{
 use anyhow::{Context, Result};
 
 use crate::{
-    browsers, checks, folder, npm,
+    browser_tests, browsers, checks, folder, npm,
     page::{self, Build},
     tools,
     workspace::{self, Workspace},
@@ -45,7 +45,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     // The figures have an address of their own, as they have for most authors.
     let figures = page::serve(&workspace.dist(), 0)?;
     let address = figures.url();
-    page::build(workspace, Build { address: Some(&address), ..Build::TESTED })?;
+    page::build(workspace, Build { address: Some(&address), ..Build::QUICK })?;
     for (name, pages, make) in TOOLS {
         println!("\n== {name}");
         let sources = folder.join(name);
@@ -56,7 +56,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     let host = page::serve_with(&sites, 0, move |_, response| {
         response.with("Content-Security-Policy", &policy)
     })?;
-    let mut tests = checks::browser_test(workspace, "embed", &host.url());
+    let mut tests = browser_tests::command(workspace, "embed", &host.url());
     workspace::run(tests.env("REGIONSCOPE_FIGURES", address))?;
     checks::run(workspace, &["browser", "--", "deck::"])
 }

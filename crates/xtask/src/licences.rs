@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::{
-    tools,
+    quiet, tools,
     workspace::{self, WASM, Workspace},
 };
 
@@ -19,7 +19,8 @@ const FILE_NAMES: [&str; 5] = ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NO
 /// Checks all dependencies against `.cargo/deny.toml`.
 pub(crate) fn check(workspace: &Workspace) -> Result<()> {
     let mut deny = workspace.command(tools::provide(workspace, "cargo-deny", CARGO_DENY)?);
-    workspace::run(deny.args(["--workspace", "--locked", "check", "licenses"]))
+    deny.args(["--workspace", "--locked", "check", "licenses"]);
+    quiet::run(&mut deny, "checking licences").map(drop)
 }
 
 /// Lists the crates in the program and its wasm modules, followed by each licence text once.

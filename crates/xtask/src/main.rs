@@ -1,50 +1,35 @@
-//! The project's tasks: `cargo xtask serve`, `test`, `build`, `bench`, `sweep`, `fuzz` and `exam`.
+//! The project's tasks: `cargo xtask serve`, `quick`, `test`, `build`, `bench`, `sweep`, `fuzz` and `exam`.
 //!
 //! One program in Rust in place of scripts, so that each task is complete wherever rustup and a C
 //! compiler are: it adds the wasm target, binds and optimises the page, and finds the browser.
 #![expect(clippy::print_stdout, reason = "a task tells its user on the terminal how it goes")]
 
-mod workspace;
-
-mod page;
-
-mod bundle;
-
-mod manual;
-
-mod folder;
-
-mod optimise;
-
-mod sizes;
-
-mod javascript;
-
-mod serve;
-
-mod checks;
-
-mod browsers;
-
-mod npm;
-
-mod tools;
-
-mod licences;
-
-mod dist;
-
-mod lighthouse;
-
-mod embed;
-
 mod bench;
-
-mod pictures;
-
-mod sweep;
-
+mod browser_tests;
+mod browsers;
+mod bundle;
+mod checks;
+mod dist;
+mod embed;
+mod folder;
 mod fuzz;
+mod javascript;
+mod licences;
+mod lighthouse;
+mod manual;
+mod native_tests;
+mod npm;
+mod optimise;
+mod page;
+mod pictures;
+mod quiet;
+mod serve;
+mod sizes;
+mod stopwatch;
+mod sweep;
+mod test_program;
+mod tools;
+mod workspace;
 
 use std::process::ExitCode;
 
@@ -56,9 +41,12 @@ const USAGE: &str = "\
 The project's tasks
 
 cargo xtask serve [--port 8080]  build the page, serve it on this machine, rebuild on change
-cargo xtask test [CHECK…] [--release] [-- TEST…]
-                                 run everything that CI runs, or only the named checks and tests;
-                                 with --release on the page as it is published
+cargo xtask quick [-- TEST…]     run the native tests without the slow ones, or the named tests
+cargo xtask test                 run all native tests, and the main journeys in Chromium
+cargo xtask test remaining       run what CI adds: linters, all seeds, the other browser tests
+cargo xtask test CHECK… [--release] [-- TEST…]
+                                 run only the named checks and tests; with --release on the page as
+                                 it is published
 cargo xtask third-party FOLDER   compare with the tests of PD and TiKV, and read operators' pastes
 cargo xtask build [--address https://HOST/PATH/]
                                  leave the static site in dist/ and print its sizes; the address is
@@ -97,6 +85,7 @@ fn run(arguments: &[String]) -> Result<()> {
             let port = port.parse().with_context(|| format!("{port:?} is not a port"))?;
             serve::serve(&workspace, port)
         }
+        ["quick", ..] => checks::run(&workspace, &words),
         ["test", names @ ..] => checks::run(&workspace, names),
         ["build"] => {
             page::build(&workspace, Build::RELEASE)?;
@@ -110,7 +99,7 @@ fn run(arguments: &[String]) -> Result<()> {
         ["bundle"] => {
             bundle::build(&workspace, Profile::Release, &workspace.target().join("bundle"))
         }
-        ["third-party", folder] => checks::third_party(&workspace, folder),
+        ["third-party", folder] => native_tests::third_party(&workspace, folder),
         ["third-party"] => bail!("name the folder that has `cases` and `corpus`"),
         ["dist"] => dist::run(&workspace),
         ["try-install"] => dist::try_install(&workspace),

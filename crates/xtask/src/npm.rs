@@ -15,7 +15,7 @@ pub(crate) fn package(workspace: &Workspace, name: &str, version: &str) -> Resul
     let folder = workspace.target().join(format!("{name}-{version}"));
     let package = folder.join("node_modules").join(name);
     if !package.is_dir() {
-        println!("installing the npm package {name} {version}");
+        println!("   installing the npm package {name} {version}");
         fs::create_dir_all(&folder)
             .with_context(|| format!("cannot create {}", folder.display()))?;
         install(workspace, &folder, &["--no-save", &format!("{name}@{version}")])?;

@@ -11,8 +11,9 @@ use server::{Request, Response, Server};
 
 use crate::{
     bundle::{self, PROBES, Profile},
-    checks, folder,
-    workspace::{self, Workspace},
+    folder, quiet,
+    test_program::TESTED,
+    workspace::Workspace,
 };
 
 /// The options of a build.
@@ -21,19 +22,11 @@ pub(crate) struct Build<'a> {
     pub(crate) profile: Profile,
     /// The public address of the site, if it is known.
     pub(crate) address: Option<&'a str>,
-    /// Cargo's selection of packages for the site generator. It decides the features of all
-    /// dependencies, so only the selection of the tests reuses what they have compiled.
-    pub(crate) packages: &'a [&'a str],
 }
 
 impl Build<'_> {
-    pub(crate) const QUICK: Self = Build {
-        profile: Profile::Quick,
-        address: None,
-        packages: &["--package", "regionscope-site"],
-    };
-    pub(crate) const RELEASE: Self = Build { profile: Profile::Release, ..Build::QUICK };
-    pub(crate) const TESTED: Self = Build { packages: &checks::TESTED, ..Build::QUICK };
+    pub(crate) const QUICK: Self = Build { profile: Profile::Quick, address: None };
+    pub(crate) const RELEASE: Self = Build { profile: Profile::Release, address: None };
 }
 
 /// Builds the site into `dist/`. The earlier site stays until the build has succeeded.
@@ -42,12 +35,14 @@ pub(crate) fn build(workspace: &Workspace, options: Build) -> Result<()> {
     let _turn = turn(workspace)?;
     let [bundle, site] = ["bundle", "site"].map(|name| workspace.target().join(name));
     bundle::build(workspace, options.profile, &bundle)?;
-    workspace::run(workspace.cargo(&["build", "--bin", "site"]).args(options.packages))
+    let mut cargo = workspace.cargo(&["build", "--bin", "site"]);
+    quiet::run(cargo.args(TESTED), "compiling the site's generator")
         .context("the site generator does not compile")?;
     let generator =
         workspace.target().join("debug/site").with_extension(env::consts::EXE_EXTENSION);
     folder::remove(&site)?;
-    workspace::run(workspace.command(generator).args([&bundle, &site]).args(options.address))
+    let mut generator = workspace.command(generator);
+    quiet::run(generator.args([&bundle, &site]).args(options.address), "writing the pages")
         .context("the site cannot be written")?;
     folder::remove(&workspace.dist())?;
     // A target folder on another disk cannot be moved from.
@@ -63,12 +58,14 @@ fn turn(workspace: &Workspace) -> Result<File> {
     Ok(lock)
 }
 
-/// Copies `dist/`, adds the module that only tests and benches load, and returns the copy.
-pub(crate) fn with_probes(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
+/// Copies `dist/`, which `serve` may build anew, and returns the copy. With a profile for `probes`,
+/// it adds the module that only tests and benches load.
+pub(crate) fn copy_for_tests(workspace: &Workspace, probes: Option<Profile>) -> Result<PathBuf> {
     let _turn = turn(workspace)?;
     let site = workspace.target().join("tested");
     folder::remove(&site)?;
     folder::copy(&workspace.dist(), &site)?;
+    let Some(profile) = probes else { return Ok(site) };
     let probes = site.join("lab").join(PROBES);
     bundle::modules(workspace, profile, &[PROBES], &probes)?;
     // A driver's script cannot import a module in Firefox; an element of the page can.

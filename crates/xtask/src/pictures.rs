@@ -3,7 +3,7 @@
 use anyhow::Result;
 
 use crate::{
-    browsers, checks,
+    browser_tests, browsers,
     page::{self, Build},
     workspace::{self, Workspace},
 };
@@ -14,7 +14,7 @@ const ANIMATION: &str = "docs/playground.gif";
 /// Builds the page and takes pictures of it.
 pub(crate) fn screenshots(workspace: &Workspace) -> Result<()> {
     let server = build_and_serve(workspace)?;
-    workspace::run(&mut checks::browser_test(workspace, "screenshots", &page::lab(&server)))
+    workspace::run(&mut browser_tests::command(workspace, "screenshots", &page::lab(&server)))
 }
 
 /// Renders the first act of the tour.
@@ -25,6 +25,6 @@ pub(crate) fn animation(workspace: &Workspace) -> Result<()> {
 
 fn build_and_serve(workspace: &Workspace) -> Result<server::Server> {
     browsers::chromium(workspace)?;
-    page::build(workspace, Build::TESTED)?;
+    page::build(workspace, Build::QUICK)?;
     page::serve(&workspace.dist(), 0)
 }

@@ -22,6 +22,7 @@ const SOURCES: [&str; 6] = ["Cargo.toml", "Cargo.lock", "crates", "web", "public
 /// Builds and serves the page at `port` or one after it, until the program is ended.
 pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
     let mut seen = snapshot(workspace);
+    println!("building the page, which takes minutes the first time");
     page::build(workspace, Build::QUICK)?;
     let server = page::serve(&workspace.dist(), port)?;
     let url = server.url();

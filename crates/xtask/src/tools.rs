@@ -4,6 +4,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 
+use crate::quiet;
 use crate::workspace::{self, Workspace};
 
 /// Finds a program on the PATH, or installs this version below the target folder.
@@ -16,18 +17,21 @@ pub(crate) fn provide(workspace: &Workspace, name: &str, version: &str) -> Resul
     let root = workspace.target().join(format!("{name}-{version}"));
     let program = root.join("bin").join(name);
     if let Some(micromamba) = workspace::on_path(&["micromamba"]).filter(|_| !program.is_file()) {
-        println!("installing {name} {version} from conda-forge");
+        println!("   installing {name} {version} from conda-forge");
         let mut create = workspace.command(micromamba);
         create.args(["create", "--quiet", "--yes", "--override-channels", "--channel=conda-forge"]);
         create.arg("--prefix").arg(&root).arg(format!("{name}={version}"));
-        workspace::run(&mut create).unwrap_or_else(|error| println!("{error:#}"));
+        if let Err(error) = quiet::run(&mut create, "downloading a tool") {
+            println!("{error:#}");
+        }
     }
     if !program.is_file() {
-        println!("building {name} {version} from crates.io");
+        println!("   building {name} {version} from crates.io");
         let mut cargo = workspace.cargo(&["install", name, "--locked", "--version", version]);
         // A debug build does the job as well, and is there sooner.
         cargo.args(["--debug", "--root"]).arg(&root).env("CARGO_PROFILE_DEV_DEBUG", "false");
-        workspace::run(&mut cargo).with_context(|| format!("{name} cannot be built"))?;
+        quiet::run(&mut cargo, "compiling a tool")
+            .with_context(|| format!("{name} cannot be built"))?;
     }
     Ok(program)
 }

@@ -48,7 +48,15 @@ impl Workspace {
     /// The cargo that runs this task, in the workspace's root.
     pub(crate) fn cargo(&self, arguments: &[&str]) -> Command {
         let mut cargo = self.command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        cargo.args(arguments);
+        // These describe xtask. Build scripts that watch them would run again whenever Cargo is
+        // called in another way.
+        for (name, _) in env::vars_os() {
+            let name = name.to_string_lossy();
+            if name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_") {
+                cargo.env_remove(&*name);
+            }
+        }
+        cargo.args(arguments).env("CARGO_TERM_COLOR", "never");
         cargo
     }
 
@@ -85,7 +93,7 @@ pub(crate) fn on_path(programs: &[&str]) -> Option<PathBuf> {
 }
 
 /// The command as one would type it.
-fn words(command: &Command) -> String {
+pub(crate) fn words(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or_default();
     let words = std::iter::once(program).chain(command.get_args());
     words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ")

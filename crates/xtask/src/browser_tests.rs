@@ -1,0 +1,108 @@
+//! The tests that drive the built site in a browser.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+use anyhow::Result;
+
+use crate::test_program::{Counts, TESTED, TestProgram};
+use crate::{browsers, bundle::Profile, folder, page, workspace::Workspace};
+
+/// The beginning of the names of the main journeys, which need nothing but Chromium.
+pub(crate) const JOURNEYS: &str = "::journey_";
+
+/// The tests that Firefox runs in CI.
+pub(crate) const SMOKE: &str = "opening::";
+
+/// A run of browser tests.
+pub(crate) struct Visit<'a> {
+    /// `chromium`, `firefox` or `webkit`.
+    pub(crate) browser: &'a str,
+    /// The build of the page under test.
+    pub(crate) profile: Profile,
+    /// The test program's arguments, which choose tests by name.
+    pub(crate) filters: &'a [&'a str],
+    /// Whether they may need axe-core, reveal.js or the probes.
+    pub(crate) needs_extras: bool,
+    /// Whether axe-core looks at every language, size, theme and contrast.
+    pub(crate) has_all_looks: bool,
+}
+
+impl Visit<'_> {
+    /// Serves `dist/`, runs the tests, and says how to look into each that has failed.
+    pub(crate) fn run(&self, workspace: &Workspace) -> Result<Counts> {
+        let program = compile(workspace)?;
+        let probes = if self.needs_extras { Some(self.profile) } else { None };
+        let server = page::serve(&page::copy_for_tests(workspace, probes)?, 0)?;
+        let screens = workspace.target().join("browser");
+        folder::remove(&screens)?;
+
+        let mut tests = program.command(workspace);
+        if self.browser == "webkit" {
+            tests = on_own_display(workspace, &tests);
+        }
+        tests.args(self.filters).envs(self.tools(workspace)?);
+        tests.env("REGIONSCOPE_PAGE", page::lab(&server)).env("REGIONSCOPE_BROWSER", self.browser);
+        if self.has_all_looks {
+            tests.env("AXE_LOOKS", "all");
+        }
+        let counts = Counts::of(&mut tests, "running browser tests")?;
+
+        for name in &counts.failed {
+            println!("\nFAILED {name}");
+            let start = screens.join(name.replace("::", ".") + "-");
+            for file in folder::files(&screens).unwrap_or_default() {
+                if file.to_string_lossy().starts_with(&*start.to_string_lossy()) {
+                    println!("  its last screen: {}", file.display());
+                }
+            }
+            println!("  again: cargo xtask test page {} -- {name}", self.check());
+        }
+        Ok(counts)
+    }
+
+    /// The check that runs a test in the same way.
+    fn check(&self) -> &str {
+        match self.browser {
+            "chromium" if self.has_all_looks => "access",
+            "chromium" if !self.needs_extras => "journeys",
+            "chromium" => "browser",
+            other => other,
+        }
+    }
+
+    /// Installs what is missing, and returns the variables that tell the tests where it is.
+    fn tools(&self, workspace: &Workspace) -> Result<Vec<(&'static str, PathBuf)>> {
+        let mut tools = Vec::new();
+        match self.browser {
+            "firefox" => tools.push(("GECKODRIVER", browsers::firefox(workspace)?)),
+            "webkit" => tools.push(("MINIBROWSER", browsers::webkit(workspace)?)),
+            _ => browsers::chromium(workspace)?,
+        }
+        if self.needs_extras {
+            tools.push(("AXE", browsers::axe(workspace)?));
+            tools.push(("REVEAL", browsers::reveal(workspace)?));
+        }
+        Ok(tools)
+    }
+}
+
+fn compile(workspace: &Workspace) -> Result<TestProgram> {
+    let selection = [&TESTED[..], &["--test", "browser"]].concat();
+    Ok(TestProgram::compile(workspace, &selection)?.swap_remove(0))
+}
+
+/// MiniBrowser has no mode without a window, and the tests' window is larger than the usual display.
+fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
+    let mut xvfb = workspace.command("xvfb-run");
+    xvfb.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
+    xvfb.arg(tests.get_program());
+    xvfb
+}
+
+/// The command that runs another program of the package `tests`, with a browser at `address`.
+pub(crate) fn command(workspace: &Workspace, name: &str, address: &str) -> Command {
+    let mut tests = workspace.cargo(&["test", "--test", name]);
+    tests.args(TESTED).env("REGIONSCOPE_PAGE", address);
+    tests
+}

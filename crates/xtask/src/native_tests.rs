@@ -1,0 +1,92 @@
+//! The tests that need no browser, and which of them run in which tier.
+
+use std::path;
+
+use anyhow::{Result, ensure};
+
+use crate::test_program::{Counts, TESTED, TestProgram};
+use crate::workspace::{self, Workspace};
+
+/// Parts of the names of the tests that `cargo xtask quick` leaves out: those that take more than
+/// about a second, and those that need more than Rust.
+const SLOW: &[&str] = &[];
+
+/// Parts of the names of the tests that call `seeds::range`. CI runs them again with all seeds.
+const RANDOM: &[&str] = &[];
+
+/// Compiles all native test programs. xtask is selected apart, as it is for running it: among the
+/// others, its large dependencies would be built again.
+pub(crate) fn compile(workspace: &Workspace) -> Result<Vec<TestProgram>> {
+    let mut programs = TestProgram::compile(workspace, &TESTED)?;
+    programs.extend(TestProgram::compile(workspace, &["--package", "xtask", "--locked"])?);
+
+    // A test that is renamed must not drop out of its tier unnoticed.
+    let mut names = Vec::new();
+    for program in &programs {
+        names.extend(program.list(workspace)?);
+    }
+    for part in SLOW.iter().chain(RANDOM) {
+        let is_found = names.iter().any(|name| name.contains(part));
+        ensure!(is_found, "{} names {part}, but there is no such test", file!());
+    }
+    Ok(programs)
+}
+
+/// Runs all tests with few seeds, or those that `filters` choose.
+pub(crate) fn all(
+    workspace: &Workspace,
+    programs: &[TestProgram],
+    filters: &[&str],
+) -> Result<Counts> {
+    let mut counts = run(workspace, programs, filters, &[])?;
+    if filters.is_empty() {
+        let mut examples = workspace.cargo(&["test", "--doc"]);
+        counts.add(Counts::of(examples.args(TESTED), "testing the documentation's example")?);
+    }
+    Ok(counts)
+}
+
+/// Runs the tests that are not slow. Those that `filters` choose run even if they are.
+pub(crate) fn quick(
+    workspace: &Workspace,
+    programs: &[TestProgram],
+    filters: &[&str],
+) -> Result<Counts> {
+    let skips = Vec::from_iter(SLOW.iter().flat_map(|part| ["--skip", part]));
+    run(workspace, programs, if filters.is_empty() { &skips } else { filters }, &[])
+}
+
+/// Runs the random tests, or those that `filters` choose, with all their seeds.
+pub(crate) fn random(
+    workspace: &Workspace,
+    programs: &[TestProgram],
+    filters: &[&str],
+) -> Result<Counts> {
+    let chosen = if filters.is_empty() { RANDOM } else { filters };
+    run(workspace, programs, chosen, &[("ALL_SEEDS", "1")])
+}
+
+fn run(
+    workspace: &Workspace,
+    programs: &[TestProgram],
+    arguments: &[&str],
+    settings: &[(&str, &str)],
+) -> Result<Counts> {
+    let mut counts = Counts::default();
+    for program in programs {
+        let mut tests = program.command(workspace);
+        tests.args(arguments).envs(settings.iter().copied());
+        counts.add(Counts::of(&mut tests, "running native tests")?);
+    }
+    let check = if settings.is_empty() { "quick" } else { "test random" };
+    for name in &counts.failed {
+        println!("\nFAILED {name}\n  again: cargo xtask {check} -- {name}");
+    }
+    Ok(counts)
+}
+
+/// Runs the checks on data of others, which is in `folder` and no part of the project.
+pub(crate) fn third_party(workspace: &Workspace, folder: &str) -> Result<()> {
+    let mut tests = workspace.cargo(&["test", "--test", "third_party"]);
+    workspace::run(tests.args(TESTED).env("REGIONSCOPE_THIRD_PARTY", path::absolute(folder)?))
+}

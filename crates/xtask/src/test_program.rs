@@ -1,0 +1,115 @@
+//! Compiles test programs, runs them, and counts their tests.
+//!
+//! The programs are run without Cargo, which can then build the page meanwhile.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+use crate::quiet::{self, Ended};
+use crate::workspace::{self, Workspace};
+
+/// All packages but this one. Every test and the site generator are built with this selection, so
+/// that Cargo compiles each dependency with one set of features.
+pub(crate) const TESTED: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
+
+pub(crate) struct TestProgram {
+    path: PathBuf,
+    /// The folder of its package, in which Cargo would run it.
+    folder: PathBuf,
+}
+
+/// The outcome of some tests.
+#[derive(Debug, Default, PartialEq)]
+pub(crate) struct Counts {
+    pub(crate) passed: usize,
+    /// The names of those that have failed.
+    pub(crate) failed: Vec<String>,
+}
+
+impl TestProgram {
+    /// Compiles the test programs that these arguments of `cargo test` select.
+    pub(crate) fn compile(workspace: &Workspace, selection: &[&str]) -> Result<Vec<TestProgram>> {
+        let mut cargo =
+            workspace.cargo(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
+        let lines = quiet::run(cargo.args(selection), "compiling the tests")?;
+        let mut programs = Vec::new();
+        for line in lines.iter().filter(|line| quiet::is_message(line)) {
+            let message: Value = line.parse().context("Cargo's message is no JSON")?;
+            if message["profile"]["test"] == true
+                && let Some(path) = message["executable"].as_str()
+                && let Some(manifest) = message["manifest_path"].as_str()
+            {
+                let folder = Path::new(manifest).with_file_name("");
+                programs.push(TestProgram { path: path.into(), folder });
+            }
+        }
+        ensure!(!programs.is_empty(), "Cargo has built no test program");
+        programs.sort_by(|a, b| a.path.cmp(&b.path));
+        Ok(programs)
+    }
+
+    pub(crate) fn command(&self, workspace: &Workspace) -> Command {
+        let mut command = workspace.command(&self.path);
+        command.current_dir(&self.folder).env("CARGO_MANIFEST_DIR", &self.folder);
+        command
+    }
+
+    /// The names of its tests.
+    pub(crate) fn list(&self, workspace: &Workspace) -> Result<Vec<String>> {
+        let listed = workspace::answer(self.command(workspace).arg("--list"));
+        let listed = listed.with_context(|| format!("{} lists nothing", self.path.display()))?;
+        Ok(listed.lines().filter_map(|line| line.strip_suffix(": test")).map(From::from).collect())
+    }
+}
+
+impl Counts {
+    /// Runs a command that prints as Rust's test programs do, and shows its output if it fails.
+    pub(crate) fn of(command: &mut Command, doing: &str) -> Result<Counts> {
+        let ended = quiet::capture(command, doing)?;
+        let counts = Counts::read(&ended);
+        if !ended.is_success {
+            ended.print();
+            // An abort names no test.
+            ensure!(!counts.failed.is_empty(), "{} failed", workspace::words(command));
+        }
+        Ok(counts)
+    }
+
+    fn read(ended: &Ended) -> Counts {
+        let mut counts = Counts::default();
+        for line in &ended.lines {
+            if let Some(result) = line.strip_prefix("test result: ") {
+                let passed = result.split(' ').nth(1).and_then(|word| word.parse().ok());
+                counts.passed += passed.unwrap_or(0);
+            } else if let Some(test) = line.strip_prefix("test ")
+                && let Some(name) = test.strip_suffix(" ... FAILED")
+            {
+                counts.failed.push(name.to_owned());
+            }
+        }
+        counts
+    }
+
+    pub(crate) fn add(&mut self, other: Counts) {
+        self.passed += other.passed;
+        self.failed.extend(other.failed);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn passed_and_failed_tests_of_several_programs_are_counted() {
+        let output = "test a ... ok
+test time::b ... FAILED
+test result: FAILED. 1 passed; 1 failed; 0 ignored; 0 measured; 3 filtered out
+test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out";
+        let ended = Ended { is_success: false, lines: output.lines().map(From::from).collect() };
+        assert_eq!(Counts::read(&ended), Counts { passed: 13, failed: vec!["time::b".into()] });
+    }
+}
