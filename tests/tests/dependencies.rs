@@ -17,7 +17,7 @@ const MAY_KNOW: [(&str, &[&str]); 20] = [
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "diagnosis", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
-    ("explore", &["commands", "scenario", "sim", "text", "view"]),
+    ("explore", &["cluster-files", "commands", "diagnosis", "scenario", "sim", "text", "view"]),
     ("site", &["explore", "figure", "scenario", "sim", "text", "view"]),
     ("figure", &["explore", "scenario", "sim", "text", "view"]),
     ("cluster-files", &["sim", "text"]),
@@ -28,7 +28,6 @@ const MAY_KNOW: [(&str, &[&str]); 20] = [
         &[
             "commands",
             "course",
-            "diagnosis-page",
             "explore",
             "figure",
             "jq",
@@ -42,10 +41,7 @@ const MAY_KNOW: [(&str, &[&str]); 20] = [
             "view",
         ],
     ),
-    (
-        "diagnosis-page",
-        &["figure", "cluster-files", "diagnosis", "scenario", "sim", "text", "view"],
-    ),
+    ("diagnosis-page", &["explore", "figure", "cluster-files", "diagnosis", "sim", "text", "view"]),
     ("web", &["course", "explore", "figure", "scenario", "sim", "text", "view"]),
     ("xtask", &["server"]),
     (

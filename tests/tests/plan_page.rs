@@ -5,8 +5,8 @@ use std::fs;
 
 use cluster_files::{Reader, RecoveryStage, Snapshot};
 use diagnosis::{Options, Plan, Report};
-use diagnosis_page::live::{self, CureId};
 use diagnosis_page::page::Page;
+use explore::real_cluster::{self, CureId};
 use scenario::{Outcome, Run, Saved};
 use sim::health::{Code, Diagnosis};
 use sim::region::{Key, Region};
@@ -62,7 +62,7 @@ fn try_all(name: &str, snapshot: &Snapshot) -> Vec<String> {
     let offered: Vec<CureId> = CureId::all(&own).into_iter().filter(has_button).collect();
     for id in &offered {
         let code = if let CureId::Of(code, _) = id { *code } else { Code::NoMajority };
-        let file = live::cure(&masked, &id.to_string());
+        let file = real_cluster::cure(&masked, &id.to_string());
         let file = file.unwrap_or_else(|| panic!("{name}: {id} has a button and no run"));
         let Saved { scenario, record, .. } = Saved::from_file(name, &file).expect("it is a run");
         let mut run = Run::replay(scenario, &record).expect("its cluster is right");
@@ -282,7 +282,7 @@ fn lab_loses_the_regions_that_the_plan_names() {
     for name in ["01-8.5.7", "02-8.5.7", "04-8.5.7", "14-8.5.2"] {
         let snapshot = cluster(name);
         let plan = Plan::of(&snapshot, None);
-        let file = live::cluster(&report(&snapshot.clone().masked(), None));
+        let file = real_cluster::cluster(&report(&snapshot.clone().masked(), None));
         let saved = Saved::from_file(name, &file.expect("the lab can show it"));
         let scenario = saved.expect("it is a run").scenario;
         let run = Run::of_releases(scenario, &[Release::V8_5_8], None);
@@ -316,7 +316,7 @@ fn lab_can_open_each_cluster_before_its_recovery_and_a_healthy_one() {
     for name in ["01-8.5.7", "06-8.5.7", "09-6.5.12", "14-8.5.2"] {
         let snapshot = cluster(name);
         for failed in [None, Some(BTreeSet::new())] {
-            let file = live::cluster(&report(&snapshot.clone().masked(), failed.as_ref()));
+            let file = real_cluster::cluster(&report(&snapshot.clone().masked(), failed.as_ref()));
             let file = file.expect("the lab can show it");
             let saved = Saved::from_file(name, &file).expect("it is a run");
             assert_eq!(saved.scenario.setup.regions.len(), snapshot.regions.len(), "{name}");

@@ -1,6 +1,5 @@
 //! The page "Check your cluster" in a browser: files go in, and HTML comes out.
 
-pub mod live;
 pub mod page;
 
 use std::collections::BTreeSet;
@@ -8,6 +7,7 @@ use std::collections::BTreeSet;
 use cluster_files::{Reader, Snapshot};
 use diagnosis::report::lines::Line;
 use diagnosis::{Options, Report, Sheet};
+use explore::real_cluster;
 use page::Page;
 use sim::StoreId;
 use text::Lang;
@@ -66,13 +66,13 @@ impl Planner {
 
     /// A run file with this cluster; empty if the lab cannot show it.
     pub fn live(&self) -> String {
-        live::cluster(&self.report(&self.masked())).unwrap_or_default()
+        real_cluster::cluster(&self.report(&self.masked())).unwrap_or_default()
     }
 
     /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it
     /// cannot be played.
     pub fn cure(&self, id: &str) -> String {
-        live::cure(&self.report(&self.masked()), id).unwrap_or_default()
+        real_cluster::cure(&self.report(&self.masked()), id).unwrap_or_default()
     }
 
     /// What `regionscope diagnose` and `regionscope plan` print, with names and addresses masked.

@@ -3,6 +3,7 @@
 use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::Unchecked;
 use diagnosis::words::{meaning, name};
+use explore::real_cluster::CureId;
 use figure::terms;
 use sim::health::Severity;
 use text::text;
@@ -10,7 +11,6 @@ use yew::{Html, html};
 
 use super::Page;
 use super::steps::block;
-use crate::live::CureId;
 
 /// How many IDs or names of a list are shown at once.
 const FEW: usize = 12;

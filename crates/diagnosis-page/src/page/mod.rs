@@ -18,7 +18,6 @@ use text::{Lang, text};
 use yew::{Html, html};
 
 use rows::Rows;
-pub(crate) use rows::is_dead_on_living_store;
 
 /// A report, with the rows of its picture.
 pub struct Page<'a> {

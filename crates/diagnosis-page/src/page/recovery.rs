@@ -2,12 +2,12 @@
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::report::sheet::{self, advice};
+use explore::real_cluster::CureId;
 use figure::terms;
 use yew::{Html, html};
 
 use super::steps::block;
 use super::{Page, notices, section};
-use crate::live::CureId;
 
 impl Page<'_> {
     /// The plan where a majority is lost. The risks come before the commands.

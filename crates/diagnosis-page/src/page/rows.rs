@@ -106,18 +106,6 @@ impl Rows {
     }
 }
 
-/// Whether a finding says that this member will never answer although its store runs.
-pub(crate) fn is_dead_on_living_store(report: &Report<'_>, region: RegionId, peer: Peer) -> bool {
-    let Report { input, plan, findings, .. } = report;
-    let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
-    let mut dead =
-        findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
-    is_late
-        && !plan.gone.contains(&peer.store)
-        && dead
-            .any(|it| it.stores.contains(&peer.store) && it.regions.binary_search(&region).is_ok())
-}
-
 /// The mark of a member in its store's column.
 fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> Mark {
     let Report { input, plan, .. } = report;
@@ -126,7 +114,7 @@ fn mark(report: &Report<'_>, region: RegionId, peer: Peer, column: &Column) -> M
     let is_in = |marked: &SortedSet<PeerId>| {
         marked.contains(&peer.id) && !plan.assumed_to_return.contains(&peer.store)
     };
-    if plan.gone.contains(&peer.store) || is_dead_on_living_store(report, region, peer) {
+    if plan.gone.contains(&peer.store) || report.is_dead_on_living_store(region, peer) {
         Mark::Dead
     } else if column.is_failed {
         Mark::Stopped

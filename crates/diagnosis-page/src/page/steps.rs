@@ -2,12 +2,12 @@
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::findings::Cure;
+use explore::real_cluster::{self, CureId};
 use figure::terms;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
 use super::Page;
-use crate::live::{self, CureId};
 
 /// Above so many lines, a block of commands scrolls.
 const SHORT: usize = 8;
@@ -30,7 +30,7 @@ impl Page<'_> {
         html! {
             <div class="cure-head">
                 <h4>{ heading }</h4>
-                if live::can_play(self.report, id) {
+                if real_cluster::can_play(self.report, id) {
                     <output></output>
                     <span>{ self.lang.text("plan-page-try-means") }</span>
                     <button type="button" class="go" data-do="cure" data-cure={id.to_string()}>

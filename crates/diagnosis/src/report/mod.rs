@@ -12,7 +12,8 @@ use std::collections::BTreeSet;
 use crate::words::name;
 use sim::health::{Code, Diagnosis, Health, Severity, Subject};
 use sim::ids::HOUR;
-use sim::{Release, StoreId};
+use sim::region::Peer;
+use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
 use self::motion::{Motion, Pace};
@@ -173,6 +174,18 @@ impl<'a> Report<'a> {
         let is_outage = finding.code.severity() == Severity::Unavailable;
         self.muted.contains(&finding.code)
             || !is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause))
+    }
+
+    /// Whether a finding says that this member will never answer although its store runs.
+    pub fn is_dead_on_living_store(&self, region: RegionId, peer: Peer) -> bool {
+        let Report { input, plan, findings, .. } = self;
+        let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
+        let mut dead =
+            findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
+        let names_it = |finding: &Finding| {
+            finding.stores.contains(&peer.store) && finding.regions.binary_search(&region).is_ok()
+        };
+        is_late && !plan.gone.contains(&peer.store) && dead.any(names_it)
     }
 
     /// The time of the latest heartbeat in the files, in UTC, to the second.

@@ -1,7 +1,7 @@
-//! A real cluster as a run file: for the lab, or with a cure to play in the playground.
+//! A real cluster in the simulation: as the start of a search, as a run file for the lab, or as one
+//! with a cure to play in the playground.
 //!
-//! The reports given to this module should be those of masked snapshots, since a run can be shared
-//! by a link.
+//! Run files should be made from the reports of masked snapshots, since a link can share a run.
 
 mod cures;
 mod state;

@@ -17,8 +17,6 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta, StoreState, StoreStatus};
 use sim::{Command, Halt, PdCommand, Setting, Setup, StoreId, TableId};
 
-use crate::page::is_dead_on_living_store;
-
 /// The size of each Region, which the files are not asked for.
 const REGION_MIB: u64 = 96;
 
@@ -135,7 +133,7 @@ fn store(store: &cluster_files::Store) -> StoreSetup {
 /// taken as finished.
 fn region(report: &Report<'_>, region: &Region) -> RegionSetup {
     let input = report.input;
-    let is_destroyed = |peer: &&Peer| is_dead_on_living_store(report, region.id, **peer);
+    let is_destroyed = |peer: &&Peer| report.is_dead_on_living_store(region.id, **peer);
     let destroyed = region.peers.iter().filter(is_destroyed);
     let tombstones: SortedMap<_, _> = destroyed.map(|peer| (peer.store, peer.id)).collect();
     let can_lead = |peer: &&Peer| {
@@ -210,7 +208,7 @@ mod tests {
         }
         let snapshot = reader.finish();
         let report = Report::of(&snapshot, &Options::default());
-        let file = crate::live::cluster(&report).expect("the lab can show it");
+        let file = crate::real_cluster::cluster(&report).expect("the lab can show it");
         assert!(file.contains("table 45 db.table_45 tiflash 1 available"), "{file}");
     }
 }
