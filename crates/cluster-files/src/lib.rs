@@ -14,7 +14,6 @@ mod marks;
 mod write;
 pub mod mask;
 
-pub use names::list;
 pub use problem::Problem;
 pub use read::{Reader, decode};
 pub use sim::health::log::{Message, Sighting};

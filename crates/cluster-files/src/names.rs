@@ -101,16 +101,3 @@ fn quoted(name: &str) -> String {
         && !RESERVED.split(' ').any(|word| word.eq_ignore_ascii_case(name));
     if is_plain { name.to_owned() } else { format!("`{}`", name.replace('`', "``")) }
 }
-
-/// How many IDs or names a sentence lists at most.
-const LISTED: usize = 10;
-
-/// The first items of a list, and how many more there are.
-pub fn list(lang: Lang, items: &[impl ToString]) -> String {
-    let first: Vec<String> = items.iter().take(LISTED).map(ToString::to_string).collect();
-    let first = first.join(", ");
-    match items.len().checked_sub(LISTED) {
-        None | Some(0) => first,
-        Some(more) => text!(lang, "plan-and-more", first, more),
-    }
-}

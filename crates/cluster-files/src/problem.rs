@@ -2,10 +2,9 @@
 
 use std::fmt;
 
-use crate::list;
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::marks::{region_ids, store_ids};
 pub use crate::read::Kind;

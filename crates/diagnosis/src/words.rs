@@ -1,12 +1,10 @@
 //! Findings, issues, and the stages and obstacles of a recovery, in words.
 
-pub use cluster_files::list;
 use sim::event::RecoveryStage;
 use sim::health::recovery::Obstacle;
 use sim::health::{Code, HealthIssue};
-use sim::ids::{HOUR, MINUTE, SECOND};
 use sim::region::{Peer, RegionEpoch};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 /// A kind of finding, as a clause without a full stop.
 pub fn name(code: Code, lang: Lang) -> &'static str {
@@ -159,13 +157,4 @@ pub fn stage(stage: RecoveryStage, lang: Lang) -> &'static str {
         RecoveryStage::Finished => "recovery-finished",
         RecoveryStage::Failed => "recovery-failed",
     })
-}
-
-/// `3 s`, `4 min`, `2 h`: about how long.
-pub fn roughly(ms: u64) -> String {
-    match ms {
-        0..MINUTE => format!("{} s", ms / SECOND),
-        MINUTE..HOUR => format!("{} min", ms / MINUTE),
-        _ => format!("{} h {} min", ms / HOUR, ms % HOUR / MINUTE),
-    }
 }

@@ -17,12 +17,14 @@
 //! }
 //! ```
 
+mod brief;
 mod encoding;
 mod pattern;
 
 use std::fmt::Display;
 use std::sync::OnceLock;
 
+pub use brief::{list, roughly};
 pub use encoding::Encoding;
 
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.

@@ -8,7 +8,8 @@ use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternEl
 use fluent_syntax::parser;
 use text::Lang;
 
-/// The crates that show no text of the files: they may not know `text`.
+/// The crates that are not searched for keys: `sim` may not know `text`, whose own documentation
+/// has made-up keys.
 const NO_TEXTS: [&str; 2] = ["sim", "text"];
 
 /// The placeholders of each key.
@@ -296,12 +297,13 @@ fn variable(inline: &InlineExpression<&str>, found: &mut BTreeSet<String>) {
     found.insert(id.name.to_owned());
 }
 
-/// The sources of every crate that may know `text`.
+/// The sources of every crate that may know `text`, and the one file of `text` that names a key.
 fn sources() -> Vec<PathBuf> {
     let crates = fs::read_dir(root().join("crates")).expect("the crates are there").flatten();
     let knows = |path: &PathBuf| !NO_TEXTS.iter().any(|name| path.ends_with(name));
     let folders = crates.map(|entry| entry.path()).filter(knows).chain([root().join("web")]);
-    folders.flat_map(|folder| sources_in(folder.join("src"))).collect()
+    let sources = folders.flat_map(|folder| sources_in(folder.join("src")));
+    sources.chain([root().join("crates/text/src/brief.rs")]).collect()
 }
 
 /// The Rust files of a folder and of those in it.

@@ -5,10 +5,11 @@ use std::fmt::Write as _;
 
 use sim::Millis;
 use sim::ids::SECOND;
+use text::roughly;
 use view::Lang;
 use view::guide::Health;
 use view::state::timeline::{Mark, MarkKind, Timeline};
-use view::words::clock::{Elapsed, roughly};
+use view::words::clock::Elapsed;
 use yew::{Callback, Html, html};
 
 use super::when;

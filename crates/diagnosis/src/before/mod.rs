@@ -11,11 +11,10 @@ mod topology;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::issue_words;
-use crate::words::list;
 use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 pub use self::intent::Intent;
 use self::intent::{Action, Selection};

@@ -1,7 +1,6 @@
 //! Whether PD keeps a majority of its own members.
 
-use crate::words::list;
-use text::text;
+use text::{list, text};
 
 use super::intent::Selection;
 use super::{Check, Safety};

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::words::list;
 use sim::disk::GIB;
 use sim::health::{Leader, RegionFacts, Space, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
-use text::text;
+use text::{list, text};
 
 use super::{Check, Safety, has_healthy_majority, rooms, stop};
 use crate::findings::placement::{Blockage, with_status};

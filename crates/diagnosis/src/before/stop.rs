@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::words::list;
 use sim::health::quorum::has_majority;
 use sim::health::{Facts, Leader, RegionFacts, Space};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
-use text::text;
+use text::{list, text};
 
 use super::{Check, Safety, topology};
 

@@ -5,10 +5,9 @@ use sim::placement::{Rule, RuleRole};
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{RegionId, StoreId};
-use text::text;
+use text::{list, text};
 
 use super::{Check, Safety};
-use crate::words::list;
 
 /// The checks for any command that takes these stores away, for a while or for good.
 pub(super) fn check(check: &mut Check<'_>, away: &[StoreId]) {

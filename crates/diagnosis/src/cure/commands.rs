@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::list;
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Role;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::cure::deploy::{Deployed, Task, is_kubernetes};
 use crate::cure::waits::{Until, Wait};

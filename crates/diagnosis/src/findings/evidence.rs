@@ -3,18 +3,17 @@
 use std::collections::BTreeSet;
 
 use crate::words::issue_words;
-use crate::words::roughly;
 use sim::StoreId;
 use sim::disk::GIB;
 use sim::health::log::{Message, Sighting};
 use sim::health::{Code, HealthIssue, Observation};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
-use text::{Lang, text};
+use text::{Lang, list, roughly, text};
 
 use super::{Context, members, settings};
 use crate::Progress;
-use cluster_files::{Problem, Snapshot, list};
+use cluster_files::{Problem, Snapshot};
 
 /// How many lines of one kind are given.
 const EXAMPLES: usize = 3;

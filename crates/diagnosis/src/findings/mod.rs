@@ -11,10 +11,9 @@ pub(crate) mod settings;
 mod starts;
 mod stores;
 
-use crate::words::list;
 use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use self::bugs::Bug;
 pub(crate) use self::order::by_cause;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::words::{list, obstacle};
+use crate::words::obstacle;
 use sim::StoreId;
 use sim::event::RecoveryStage;
 use sim::health::recovery::Obstacle;
 use sim::health::{Code, Facts, InPd, Observation, Record};
 use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
-use text::text;
+use text::{list, text};
 
 use super::{Context, Explanation, Prognosis, bugs};
 use crate::cure::commands::{NamedTable, PlannedCommand, offers};

@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::list;
 use sim::health::placement::{Hindrance, Placement, Shortfall};
 use sim::health::{Facts, Record, RegionFacts};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::Plan;
 use crate::cure::commands::NewStore;

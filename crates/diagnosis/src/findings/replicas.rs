@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::words::list;
 use sim::health::placement::Shortfall;
 use sim::health::{Code, Observation, RegionFacts, Severity, StoreFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
-use text::text;
+use text::{list, text};
 
 use super::placement::Blockage;
 use super::{Context, Explanation, Prognosis, bugs, settings};

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::words::list;
 use sim::health::log::Message;
 use sim::health::placement::Hindrance;
 use sim::health::{Code, Leader, Observation, Record, RegionFacts};
 use sim::region::Peer;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId, TableId};
-use text::text;
+use text::{list, text};
 
 use super::placement::Blockage;
 use super::{Context, Explanation, Prognosis, bugs, replicas, settings};

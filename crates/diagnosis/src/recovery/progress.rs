@@ -3,14 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::list;
 use sim::event::RecoveryStage as Stage;
 use sim::health::RecoveryFacts;
 use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::Plan;
 use cluster_files::{RecoveryStage, Snapshot};

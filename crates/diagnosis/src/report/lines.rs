@@ -1,8 +1,8 @@
 //! The diagnosis as lines of text, for a terminal or a ticket.
 
-use crate::words::{list, meaning, name, roughly};
+use crate::words::{meaning, name};
 use sim::health::{Code, Health, Severity};
-use text::{Lang, text};
+use text::{Lang, list, roughly, text};
 
 use crate::Report;
 use crate::before::Gate;

@@ -9,9 +9,7 @@ use sim::StoreId;
 use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::tidb::PROGRESS_FULL;
-use text::{Lang, text};
-
-use crate::words::roughly;
+use text::{Lang, roughly, text};
 
 /// A change that is under way in the later sample.
 #[derive(Clone, Debug, PartialEq, Eq)]

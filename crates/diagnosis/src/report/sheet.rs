@@ -5,11 +5,10 @@ mod printed;
 
 use std::collections::BTreeSet;
 
-use crate::words::list;
 use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::cure::commands::{self, PlannedCommand};

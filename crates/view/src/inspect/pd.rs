@@ -48,10 +48,7 @@ fn service(cluster: &Cluster, lang: Lang) -> Block {
     };
     block.fact("checkers", toned(lang.text(word), tone));
     block.fact("max-replicas", plain(pd.max_replicas()));
-    block.fact(
-        "max-store-down-time",
-        plain(crate::words::clock::roughly(pd.config().max_store_down_ms)),
-    );
+    block.fact("max-store-down-time", plain(text::roughly(pd.config().max_store_down_ms)));
     block
 }
 

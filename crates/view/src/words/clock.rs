@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-pub use diagnosis::words::roughly;
 use sim::Millis;
 use sim::calendar::{UTC_OFFSET_MS, civil_date};
 use sim::ids::{DAY, HOUR, MINUTE, SECOND, WALL_CLOCK_START_MS};

@@ -1,8 +1,9 @@
 //! The words of the region graph.
 
+use text::roughly;
+
 use crate::Lang;
 use crate::state::marks::{State, StoreMark};
-use crate::words::clock::roughly;
 
 /// What a store's mark means, with its size.
 pub fn store_mark(mark: StoreMark, lang: Lang) -> String {

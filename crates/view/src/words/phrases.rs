@@ -6,11 +6,10 @@ use sim::Millis;
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::message::GetStoreError;
 use sim::store::{StoreState, StoreStatus};
-use text::text;
+use text::{roughly, text};
 
 use crate::Lang;
 use crate::state::cluster_view::{Cell, Condition, Lane, Process, Shape, Standing};
-use crate::words::clock::roughly;
 pub use crate::words::narration::{blocked, stage};
 
 /// Milliseconds for which a cached address is trusted. TiKV: `STORE_ADDRESS_REFRESH_SECONDS`.

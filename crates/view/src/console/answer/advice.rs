@@ -3,10 +3,9 @@
 use diagnosis::simulated::Advice;
 use serde::Serialize;
 use sim::ids::MINUTE;
-use text::text;
+use text::{roughly, text};
 
 use crate::Lang;
-use crate::words::clock::roughly;
 
 /// Advice as an operator reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
