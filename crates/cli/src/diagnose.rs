@@ -13,10 +13,11 @@ use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::report::lines::{Line, Style};
 use diagnosis::report::script::script;
 use sim::health::{Code, Health};
+use textwrap::core::display_width;
 
 use crate::pd::Connection;
 use crate::source::Language;
-use crate::terminal::{self, BOLD};
+use crate::terminal::{self, BOLD, DIM};
 use crate::{Ending, input};
 
 /// Lines do not get shorter than that, however narrow the terminal is.
@@ -148,15 +149,24 @@ fn cure(text: &str) -> Result<(Code, usize), String> {
 /// Prints lines. Commands are not broken: they are there to be copied.
 pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
     for Line { indent, style, text } in lines {
-        write!(out, "{:indent$}", "")?;
+        let margin = " ".repeat(*indent);
         match style {
             Style::Heading => {
-                write!(out, "{BOLD}")?;
+                write!(out, "{margin}{BOLD}")?;
                 print_wrapped(out, text, *indent)?;
                 write!(out, "{BOLD:#}")?;
             }
-            Style::Prose => print_wrapped(out, text, *indent)?,
-            Style::Command => writeln!(out, "{text}")?,
+            Style::Prose => {
+                write!(out, "{margin}")?;
+                print_wrapped(out, text, *indent)?;
+            }
+            Style::Beside { heading } => {
+                write!(out, "{BOLD}{heading}{BOLD:#}{}", &margin[display_width(heading)..])?;
+                print_wrapped(out, text, *indent)?;
+            }
+            Style::Command => writeln!(out, "{margin}{text}")?,
+            Style::CommandWith { note } => writeln!(out, "{margin}{text}  {DIM}# {note}{DIM:#}")?,
+            Style::Comment => writeln!(out, "{margin}{DIM}# {text}{DIM:#}")?,
         }
     }
     Ok(())
@@ -164,7 +174,7 @@ pub(crate) fn print(out: &mut impl Write, lines: &[Line]) -> io::Result<()> {
 
 /// Prints a line that begins at a column. What does not fit on the terminal goes below, a little
 /// to the right.
-pub(crate) fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
+fn print_wrapped(out: &mut impl Write, line: &str, column: usize) -> io::Result<()> {
     let width = terminal::width().saturating_sub(column).max(NARROWEST);
     let lines = textwrap::wrap(line, textwrap::Options::new(width).subsequent_indent("  "));
     let lines: Vec<&str> = lines.iter().map(|line| &**line).collect();

@@ -6,18 +6,15 @@ use std::path::PathBuf;
 use anyhow::Result;
 use clap::{ArgGroup, Args};
 use cluster_files::{Reader, Snapshot};
+use diagnosis::report::lines;
 use diagnosis::report::plan_json::PlanJson;
-use diagnosis::report::sheet::Printed;
-use diagnosis::{Majorities, Report, Sheet};
+use diagnosis::{Majorities, Report};
 use sim::{Release, StoreId};
-use textwrap::core::display_width;
 use view::Lang;
 
-use crate::diagnose::{self, print_wrapped};
 use crate::pd::Connection;
 use crate::source::{self, Language};
-use crate::terminal::{self, BOLD, DIM};
-use crate::{Ending, input, output};
+use crate::{Ending, diagnose, input, output, terminal};
 
 /// What is known of the cluster, and which stores have failed.
 #[derive(Args)]
@@ -64,10 +61,10 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
         serde_json::to_writer(&mut out, &PlanJson::of(&report))?;
         writeln!(out)?;
     } else {
-        print(&mut out, &Sheet::of(&report), lang)?;
+        diagnose::print(&mut out, &lines::plan(&report))?;
         // Otherwise the plan itself has the next step: a recovery, or more files.
         if report.keeps_majorities() {
-            diagnose::print(&mut out, &diagnosis::report::lines::findings(&report))?;
+            diagnose::print(&mut out, &lines::findings(&report))?;
         }
     }
     out.flush()?;
@@ -76,34 +73,6 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
         Majorities::NotEnoughData => Ending::NotEnoughData,
         Majorities::MajorityLost => Ending::NotAsExpected,
     })
-}
-
-/// Prints the plan as a page. Commands are not broken into lines: they are there to be copied.
-fn print(out: &mut impl Write, sheet: &Sheet, lang: Lang) -> io::Result<()> {
-    for line in sheet.printed(lang) {
-        match line {
-            Printed::Fact { heading, column, text } => {
-                let gap = " ".repeat(column - display_width(&heading));
-                write!(out, "{BOLD}{heading}{BOLD:#}{gap}")?;
-                print_wrapped(out, &text, column)?;
-            }
-            Printed::Blank => writeln!(out)?,
-            Printed::Heading(heading) => {
-                write!(out, "{BOLD}")?;
-                print_wrapped(out, &heading, 0)?;
-                write!(out, "{BOLD:#}")?;
-            }
-            Printed::Text(text) => {
-                write!(out, "  ")?;
-                print_wrapped(out, &text, 2)?;
-            }
-            Printed::Comment(note) => writeln!(out, "  {DIM}# {note}{DIM:#}")?,
-            Printed::Command { command, note } => {
-                writeln!(out, "  {command}  {DIM}# {note}{DIM:#}")?;
-            }
-        }
-    }
-    Ok(())
 }
 
 /// What a ticket gets. Its first line says so, which the reader skips.

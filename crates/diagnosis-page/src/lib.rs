@@ -5,8 +5,8 @@ pub mod page;
 use std::collections::BTreeSet;
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::report::lines::Line;
-use diagnosis::{Options, Report, Sheet};
+use diagnosis::report::lines::{self, Line};
+use diagnosis::{Options, Report};
 use explore::real_cluster;
 use page::Page;
 use sim::StoreId;
@@ -79,15 +79,14 @@ impl Planner {
     pub fn ticket(&self) -> String {
         let masked = self.masked();
         let report = self.report(&masked);
-        let indented = |Line { indent, text, .. }| " ".repeat(indent) + text.as_str();
-        let mut lines: Vec<String> =
-            diagnosis::report::lines::diagnosis(&report).into_iter().map(indented).collect();
+        let mut ticket: Vec<String> =
+            lines::diagnosis(&report).iter().map(Line::to_string).collect();
         if !masked.stores.is_empty() && !masked.regions.is_empty() {
-            lines.push(String::new());
-            lines.extend(Sheet::of(&report).printed(self.lang).iter().map(ToString::to_string));
+            ticket.push(String::new());
+            ticket.extend(lines::plan(&report).iter().map(Line::to_string));
         }
-        lines.extend([String::new(), self.lang.text("plan-masked").to_owned()]);
-        lines.join("\n") + "\n"
+        ticket.extend([String::new(), self.lang.text("plan-masked").to_owned()]);
+        ticket.join("\n") + "\n"
     }
 }
 

@@ -1,14 +1,17 @@
-//! The diagnosis as lines of text, for a terminal or a ticket.
+//! The diagnosis and the recovery plan as lines of text, for a terminal or a ticket.
+
+use std::fmt;
 
 use crate::words::{meaning, name};
 use sim::health::{Code, Health, Severity};
 use text::{Lang, list, roughly, text};
+use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::before::Gate;
-use crate::cure::commands::{PlannedCommand, Tool};
+use crate::cure::commands::{self, PlannedCommand, Tool};
 use crate::findings::{Cure, Finding};
-use crate::report::sheet;
+use crate::report::sheet::{self, Section, Sheet};
 
 /// The most steps of a cure that are printed. A longer one is left to `--script`: a part of it
 /// could remove what the rest restores.
@@ -17,7 +20,7 @@ const MOST_STEPS: usize = 60;
 /// How many stores the line of a finding names.
 const MOST_NAMED: usize = 3;
 
-/// A line of text.
+/// A line of text. Its [`fmt::Display`] has neither colors nor line breaks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     /// Its indentation in columns.
@@ -29,14 +32,33 @@ pub struct Line {
 }
 
 /// How a line is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Style {
     /// It stands out.
     Heading,
     /// It is wrapped to the width of the screen.
     Prose,
+    /// It is prose, with a heading in its indentation. That is empty below a section's first line.
+    Beside { heading: String },
     /// It is there to be copied, and never wrapped.
     Command,
+    /// It is a command, followed by a comment of the shell that says what it is for.
+    CommandWith { note: String },
+    /// It is a comment of the shell among commands.
+    Comment,
+}
+
+impl fmt::Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Line { indent, style, text } = self;
+        let margin = " ".repeat(*indent);
+        match style {
+            Style::Heading | Style::Prose | Style::Command => write!(f, "{margin}{text}"),
+            Style::Beside { heading } => write!(f, "{heading}{}{text}", &margin[heading.width()..]),
+            Style::CommandWith { note } => write!(f, "{margin}{text}  # {note}"),
+            Style::Comment => write!(f, "{margin}# {text}"),
+        }
+    }
 }
 
 #[derive(Default)]
@@ -156,6 +178,36 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
 pub fn findings(report: &Report<'_>) -> Vec<Line> {
     let mut lines = Lines::default();
     report.findings.iter().for_each(|finding| add_finding(&mut lines, finding, report.lang));
+    lines.0
+}
+
+/// The recovery plan. The commands come last, so that their risks are read first.
+pub fn plan(report: &Report<'_>) -> Vec<Line> {
+    let (sheet, lang) = (Sheet::of(report), report.lang);
+    let mut lines = Lines::default();
+    let column = sheet.facts.iter().map(|fact| fact.heading.width()).max().unwrap_or(0) + 2;
+    for Section { heading, lines: entries } in &sheet.facts {
+        for (at, entry) in entries.iter().enumerate() {
+            let heading = if at == 0 { heading.clone() } else { String::new() };
+            lines.add(column, Style::Beside { heading }, entry.folded(lang));
+        }
+    }
+    for Section { heading, lines: entries } in sheet.sections.iter().chain(&sheet.afterwards) {
+        lines.heading(heading);
+        for entry in entries {
+            let indent = if entry.text.is_empty() { 0 } else { 2 };
+            lines.add(indent, Style::Prose, entry.folded(lang));
+        }
+    }
+    if !sheet.commands.is_empty() {
+        lines.heading(sheet.commands_heading);
+    }
+    if let Some(notice) = commands::on_comments(&sheet.commands, lang) {
+        lines.add(2, Style::Comment, notice);
+    }
+    for (command, note) in sheet.commands {
+        lines.add(2, Style::CommandWith { note }, command);
+    }
     lines.0
 }
 

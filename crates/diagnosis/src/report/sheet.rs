@@ -1,7 +1,6 @@
 //! The recovery plan as a page of text, in the order in which an operator has to know it.
 
 pub mod advice;
-mod printed;
 
 use std::collections::BTreeSet;
 
@@ -25,7 +24,6 @@ use crate::recovery::warning::Warning;
 use crate::releases::LATEST;
 use crate::{Majorities, Plan, Progress, Report};
 use cluster_files::{Problem, Snapshot};
-pub use printed::Printed;
 
 /// How many rows of a list are shown at once.
 const ROWS: usize = 20;
@@ -54,20 +52,20 @@ pub struct Section {
     /// What they are about.
     pub heading: String,
     /// The lines.
-    pub lines: Vec<Line>,
+    pub lines: Vec<Entry>,
 }
 
-/// A line, and what it stands for.
+/// A line of a section. The page can unfold it if it stands for the rest of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub struct Entry {
     /// The line.
     pub text: String,
     /// The rest of a list, where the line only says how long that is.
     pub rest: Vec<String>,
 }
 
-impl Line {
-    /// It where nobody can unfold the rest of a list.
+impl Entry {
+    /// Its text for a terminal or a ticket, where nobody can unfold the rest of a list.
     pub fn folded(&self, lang: Lang) -> String {
         match self.rest.is_empty() {
             true => self.text.clone(),
@@ -76,9 +74,9 @@ impl Line {
     }
 }
 
-impl From<String> for Line {
-    fn from(text: String) -> Line {
-        Line { text, rest: Vec::new() }
+impl From<String> for Entry {
+    fn from(text: String) -> Entry {
+        Entry { text, rest: Vec::new() }
     }
 }
 
@@ -102,7 +100,7 @@ impl Sheet {
         let warnings = Warning::all(snapshot, plan);
         let problems = report.problems.iter().cloned();
         let lines = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
-        let lines: Vec<Line> = lines.map(Line::from).collect();
+        let lines: Vec<Entry> = lines.map(Entry::from).collect();
         if !lines.is_empty() {
             // Where harm may be hidden, that is what has to be known first.
             let is_first = plan.verdict(snapshot) == Majorities::NotEnoughData
@@ -172,7 +170,7 @@ fn what_if(report: &Report<'_>) -> Option<Section> {
     let lines = cost.into_iter().chain([text!(lang, "report-what-if-scope")]);
     (!living.is_empty()).then(|| Section {
         heading: text!(lang, "report-what-if", stores = list(lang, &living)),
-        lines: lines.map(Line::from).collect(),
+        lines: lines.map(Entry::from).collect(),
     })
 }
 
@@ -232,7 +230,7 @@ struct Page<'a> {
 
 impl Page<'_> {
     fn section(&self, heading: &'static str, lines: Vec<String>) -> Section {
-        let lines = lines.into_iter().map(Line::from).collect();
+        let lines = lines.into_iter().map(Entry::from).collect();
         Section { heading: self.lang.text(heading).to_owned(), lines }
     }
 
@@ -329,7 +327,7 @@ impl Page<'_> {
             Some(1) => "report-bring-back-one",
             Some(_) => "report-bring-back-group",
         };
-        let mut lines: Vec<Line> = Vec::new();
+        let mut lines: Vec<Entry> = Vec::new();
         for group in sets.iter().filter(|group| 1 < group.len()) {
             let names: Vec<String> = group.iter().map(|id| self.store(*id)).collect();
             lines.push(names.join(" + ").into());
@@ -347,8 +345,8 @@ impl Page<'_> {
         if !start_again.is_empty() {
             let how =
                 if is_kubernetes(self.snapshot) { "plan-pods-down" } else { "plan-start-again" };
-            lines.extend([Line::default(), lang.text(how).to_owned().into()]);
-            lines.extend(start_again.into_iter().map(|start| Line::from(start.command())));
+            lines.extend([Entry::default(), lang.text(how).to_owned().into()]);
+            lines.extend(start_again.into_iter().map(|start| Entry::from(start.command())));
         }
         Section { heading: lang.text(heading).to_owned(), lines }
     }
@@ -373,10 +371,10 @@ impl Page<'_> {
         if steps.contains(&PlannedCommand::AutoDetect) {
             lines.push(lang.text("report-auto-detect").to_owned());
         }
-        let mut lines: Vec<Line> = lines.into_iter().map(Line::from).collect();
+        let mut lines: Vec<Entry> = lines.into_iter().map(Entry::from).collect();
         let rows = self.tables();
         if 1 < rows.len() {
-            lines.push(Line::default());
+            lines.push(Entry::default());
             lines.extend(self.rows(rows));
         }
         let mut commands = steps.iter().filter(|step| step.gives_up()).map(PlannedCommand::command);
@@ -546,7 +544,7 @@ impl Page<'_> {
                 .then(|| text!(lang, "report-down-voters", regions = list(lang, down)));
             let pending = (!pending.is_empty())
                 .then(|| text!(lang, "report-pending-voters", regions = list(lang, pending)));
-            let late = down.into_iter().chain(pending).map(Line::from);
+            let late = down.into_iter().chain(pending).map(Entry::from);
             let lines = late.chain(levels.iter().flat_map(|level| self.level(level))).collect();
             sections.push(Section { heading: lang.text("report-tolerance").to_owned(), lines });
         }
@@ -558,7 +556,7 @@ impl Page<'_> {
         sections
     }
 
-    fn level(&self, level: &Level) -> Vec<Line> {
+    fn level(&self, level: &Level) -> Vec<Entry> {
         let lang = self.lang;
         let label = match level.label.as_deref() {
             None => lang.text("report-one-store"),
@@ -578,21 +576,21 @@ impl Page<'_> {
         }
         lines.extend(level.two.first().map(|worst| {
             let worst = loss(worst);
-            Line::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
+            Entry::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
         }));
         lines
     }
 
     /// So many lines, and one that stands for the rest.
-    fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Line> {
+    fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Entry> {
         let rest = lines.split_off(count.min(lines.len()));
         let more = rest.len();
-        let last = (0 < more).then(|| Line { text: text!(self.lang, "report-more", more), rest });
-        lines.into_iter().map(Line::from).chain(last).collect()
+        let last = (0 < more).then(|| Entry { text: text!(self.lang, "report-more", more), rest });
+        lines.into_iter().map(Entry::from).chain(last).collect()
     }
 
     /// The rows with their columns below each other.
-    fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Line> {
+    fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Entry> {
         let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
         let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
         let line = |row: &Vec<String>| {
