@@ -66,12 +66,33 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
         }
         named.extend(source.split('"').map(str::to_owned));
     }
+    for key in keys_of_codes() {
+        match messages.get(&key) {
+            None => faults.push(format!("codes!: English has no {key}")),
+            Some(wanted) if !wanted.is_empty() => {
+                faults.push(format!("codes!: gives {key} nothing, it has {wanted:?}"))
+            }
+            Some(_) => {}
+        }
+        named.insert(key);
+    }
     for key in messages.keys() {
         if !named.contains(key) {
             faults.push(format!("nothing shows {key}"));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// The keys that `codes!` derives from the name of each kind of finding. They are read from its
+/// source, because this crate may not know `sim`.
+fn keys_of_codes() -> Vec<String> {
+    let path = root().join("crates/sim/src/health/finding.rs");
+    let source = fs::read_to_string(path).expect("a source can be read");
+    let (_, table) = source.split_once("\ncodes! {").expect("the codes are declared here");
+    let rows = table[..end_of_call(table)].lines().filter(|row| !row.trim().starts_with("//"));
+    let names = rows.filter_map(|row| row.split('"').nth(1));
+    names.flat_map(|name| [format!("code-{name}"), format!("means-{name}")]).collect()
 }
 
 /// Where text stands that is no sentence of ours.

@@ -27,6 +27,16 @@ macro_rules! codes {
                 match self { $(Code::$code => $name,)+ }
             }
 
+            /// The key of its name in `findings.ftl`.
+            pub fn name_key(self) -> &'static str {
+                match self { $(Code::$code => concat!("code-", $name),)+ }
+            }
+
+            /// The key of its meaning in `findings.ftl`.
+            pub fn meaning_key(self) -> &'static str {
+                match self { $(Code::$code => concat!("means-", $name),)+ }
+            }
+
             /// How much such a finding weighs.
             pub fn severity(self) -> Severity {
                 match self { $(Code::$code => Severity::$severity,)+ }
