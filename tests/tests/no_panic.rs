@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::Once;
 
+use explore::shrink::leave_out;
 use sim::event::RecoveryStage;
 use sim::store::StoreStatus;
 use sim::{Cluster, Release};
@@ -180,16 +181,8 @@ fn caught(attempt: impl FnOnce()) -> Option<Panic> {
 
 /// Removes ever smaller runs of lines while the panic stays at the same place.
 fn shortened(mut lines: Vec<String>, found: &Panic, play: impl Fn(&[String])) -> Vec<String> {
-    for length in [32, 8, 3, 1, 1] {
-        let mut end = lines.len();
-        while 0 < end {
-            let start = end.saturating_sub(length);
-            let fewer = [&lines[..start], &lines[end..]].concat();
-            if caught(|| play(&fewer)).is_some_and(|again| again.place == found.place) {
-                lines = fewer;
-            }
-            end = start;
-        }
-    }
+    leave_out(&mut lines, |fewer| {
+        caught(|| play(fewer)).is_some_and(|again| again.place == found.place)
+    });
     lines
 }

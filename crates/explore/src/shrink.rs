@@ -6,17 +6,17 @@ use sim::{Command, PdCommand, StoreId};
 
 use crate::script::Action;
 
-/// Leaves out actions as long as `stays` holds of the rest, by delta debugging (Zeller, Hildebrandt
+/// Leaves out items as long as `stays` holds of the rest, by delta debugging (Zeller, Hildebrandt
 /// 2002): first large parts of the sequence, then ever smaller ones.
-pub fn leave_out(actions: &mut Vec<Action>, mut stays: impl FnMut(&[Action]) -> bool) {
-    let mut length = actions.len().div_ceil(2);
+pub fn leave_out<T: Clone>(items: &mut Vec<T>, mut stays: impl FnMut(&[T]) -> bool) {
+    let mut length = items.len().div_ceil(2);
     while 0 < length {
         let mut at = 0;
-        while at < actions.len() {
-            let mut rest = actions.clone();
-            rest.drain(at..(at + length).min(actions.len()));
+        while at < items.len() {
+            let mut rest = items.clone();
+            rest.drain(at..(at + length).min(items.len()));
             if stays(&rest) {
-                *actions = rest;
+                *items = rest;
             } else {
                 at += length;
             }
