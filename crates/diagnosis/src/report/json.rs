@@ -45,7 +45,7 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
         let changes = motion.changes.iter().map(|change| {
             let left_s = if let Pace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
             json!({
-                "kind": change.kind,
+                "kind": change.kind.name(),
                 "store": change.store.map(|store| store.0),
                 "state": change.pace.name(),
                 "seconds_left": left_s,

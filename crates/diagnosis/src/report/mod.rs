@@ -16,7 +16,7 @@ use sim::region::Peer;
 use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
-use self::motion::{Motion, Pace};
+use self::motion::{ChangeKind, Motion, Pace};
 use crate::cure::commands::{PlannedCommand, Tool};
 use crate::findings::evidence::releases;
 use crate::findings::{Context, Finding, Prognosis, by_cause};
@@ -138,7 +138,8 @@ impl<'a> Report<'a> {
         let Some(motion) = &self.motion else {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
-        let mut scale_ins = motion.changes.iter().filter(|change| change.kind == "scale-in");
+        let mut scale_ins =
+            motion.changes.iter().filter(|change| change.kind == ChangeKind::ScaleIn);
         let is_moving = scale_ins.clone().all(|change| matches!(change.pace, Pace::Moving(_)));
         let is_stuck = scale_ins.any(|change| change.pace == Pace::Stuck);
         for finding in self.findings.iter_mut().filter(|it| it.code == Code::StoreOffline) {

@@ -14,14 +14,26 @@ use text::{Lang, roughly, text};
 /// A change that is under way in the later sample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Its kind in JSON.
-    pub kind: &'static str,
+    pub kind: ChangeKind,
     /// The store that it is about.
     pub store: Option<StoreId>,
     /// How it has gone between the samples.
     pub pace: Pace,
     /// The sentence that the operator reads, translated.
     pub text: String,
+}
+
+/// The work that a change consists of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeKind {
+    /// An Offline store is emptied.
+    ScaleIn,
+    /// A store fills up to the average of its engine.
+    ScaleOut,
+    /// The TiFlash replicas of a table are built.
+    Tiflash,
+    /// Down and pending peers catch up.
+    PeersBehind,
 }
 
 /// How a change has gone between two samples.
@@ -42,6 +54,18 @@ pub struct Motion {
     pub elapsed_ms: u64,
     /// Scale-ins, scale-outs, TiFlash replicas, and peers that are behind.
     pub changes: Vec<Change>,
+}
+
+impl ChangeKind {
+    /// The name in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            ChangeKind::ScaleIn => "scale-in",
+            ChangeKind::ScaleOut => "scale-out",
+            ChangeKind::Tiflash => "tiflash",
+            ChangeKind::PeersBehind => "peers-behind",
+        }
+    }
 }
 
 impl Pace {
@@ -99,10 +123,10 @@ impl Motion {
             let average = sum / alike.len().max(1) as u64;
             if known.status == Some(StoreStatus::Offline) && after > 0 {
                 let what = text!(lang, "motion-scale-in", store, before, after);
-                add("scale-in", Some(id), what, before, after);
+                add(ChangeKind::ScaleIn, Some(id), what, before, after);
             } else if is_up(&known) && before < after && 10 * after < 9 * average {
                 let what = text!(lang, "motion-scale-out", store, before, after, average);
-                add("scale-out", Some(id), what, average - before, average - after);
+                add(ChangeKind::ScaleOut, Some(id), what, average - before, average - after);
             }
         }
 
@@ -120,7 +144,7 @@ impl Motion {
                     before = before / 100,
                     after = after / 100
                 );
-                add("tiflash", None, what, PROGRESS_FULL - before, PROGRESS_FULL - after);
+                add(ChangeKind::Tiflash, None, what, PROGRESS_FULL - before, PROGRESS_FULL - after);
             }
         }
 
@@ -131,7 +155,7 @@ impl Motion {
         let before = Vec::from_iter(pending.chain(earlier.down_peers.iter()));
         if let left @ 1.. = before.iter().copied().filter(is_behind).count() {
             let what = text!(lang, "motion-peers", before = before.len(), left);
-            add("peers-behind", None, what, before.len() as u64, left as u64);
+            add(ChangeKind::PeersBehind, None, what, before.len() as u64, left as u64);
         }
         Some(Motion { elapsed_ms, changes })
     }
