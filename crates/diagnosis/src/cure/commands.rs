@@ -14,6 +14,9 @@ use crate::cure::waits::{Until, Wait};
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
+/// The placeholder for the host of a new store, which its number follows.
+pub const NEW_HOST: &str = "NEW_HOST_";
+
 /// One step for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlannedCommand {
@@ -278,7 +281,7 @@ impl PlannedCommand {
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
-            Self::DescribeStores(stores) => format!("echo '{}' > scale-out.yml", topology(stores)),
+            Self::DescribeStores(stores) => write_topology(stores, NEW_HOST),
             Self::RepairOffline { store, failed, has_data_dir } => {
                 let (flag, below) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
@@ -402,8 +405,9 @@ fn plain<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
 }
 
-/// A topology for TiUP on one line. Labels come from the files, so only plain ones are written.
-fn topology(stores: &[NewStore]) -> String {
+/// The command that writes a topology for TiUP on one line. Each host is `host_prefix` and a
+/// number. Labels come from the files, so only plain ones are written.
+pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
     let mut sections: BTreeMap<Role, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
         let label = |(key, value): (&String, &String)| {
@@ -416,13 +420,14 @@ fn topology(stores: &[NewStore]) -> String {
             true => labels,
             false => format!(", {section}: {{server.labels: {{{labels}}}}}"),
         };
-        let node = format!("{{host: NEW_HOST_{number}{labels}}}");
+        let node = format!("{{host: {host_prefix}{number}{labels}}}");
         sections.entry(Role::of(store.engine)).or_default().push(node);
     }
     let section = |(role, nodes): (Role, Vec<String>)| {
         format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
-    format!("{{{}}}", sections.into_iter().map(section).collect::<Vec<_>>().join(", "))
+    let sections = Vec::from_iter(sections.into_iter().map(section)).join(", ");
+    format!("echo '{{{sections}}}' > scale-out.yml")
 }
 
 /// A table that SQL can name, with the IDs of its partitions.

@@ -4,7 +4,7 @@ use cluster_files::Snapshot;
 use commands::words::List;
 use sim::TableId;
 
-use super::commands::PlannedCommand;
+use super::commands::{PlannedCommand, write_topology};
 use super::deploy::Task;
 use super::waits::Wait;
 
@@ -14,6 +14,8 @@ pub struct Stage<'a> {
     pub input: &'a Snapshot,
     /// The name of a table in the simulation, if it is there. Each partition is a table there.
     pub table: &'a dyn Fn(TableId) -> Option<String>,
+    /// The beginning of the names of the hosts that a scale-out adds.
+    pub host_prefix: &'a str,
 }
 
 impl Stage<'_> {
@@ -42,6 +44,7 @@ impl Stage<'_> {
             Step::FreeDisk(stores) => {
                 stores.iter().map(|id| format!("fill disk of {id} to 0%")).collect()
             }
+            Step::DescribeStores(stores) => vec![write_topology(stores, self.host_prefix)],
             Step::Show(_) => vec![until("recovery finished"), step.command()],
             Step::Await(wait) => self.conditions(wait)?.iter().map(|it| until(it)).collect(),
             // The simulation has no indexes to compare, no mounts and no shell.
@@ -56,7 +59,6 @@ impl Stage<'_> {
             | Step::RemoveFailedStores(_)
             | Step::RemoveTombstones
             | Step::AutoDetect
-            | Step::DescribeStores(_)
             | Step::RemovePeer(..)
             | Step::AddLearner(..)
             | Step::Forget { .. }

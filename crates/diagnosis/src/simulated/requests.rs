@@ -10,7 +10,7 @@ use sim::fault::{Fault, Links, Node};
 use sim::{Cluster, Command, StoreId, TableId};
 
 use super::Stopped;
-use crate::cure::commands::PlannedCommand;
+use crate::cure::commands::{NEW_HOST, PlannedCommand};
 use crate::cure::deploy::Task;
 use crate::cure::play::Stage;
 use crate::cure::waits::Wait;
@@ -67,15 +67,12 @@ impl Player<'_> {
     /// A step as the console reads it.
     fn typed(&self, step: &PlannedCommand) -> Option<Vec<Request>> {
         let table = |id: TableId| self.input.table_names.get(&id).cloned();
-        let lines = Stage { input: self.input, table: &table }.lines(step)?;
         // The hosts of a second scale-out must differ from those of the first.
-        let is_taken = self.cluster.stores().any(|it| it.meta().address.starts_with("NEW_HOST_"));
-        let other = format!("NEW_HOST_{}_", self.cluster.stores().count());
-        let parse = |line: &String| {
-            let line = if is_taken { line.replace("NEW_HOST_", &other) } else { line.clone() };
-            ::commands::parse(&line).ok()
-        };
-        lines.iter().map(parse).collect()
+        let is_taken = self.cluster.stores().any(|it| it.meta().address.starts_with(NEW_HOST));
+        let other = format!("{NEW_HOST}{}_", self.cluster.stores().count());
+        let host_prefix = if is_taken { other.as_str() } else { NEW_HOST };
+        let lines = Stage { input: self.input, table: &table, host_prefix }.lines(step)?;
+        lines.iter().map(|line| ::commands::parse(line).ok()).collect()
     }
 
     /// Whether a stopped store brings its replicas back when it is started.

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use diagnosis::Report;
-use diagnosis::cure::commands::PlannedCommand;
+use diagnosis::cure::commands::{NEW_HOST, PlannedCommand};
 use diagnosis::cure::deploy::Task;
 use diagnosis::cure::play::Stage;
 use diagnosis::findings::Cure;
@@ -92,7 +92,7 @@ pub(super) fn lines(report: &Report<'_>, cure: &Cure) -> Option<Vec<String>> {
         let place = report.plan.tables.binary_search_by_key(&id, |table| table.id);
         place.ok().map(|_| table_name(id))
     };
-    let stage = Stage { input: report.input, table: &table };
+    let stage = Stage { input: report.input, table: &table, host_prefix: NEW_HOST };
     let lines: Option<Vec<Vec<String>>> = cure.steps.iter().map(|it| stage.lines(it)).collect();
     Some(lines?.concat()).filter(|lines| lines.iter().any(|line| !line.starts_with("wait ")))
 }
