@@ -473,22 +473,26 @@ impl NamedTable {
     }
 }
 
-/// The steps as lines to copy, each with its note. Commands that give up stores, and those that
-/// follow a wait, are commented out, so that pasting all lines does not run them.
-pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
-    let mut waits = false;
-    let line = |step: &PlannedCommand| {
-        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
-        let comment = if is_held { "# " } else { "" };
-        waits |= step.until().is_some();
-        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
-        (format!("{comment}{}", step.command()), format!("{tool}{}", step.instruction(lang)))
-    };
-    steps.iter().map(line).collect()
+/// A step among others that are copied together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedCommand {
+    pub command: String,
+    /// What it is for.
+    pub note: String,
+    /// Whether it is printed as a comment, so that pasting all lines does not run it.
+    pub is_held: bool,
 }
 
-/// The notice above commands of which some are commented out.
-pub fn on_comments(lines: &[(String, String)], lang: Lang) -> Option<&'static str> {
-    let is_comment = |(line, _): &(String, String)| line.starts_with("# ");
-    lines.iter().any(is_comment).then(|| lang.text("commands-wait"))
+/// The steps as commands to copy. Those that give up stores, follow a wait or are not for a shell
+/// are held.
+pub fn listed(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
+    let mut waits = false;
+    let listed = |step: &PlannedCommand| {
+        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
+        waits |= step.until().is_some();
+        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
+        let note = format!("{tool}{}", step.instruction(lang));
+        ListedCommand { command: step.command(), note, is_held }
+    };
+    steps.iter().map(listed).collect()
 }

@@ -9,7 +9,7 @@ use unicode_width::UnicodeWidthStr;
 
 use crate::Report;
 use crate::before::Gate;
-use crate::cure::commands::{self, PlannedCommand, Tool};
+use crate::cure::commands::{ListedCommand, PlannedCommand, Tool};
 use crate::findings::{Cure, Finding};
 use crate::report::sheet::{self, Section, Sheet};
 
@@ -202,10 +202,11 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
     if !sheet.commands.is_empty() {
         lines.heading(sheet.commands_heading);
     }
-    if let Some(notice) = commands::on_comments(&sheet.commands, lang) {
-        lines.add(2, Style::Comment, notice);
+    if sheet.commands.iter().any(|command| command.is_held) {
+        lines.add(2, Style::Comment, lang.text("commands-wait"));
     }
-    for (command, note) in sheet.commands {
+    for ListedCommand { command, note, is_held } in sheet.commands {
+        let command = if is_held { format!("# {command}") } else { command };
         lines.add(2, Style::CommandWith { note }, command);
     }
     lines.0

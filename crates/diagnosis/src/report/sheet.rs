@@ -10,7 +10,7 @@ use sim::{StoreId, TableId};
 use text::{Lang, list, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, PlannedCommand};
+use crate::cure::commands::{self, ListedCommand, PlannedCommand};
 use crate::cure::deploy::is_kubernetes;
 use crate::cure::shell;
 use crate::findings::bugs;
@@ -40,8 +40,7 @@ pub struct Sheet {
     pub sections: Vec<Section>,
     /// What stands above the commands.
     pub commands_heading: &'static str,
-    /// What to type, each command with a note. See [`commands::lines`].
-    pub commands: Vec<(String, String)>,
+    pub commands: Vec<ListedCommand>,
     /// What to know once these commands are done.
     pub afterwards: Option<Section>,
 }
@@ -117,7 +116,7 @@ impl Sheet {
             _ => (page.recovery(), Some(page.afterwards())),
         };
         let sections = progress.into_iter().chain(what_if).chain(follows).collect();
-        let commands = commands::lines(steps, lang);
+        let commands = commands::listed(steps, lang);
         let gives_up = steps.iter().any(PlannedCommand::gives_up);
         let commands_heading =
             lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
