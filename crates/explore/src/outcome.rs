@@ -36,33 +36,70 @@ pub enum Aspect {
     Refused,
 }
 
-/// Each aspect with its name in JSON and in recorded comparisons, and the key of its sentence.
-const ASPECTS: [(Aspect, &str, &str); 10] = [
-    (Aspect::LostWrites, "lost-writes", "fact-lost-writes"),
-    (Aspect::Unavailable, "unavailable", "fact-unavailable"),
-    (Aspect::RecoveryStuck, "recovery-stuck", "fact-recovery-stuck"),
-    (Aspect::RecoveryFailed, "recovery-failed", "fact-recovery-failed"),
-    (Aspect::TiflashMissing, "tiflash-missing", "fact-tiflash-missing"),
-    (Aspect::StuckStore, "stuck-store", "fact-stuck-store"),
-    (Aspect::LaggingMembers, "lagging-members", "fact-lagging-members"),
-    (Aspect::DeadMembers, "dead-members", "fact-dead-members"),
-    (Aspect::Lookups, "failing-lookups", "fact-failing-lookups"),
-    (Aspect::Refused, "refused", "fact-refused"),
-];
-
 impl Aspect {
-    /// Its name for programs.
+    const ALL: [Aspect; 10] = [
+        Aspect::LostWrites,
+        Aspect::Unavailable,
+        Aspect::RecoveryStuck,
+        Aspect::RecoveryFailed,
+        Aspect::TiflashMissing,
+        Aspect::StuckStore,
+        Aspect::LaggingMembers,
+        Aspect::DeadMembers,
+        Aspect::Lookups,
+        Aspect::Refused,
+    ];
+
+    /// Its name in JSON and in recorded comparisons.
     pub fn name(self) -> &'static str {
-        ASPECTS[self as usize].1
+        match self {
+            Aspect::LostWrites => "lost-writes",
+            Aspect::Unavailable => "unavailable",
+            Aspect::RecoveryStuck => "recovery-stuck",
+            Aspect::RecoveryFailed => "recovery-failed",
+            Aspect::TiflashMissing => "tiflash-missing",
+            Aspect::StuckStore => "stuck-store",
+            Aspect::LaggingMembers => "lagging-members",
+            Aspect::DeadMembers => "dead-members",
+            Aspect::Lookups => "failing-lookups",
+            Aspect::Refused => "refused",
+        }
     }
 
     pub(crate) fn from_name(name: &str) -> Option<Aspect> {
-        ASPECTS.iter().find(|(_, known, _)| *known == name).map(|(aspect, ..)| *aspect)
+        Aspect::ALL.into_iter().find(|aspect| aspect.name() == name)
     }
 
     /// Whether applications notice it, and not only operators.
     pub fn is_felt(self) -> bool {
-        self <= Aspect::TiflashMissing
+        match self {
+            Aspect::LostWrites
+            | Aspect::Unavailable
+            | Aspect::RecoveryStuck
+            | Aspect::RecoveryFailed
+            | Aspect::TiflashMissing => true,
+            Aspect::StuckStore
+            | Aspect::LaggingMembers
+            | Aspect::DeadMembers
+            | Aspect::Lookups
+            | Aspect::Refused => false,
+        }
+    }
+
+    /// The key of the clause that states it.
+    fn text_key(self) -> &'static str {
+        match self {
+            Aspect::LostWrites => "fact-lost-writes",
+            Aspect::Unavailable => "fact-unavailable",
+            Aspect::RecoveryStuck => "fact-recovery-stuck",
+            Aspect::RecoveryFailed => "fact-recovery-failed",
+            Aspect::TiflashMissing => "fact-tiflash-missing",
+            Aspect::StuckStore => "fact-stuck-store",
+            Aspect::LaggingMembers => "fact-lagging-members",
+            Aspect::DeadMembers => "fact-dead-members",
+            Aspect::Lookups => "fact-failing-lookups",
+            Aspect::Refused => "fact-refused",
+        }
     }
 }
 
@@ -95,7 +132,7 @@ impl Fact {
             if named.len() < alike.len() {
                 subject = text!(lang, "fact-more", subject, count = alike.len() - named.len());
             }
-            lang.format(ASPECTS[alike[0].aspect as usize].2, &[("subject", &subject)])
+            lang.format(alike[0].aspect.text_key(), &[("subject", &subject)])
         };
         facts.chunk_by(|one, next| one.aspect == next.aspect).map(clause).collect()
     }

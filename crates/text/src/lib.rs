@@ -37,9 +37,6 @@ pub enum Lang {
     Zh,
 }
 
-/// The texts of each language, by the order of [`Lang::ALL`].
-static TEXTS: [OnceLock<Texts>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
-
 impl Lang {
     /// All languages, in the order in which the page offers them.
     pub const ALL: [Lang; 2] = [Lang::En, Lang::Zh];
@@ -115,7 +112,13 @@ impl Lang {
     }
 
     fn texts(self) -> &'static Texts {
-        TEXTS[self as usize].get_or_init(|| Texts::read(self.source()))
+        static EN: OnceLock<Texts> = OnceLock::new();
+        static ZH: OnceLock<Texts> = OnceLock::new();
+        let texts = match self {
+            Lang::En => &EN,
+            Lang::Zh => &ZH,
+        };
+        texts.get_or_init(|| Texts::read(self.source()))
     }
 }
 

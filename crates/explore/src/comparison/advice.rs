@@ -177,7 +177,8 @@ impl Comparison {
     /// Sorted releases in few words, with the patch releases that they stand for: `6.5.0–6.5.12`.
     pub fn ranges(releases: &[Release], lang: Lang) -> String {
         let follows = |one: &Release, next: &Release| {
-            *one as usize + 1 == *next as usize && one.line().is_some() && one.line() == next.line()
+            let are_neighbors = Release::ALL.windows(2).any(|pair| pair == [*one, *next]);
+            are_neighbors && one.line().is_some() && one.line() == next.line()
         };
         let range = |run: &[Release]| match run {
             [first, .., last] => format!("{first}–{}", last.last_alike().unwrap_or(last.name())),

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use sim::health::Code;
 pub use sim::health::Health;
+use sim::health::{Code, Severity};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::text;
@@ -78,12 +78,10 @@ impl Verdict {
     /// The verdict on a view.
     pub fn of(view: &ClusterView) -> Verdict {
         let findings = &view.findings;
-        // Of the findings that leave a cluster available, only those about TiFlash and PD matter
-        // more than a Region's last replica.
         let last_replica =
             findings.get(Code::FewReplicas).filter(|it| matches!(it.voters, Some((1, _))));
         let first = findings.faults.first();
-        let first = first.filter(|it| it.code <= Code::TiflashMissing).or(last_replica).or(first);
+        let first = first.filter(|it| outranks_last_replica(it.code)).or(last_replica).or(first);
         let health = findings.health;
         let leading = match first {
             _ if is_hopeless(view) => Trouble::Hopeless,
@@ -161,6 +159,23 @@ impl Verdict {
         let losses: Vec<String> = writes.into_iter().chain(regions).collect();
         (!losses.is_empty()).then(|| lang.list(&losses))
     }
+}
+
+/// Whether a finding matters more than a Region's last replica: an outage, or trouble with a
+/// recovery, with PD or with TiFlash.
+fn outranks_last_replica(code: Code) -> bool {
+    code.severity() == Severity::Unavailable
+        || matches!(
+            code,
+            Code::RecoveryHangs
+                | Code::RecoveryRunning
+                | Code::RecoveryFailed
+                | Code::PdMemberDown
+                | Code::AddressUnusable
+                | Code::StoreUnregistered
+                | Code::DeadLearner
+                | Code::TiflashMissing
+        )
 }
 
 /// Whether every TiKV store has lost its disk, or is stopped and removed from the cluster for good.

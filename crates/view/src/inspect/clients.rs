@@ -1,6 +1,6 @@
 //! The numbers of clients' requests since the start, by outcome.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use sim::Cluster;
 use sim::clients::{RequestKind, RequestOutcome};
@@ -41,11 +41,11 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
         let cell = |count| if count == 0 { plain("–") } else { toned(count, tone) };
         block.row(label, counts.map(cell).to_vec());
     }
-    let mut errors = BTreeMap::new();
-    for (ask, error, count) in tally.errors() {
-        errors.entry(error.code()).or_insert([0, 0])[ask as usize] += count;
-    }
-    for (code, counts) in errors {
+    for code in BTreeSet::from_iter(tally.errors().map(|(_, error, _)| error.code())) {
+        let counts = RequestKind::ALL.map(|kind| {
+            let own = tally.errors().filter(|(ask, error, _)| *ask == kind && error.code() == code);
+            own.map(|(_, _, count)| count).sum::<u64>()
+        });
         block.row(format!("ERROR {code}"), counts.map(|count| toned(count, Tone::Bad)).to_vec());
     }
     if 0 < tally.lost() {
