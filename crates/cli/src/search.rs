@@ -161,11 +161,8 @@ fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;
-    let mut cluster = Scenario::parse("cluster", "scenario cluster\nstore 1 tikv")?;
-    cluster.setup = setup;
-    cluster.releases =
-        Releases::one(diagnosis::releases(&snapshot).first().copied().unwrap_or(Release::V8_5_8));
-    Ok((cluster, Some(commands)))
+    let release = diagnosis::releases(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
+    Ok((Scenario::of_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
 fn write(finding: &Finding, folder: &Path) -> Result<()> {

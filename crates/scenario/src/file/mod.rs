@@ -115,6 +115,28 @@ pub struct Scenario {
 pub const FIRST_ELECTIONS: Millis = Millis(10_000);
 
 impl Scenario {
+    /// A cluster without steps, with the defaults of a file that says nothing else.
+    pub fn of_setup(id: &str, setup: Setup, releases: Releases) -> Scenario {
+        Scenario {
+            id: id.to_owned(),
+            title: Text::default().or(|| id.to_owned()),
+            opening: Text::default(),
+            seed: reader::SEED,
+            variant: 0,
+            minutes: None,
+            input: InputMode::default(),
+            cluster_name: None,
+            unknown_releases: Vec::new(),
+            setup,
+            steps: Vec::new(),
+            causes: Vec::new(),
+            exercise: None,
+            end: reader::END,
+            releases,
+            expectations: Vec::new(),
+        }
+    }
+
     /// Whether it has steps that are taken in turn, not only some to try.
     pub fn has_steps(&self) -> bool {
         self.warm_up().is_none() && self.steps.iter().any(|step| !step.optional)

@@ -98,7 +98,10 @@ struct Reader {
 }
 
 /// Where a run ends whose file does not say.
-const END: Millis = Millis(HOUR);
+pub(super) const END: Millis = Millis(HOUR);
+
+/// The seed of a run whose file has none.
+pub(super) const SEED: u64 = 1;
 
 const HEADER: &str = "expect-header";
 
@@ -292,7 +295,7 @@ impl Reader {
             title: self.title.or(|| id.clone()),
             id,
             opening: self.opening,
-            seed: self.seed.unwrap_or(1),
+            seed: self.seed.unwrap_or(SEED),
             end: self.end.unwrap_or(END),
             setup: self.cluster.finish(end)?,
             steps: self.steps.into_iter().map(|(_, step)| named(step)).collect(),
