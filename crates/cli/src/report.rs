@@ -37,9 +37,6 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
     let fact = |name: &str, value: String| (name.to_owned(), value);
     let leaderless = world.leaderless.iter().map(|(table, regions)| format!("{table} ({regions})"));
     let leaderless: Vec<String> = leaderless.collect();
-    let affected = affected::sentences(&world.affected_tables, usize::MAX, Lang::En);
-    let affected =
-        affected.iter().map(|sentence| sentence.split_once(": ").unwrap_or((sentence, "")));
     let leaderless =
         (!leaderless.is_empty()).then(|| fact("Regions without leader", leaderless.join(", ")));
     let mut facts = Vec::new();
@@ -62,7 +59,9 @@ pub(crate) fn facts(world: &WorldSummary) -> Vec<Fact> {
         let cause = "replicas that were removed by force ran with their old data";
         facts.push(fact("split brain", format!("{count} {regions} had two leaders: {cause}")));
     }
-    facts.extend(affected.map(|(harm, tables)| fact(harm, tables.to_owned())));
+    for (harm, tables) in affected::harms(&world.affected_tables, usize::MAX, Lang::En) {
+        facts.push(fact(harm, tables));
+    }
     let has_recovered = world.recovery.stage == RecoveryStage::Finished.name();
     let has_lost = world.affected_tables.iter().any(|table| 0 < table.lost_writes);
     // Where nobody has written, nothing shows what a recovery has cost.

@@ -625,9 +625,9 @@ command-resize-disk = Change the capacity of the disk
 ## Headline of a cluster
 
 affected-more = { $tables } and { $more } more
-affected-lost-writes = lost writes: { $tables }
-affected-empty-regions = Regions created empty: { $tables }
-affected-tiflash = TiFlash replica missing: { $tables }
+affected-lost-writes = lost writes
+affected-empty-regions = Regions created empty
+affected-tiflash = TiFlash replica missing
 headline-dead-peers = { $count ->
     [one] { $count } dead peer
    *[other] { $count } dead peers

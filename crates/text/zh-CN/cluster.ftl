@@ -613,9 +613,9 @@ command-resize-disk = 调整磁盘容量
 ## Headline of a cluster
 
 affected-more = { $tables } 等，另有 { $more } 张表
-affected-lost-writes = 写入丢失：{ $tables }
-affected-empty-regions = 重建为空的 Region：{ $tables }
-affected-tiflash = 缺少 TiFlash 副本：{ $tables }
+affected-lost-writes = 写入丢失
+affected-empty-regions = 重建为空的 Region
+affected-tiflash = 缺少 TiFlash 副本
 headline-dead-peers = { $count } 个失效 peer
 headline-lost-writes = { $count } 次写入丢失
 

@@ -311,6 +311,16 @@ impl Refusal {
             AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => text,
         }
     }
+
+    /// The error of [`Refusal::RegionNotInPd`] as the answer to a query, which has the status 404.
+    pub fn text_of_missing_region(region: RegionId, words: AnswerWords) -> String {
+        let text = format!("[404] \"{}\"", region_not_found(region));
+        if words == AnswerWords::Bare { without_name(&text) } else { text }
+    }
+}
+
+fn region_not_found(region: RegionId) -> String {
+    format!("[PD:region:ErrRegionNotFound]region {region} not found")
 }
 
 /// An error of PD without its name: `region 7 not found` of
@@ -391,11 +401,9 @@ impl fmt::Display for Refusal {
                 write!(f, "store {store} is not offline")
             }
             Self::StoreCancelDelete { store, fault } => fault.write(f, "cancel delete", *store),
-            Self::RegionNotInPd(region) => failed(
-                f,
-                500,
-                format_args!("[PD:region:ErrRegionNotFound]region {region} not found"),
-            ),
+            Self::RegionNotInPd(region) => {
+                failed(f, 500, format_args!("{}", region_not_found(*region)))
+            }
             Self::NoPeerOnStore { store, .. } => {
                 failed(f, 500, format_args!("region has no peer in store {store}"))
             }

@@ -41,8 +41,8 @@ impl AffectedTable {
     }
 }
 
-/// A sentence for each kind of harm, the worst first. Each names so many tables at `most`.
-pub fn sentences(tables: &[AffectedTable], most: usize, lang: Lang) -> Vec<String> {
+/// Each kind of harm with the tables that have it, the worst first. It names so many at `most`.
+pub fn harms(tables: &[AffectedTable], most: usize, lang: Lang) -> Vec<(&'static str, String)> {
     let list = |name: &dyn Fn(&AffectedTable) -> Option<String>| {
         let names: Vec<String> = tables.iter().filter_map(name).collect();
         let more = names.len().saturating_sub(most);
@@ -58,12 +58,12 @@ pub fn sentences(tables: &[AffectedTable], most: usize, lang: Lang) -> Vec<Strin
     let lost = list(&|table| counted(&table.name, table.lost_writes));
     let empty = list(&|table| counted(&table.name, table.empty_regions as u64));
     let waiting = list(&|table| table.waits_for_tiflash.then(|| table.name.clone()));
-    let sentences = [
-        lost.map(|tables| text!(lang, "affected-lost-writes", tables)),
-        empty.map(|tables| text!(lang, "affected-empty-regions", tables)),
-        waiting.map(|tables| text!(lang, "affected-tiflash", tables)),
+    let harms = [
+        lost.map(|tables| (lang.text("affected-lost-writes"), tables)),
+        empty.map(|tables| (lang.text("affected-empty-regions"), tables)),
+        waiting.map(|tables| (lang.text("affected-tiflash"), tables)),
     ];
-    sentences.into_iter().flatten().collect()
+    harms.into_iter().flatten().collect()
 }
 
 #[cfg(test)]
@@ -84,14 +84,15 @@ mod tests {
             table("shop.c", 3, 2, false),
         ];
         assert_eq!(
-            sentences(&tables, 2, Lang::En),
+            harms(&tables, 2, Lang::En),
             [
-                "lost writes: shop.b (12), shop.c (3)",
-                "Regions created empty: shop.c (2)",
-                "TiFlash replica missing: shop.a, shop.b",
+                ("lost writes", "shop.b (12), shop.c (3)".to_owned()),
+                ("Regions created empty", "shop.c (2)".to_owned()),
+                ("TiFlash replica missing", "shop.a, shop.b".to_owned()),
             ]
         );
-        assert_eq!(sentences(&tables, 1, Lang::En)[0], "lost writes: shop.b (12) and 1 more");
-        assert_eq!(sentences(&[], 9, Lang::En), [""; 0]);
+        let worst = ("lost writes", "shop.b (12) and 1 more".to_owned());
+        assert_eq!(harms(&tables, 1, Lang::En)[0], worst);
+        assert!(harms(&[], 9, Lang::En).is_empty());
     }
 }

@@ -146,10 +146,9 @@ pub fn placement_rules(cluster: &Cluster, group: Option<&str>) -> String {
 /// # Errors
 /// PD's answer where it has no such region.
 pub fn rules_of_region(cluster: &Cluster, region: RegionId) -> Result<String, String> {
-    let info = cluster.pd().region(region).ok_or_else(|| {
-        let refused = Refusal::RegionNotInPd(region).text(cluster.knobs().answer_words);
-        refused.replace("Failed! [500]", "[404]")
-    })?;
+    let Some(info) = cluster.pd().region(region) else {
+        return Err(Refusal::text_of_missing_region(region, cluster.knobs().answer_words));
+    };
     let rules = cluster.pd().rules_for(&info.region);
     let rules = rules.map(|rules| pretty(&rules.iter().map(|rule| rule_json(rule)).collect()));
     Ok(rules.unwrap_or_else(|| Value::Null.to_string()))

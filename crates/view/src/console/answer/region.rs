@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use sim::pd::region_check::RegionCheck;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
+use sim::release::AnswerWords;
 use sim::{Cluster, Refusal, RegionId, StoreId};
 
 /// `pd-ctl region`: every region in PD's cache.
@@ -43,8 +44,8 @@ fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
 /// pd-ctl's answer where PD's cache has no such region.
 pub fn siblings(cluster: &Cluster, id: RegionId) -> Result<String, String> {
     let Some(info) = cluster.pd().region(id) else {
-        let answer = Refusal::RegionNotInPd(id).to_string();
-        return Err(answer.replace("Failed! [500]", "Failed to get region sibling: [404]"));
+        let answer = Refusal::text_of_missing_region(id, AnswerWords::Full);
+        return Err(format!("Failed to get region sibling: {answer}"));
     };
     let is_next = |other: &&RegionInfo| other.region.is_next_to(&info.region);
     Ok(list(cluster, in_order(cluster).into_iter().filter(is_next)))

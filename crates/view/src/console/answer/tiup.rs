@@ -49,7 +49,11 @@ pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
     nodes.sort_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
     rows.extend(nodes.iter().map(|node| row(cluster, node)));
     let mut text = draw(&rows);
-    nodes.retain(|node| cluster.tiup().is_scaled_in(node) && status(cluster, node) == "Tombstone");
+    let is_tombstone = |node: &StoreMeta| {
+        let record = cluster.record_of_node(node).ok().flatten();
+        record.is_some_and(|record| record.status(cluster.now()) == StoreStatus::Tombstone)
+    };
+    nodes.retain(|node| cluster.tiup().is_scaled_in(node) && is_tombstone(node));
     if !nodes.is_empty() {
         let nodes: Vec<&str> = nodes.iter().map(|node| node.address.as_str()).collect();
         text += &format!(
