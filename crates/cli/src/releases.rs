@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::Args;
-use explore::{Behaviors, Comparison, Fact, Group, Outcome, Rerun, Standing};
+use explore::{Behaviors, Comparison, Fact, Group, Outcome, Rerun};
 use serde_json::{Value, json};
 use sim::Release;
 use view::Lang;
@@ -110,13 +110,12 @@ fn report(id: &str, comparison: &Comparison, present: Release) -> Value {
             Outcome::NotApplicable(command) => Some(command),
             Outcome::Ends(_) => None,
         };
-        let standing = comparison.standing(group);
         json!({
             "releases": names(&group.releases),
             "outcome": {
                 "applicable": lacks.is_none(),
                 "lacks": lacks,
-                "affected": matches!(standing, Standing::Broken | Standing::Flawed),
+                "affected": comparison.standing(group).is_affected(),
                 "facts": Vec::from_iter(facts),
             },
         })

@@ -23,6 +23,13 @@ pub enum Standing {
     NotApplicable,
 }
 
+impl Standing {
+    /// Whether it has a harm that some release is spared.
+    pub fn is_affected(self) -> bool {
+        matches!(self, Standing::Broken | Standing::Flawed)
+    }
+}
+
 impl Comparison {
     /// The standing of one of its groups.
     pub fn standing(&self, group: &Group) -> Standing {
@@ -162,8 +169,7 @@ impl Comparison {
     }
 
     fn is_affected(&self, release: Release) -> bool {
-        let standing = self.group(release).map(|group| self.standing(group));
-        matches!(standing, Some(Standing::Broken | Standing::Flawed))
+        self.group(release).is_some_and(|group| self.standing(group).is_affected())
     }
 
     fn is_broken(&self, release: Release) -> bool {
