@@ -115,14 +115,14 @@ impl Comparison {
     /// them that leave another.
     fn upgrade_advice(&self, present: Release, lang: Lang) -> Vec<String> {
         let (release, better) = (present.range(), self.upgrades(present));
+        if better.is_empty() {
+            return vec![text!(lang, "releases-no-upgrade", release)];
+        }
         let is_prevented = |fact: &&Fact| {
             better.iter().filter_map(|it| self.group(*it)).all(|it| !it.outcome.has(fact))
         };
         let own = self.harms(present).unwrap_or_default();
         let prevented = Fact::texts(own.into_iter().filter(is_prevented), lang);
-        if better.is_empty() {
-            return vec![text!(lang, "releases-no-upgrade", release)];
-        }
         let releases = Comparison::ranges(&better, lang);
         let mut sentences = vec![match prevented.first() {
             Some(fact) => text!(lang, "releases-upgrade", release, releases, fact),
