@@ -1,5 +1,7 @@
 //! The page "Check your cluster" in a browser: files go in, and HTML comes out.
 
+#![allow(clippy::wildcard_enum_match_arm, reason = "it only decides how a report is shown")]
+
 pub mod page;
 
 use std::collections::BTreeSet;

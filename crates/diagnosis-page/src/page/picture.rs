@@ -154,7 +154,7 @@ impl Page<'_> {
         };
         match name.split_once('.') {
             Some((_, short)) if self.has_one_schema => short.to_owned(),
-            Some(_) | None => name.clone(),
+            _ => name.clone(),
         }
     }
 

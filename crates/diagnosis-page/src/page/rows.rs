@@ -227,7 +227,7 @@ fn columns(snapshot: &Snapshot, plan: &Plan) -> Vec<Column> {
         });
         match alike {
             Some(alike) if is_folded => alike.stores.push(id),
-            Some(_) | None => columns.push(column),
+            _ => columns.push(column),
         }
     }
     columns.sort_by(|a, b| {
