@@ -18,7 +18,6 @@ pub(crate) struct Source {
 }
 
 impl Source {
-    /// Reads the files.
     pub(crate) fn read(&self) -> Result<Bundle> {
         let folder = self.site.as_deref().unwrap_or(Path::new("dist"));
         // The lab of a site without content hashes does not fit today's pages.

@@ -10,7 +10,6 @@ use view::console::log;
 /// The checks that apply to a run's first cluster, by the number of the line that they follow.
 pub(crate) struct Checks(BTreeMap<usize, Vec<LineCheck>>);
 
-/// The result of one check.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct CheckResult {
     pub(crate) line: usize,

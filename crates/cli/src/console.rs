@@ -56,7 +56,6 @@ pub(crate) const OWN: [(&str, &str); 4] = [
 /// How long a typed command takes: the next one finds the cluster a little later, as a real one.
 const TYPED_MS: u64 = SECOND;
 
-/// Carries it out.
 pub(crate) fn console(options: &Options) -> Result<Ending> {
     let Options { scenario, tikv, at, seed } = options;
     let source = Source { scenario: scenario.clone(), seed: *seed };

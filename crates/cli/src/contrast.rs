@@ -65,7 +65,6 @@ struct Difference {
     because: Vec<String>,
 }
 
-/// Carries it out.
 pub(crate) fn contrast(options: &Options) -> Result<Ending> {
     let mut saved = options.source.load()?;
     saved.record.keep_clusters(2);

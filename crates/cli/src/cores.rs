@@ -10,7 +10,6 @@ use sim::Release;
 
 use crate::progress::Progress;
 
-/// The host.
 pub(crate) struct Cores {
     line: Mutex<Progress>,
     /// The releases that were played, or the sequences that were tried.
@@ -22,7 +21,6 @@ pub(crate) struct Cores {
 }
 
 impl Cores {
-    /// Starts its clock.
     pub(crate) fn begin() -> Cores {
         let (done, is_interrupted) = Default::default();
         Cores { line: Mutex::new(Progress::begin()), done, limit_ms: None, is_interrupted }

@@ -30,7 +30,6 @@ pub(crate) struct Options {
     lang: Language,
 }
 
-/// Writes the figure.
 pub(crate) fn figure(options: &Options) -> Result<Ending> {
     let scenario = source::saved(&options.scenario)?.scenario;
     let has_story = scenario.steps.iter().any(|step| !step.looks.is_empty());

@@ -15,14 +15,12 @@ use crate::output;
 
 const RECORD: &str = ".regionscope.json";
 
-/// The version mark of the record.
 const FORMAT: u32 = 1;
 
 /// The content of a folder.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Kind {
-    /// The whole site.
     Site,
     /// The pages of single scenarios.
     Figure,

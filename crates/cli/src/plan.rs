@@ -44,7 +44,6 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Carries it out.
 pub(crate) fn plan(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let (snapshot, unread) =

@@ -31,7 +31,6 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Carries it out.
 pub(crate) fn precheck(options: &Options) -> Result<Ending> {
     let Options { source, table, tikv, at, json } = options;
     let saved = source.load_in(*tikv)?;

@@ -21,7 +21,6 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// Of something that begins now.
     #[expect(clippy::disallowed_types, reason = "how long a person waits is no simulated time")]
     pub(crate) fn begin() -> Progress {
         let is_terminal = std::io::stderr().is_terminal();

@@ -139,7 +139,6 @@ fn report(id: &str, comparison: &Comparison, present: Release) -> Value {
     })
 }
 
-/// A fact as JSON.
 pub(crate) fn fact(fact: &Fact) -> Value {
     let subject = (!fact.subject.is_empty()).then_some(&fact.subject);
     json!({ "kind": fact.aspect.name(), "subject": subject, "text": fact.text(Lang::En) })

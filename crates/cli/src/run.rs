@@ -74,7 +74,6 @@ struct Report<'a> {
     failures: &'a [String],
 }
 
-/// Carries it out.
 pub(crate) fn run(options: &Options) -> Result<Ending> {
     let release = options.tikv.as_ref().map(|(release, _)| *release);
     let mut playback = Playback::begin(options.source.load_in(release)?, options.until)?;

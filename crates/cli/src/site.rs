@@ -22,7 +22,6 @@ pub(crate) struct Options {
     source: bundle::Source,
 }
 
-/// Writes the site.
 pub(crate) fn site(options: &Options) -> Result<Ending> {
     let files = site::build(&options.source.read()?, &site::stories(), options.address.as_deref())?;
     folder::write(&options.out, &files, Kind::Site)?;

@@ -79,7 +79,6 @@ pub(crate) fn only_in(mut saved: Saved, release: Option<Release>) -> Saved {
 
 /// A run on its way to where it ends.
 pub(crate) struct Playback {
-    /// The run.
     pub(crate) run: Run,
     replay: Replay,
     /// Whether it ends only when every wait of the scenario has.
@@ -175,7 +174,6 @@ pub(crate) fn open(name: &str) -> Result<Opened> {
     Ok(opened)
 }
 
-/// The text on standard input.
 pub(crate) fn standard_input() -> Result<String> {
     read_text(io::stdin()).context("cannot read standard input")
 }
@@ -208,7 +206,6 @@ pub(crate) fn find(name: &str) -> Result<Opened> {
     bail!("there is no incident or file {name}\n\nIncidents: {}", known.join(", "));
 }
 
-/// The text of a file.
 pub(crate) fn file_text(name: &str) -> Result<String> {
     let text = File::open(name).map_err(Into::into).and_then(read_text);
     text.with_context(|| format!("cannot read {name}"))

@@ -19,34 +19,26 @@ pub enum Problem {
     Archive {
         /// The file that was given.
         file: String,
-        /// Why.
         fault: ArchiveFault,
     },
     /// A file was changed on its way, in a manner that cannot be undone with certainty.
     Damaged {
         /// The first line where that shows.
         place: Place,
-        /// How.
         cause: Cause,
     },
-    /// Nothing lists the stores.
     NoStores,
-    /// Nothing lists the Regions.
     NoRegions,
     /// A list has fewer entries than it says.
     CountTooHigh {
-        /// Of what it is a list.
         of: ListOf,
         /// Where it begins.
         place: Place,
-        /// How many it says it has.
         count: u64,
-        /// How many it has.
         read: u64,
     },
     /// Something was cut from a list, or `...` stands in its place.
     Cut {
-        /// Of what it is a list.
         of: ListOf,
         /// Where the list begins, or the `...` stands.
         place: Place,
@@ -57,7 +49,6 @@ pub enum Problem {
         of: ListOf,
         /// The first of them.
         place: Place,
-        /// How many.
         count: u64,
     },
     /// Some ranges of keys belong to no Region that was read.
@@ -68,35 +59,29 @@ pub enum Problem {
     /// Of some Regions the ranges are not known: nobody can tell whether more are missing, or whose
     /// tables they are.
     NoRanges {
-        /// How many Regions.
         count: usize,
     },
     /// Some Regions list the stores of their members, but not which of these vote.
     NoRoles {
-        /// How many Regions.
         count: usize,
     },
     /// Some Regions have a shape that cannot show their leaders, or their down and pending peers.
     NoMarks {
-        /// How many Regions.
         count: usize,
     },
     /// The stores have more peers than `tikv_region_peers` has rows.
     MissingRows {
-        /// How many more.
         count: u64,
     },
     /// Without the stores' `REGION_COUNT`, nothing shows that `tikv_region_peers` has all rows.
     UncheckedRows,
     /// Regions have members on stores that no list names: Tombstones, or stores that were erased.
     UnknownStores {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// The same where the Tombstones were listed, too: PD has no record of these stores.
     ErasedStores {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
@@ -110,49 +95,41 @@ pub enum Problem {
     },
     /// Part of a file was left out: at a limit, or because a list of PD's members is cut.
     Dropped {
-        /// The file's name.
         file: String,
     },
     /// Nobody gave the states of these stores, so they may be dead.
     UnknownStates {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// Only one of PD and `tiup cluster display` shows these stores as Up.
     StatesConflict {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// These stores were given without labels and have only learners. They are taken for TiFlash,
     /// which is the worse case: its replicas do not save a Region's data.
     UnknownEngines {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// PD calls these stores Up, and leaders report nearly all voters there as down.
     ReportedDown {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// These stores have far more Regions than the list of Regions shows.
     OtherCounts {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// A store was described in different ways. The one with the latest heartbeat is used.
     StoresDiffer {
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// Regions were described in different ways, in the same epoch. One of them is used.
     RegionsDiffer {
-        /// The Regions.
         #[serde(with = "region_ids")]
         regions: Vec<RegionId>,
     },
@@ -166,27 +143,22 @@ pub enum Problem {
     },
     /// Regions that overlap newer ones were left out.
     Outdated {
-        /// The Regions.
         #[serde(with = "region_ids")]
         regions: Vec<RegionId>,
     },
     /// Tables are in several keyspaces, across which their IDs repeat, so SQL cannot name them.
     Keyspaces {
-        /// How many Regions.
         count: usize,
     },
     /// What `tikv-ctl` printed may be from any of these stores.
     WhichStore {
-        /// The file.
         file: String,
-        /// The stores.
         #[serde(with = "store_ids")]
         stores: Vec<StoreId>,
     },
     /// The output of `tikv-ctl` covers only some of a store's Regions.
     #[serde(skip)]
     ShortDump {
-        /// The store.
         store: StoreId,
         /// How many Regions it covers.
         read: usize,
@@ -195,24 +167,18 @@ pub enum Problem {
     },
     /// Nothing in some files could be used.
     NotUsed {
-        /// What they are.
         kind: Kind,
-        /// The files.
         files: Vec<String>,
     },
 }
 
-/// What is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ListOf {
-    /// Stores.
     Stores,
-    /// Regions.
     Regions,
     /// Tables: their names or TiFlash replicas.
     Tables,
-    /// Placement rules.
     Rules,
 }
 
@@ -242,7 +208,6 @@ pub enum ArchiveFault {
     TooLarge,
     /// It is a zip file that is too large to hold in memory.
     ZipTooLarge,
-    /// It has too many files.
     TooManyFiles,
     /// It has too many archives within each other.
     TooDeep,
@@ -264,7 +229,6 @@ impl fmt::Display for Place {
 }
 
 impl Problem {
-    /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Problem::Archive { file, fault } => fault.text(file, lang),
@@ -471,7 +435,6 @@ impl ListOf {
 }
 
 impl Kind {
-    /// What it is called.
     pub fn name(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Kind::Empty => "plan-kind-empty",

@@ -67,11 +67,9 @@ pub struct Snapshot {
     pub has_tiflash_replicas: bool,
     /// What that result says of each table, by the row's `TABLE_ID`.
     pub tiflash_progress: BTreeMap<TableId, TiflashProgress>,
-    /// The placement rules.
     pub rules: Vec<Rule>,
     /// Whether an uncut list of rules was read whose voter rules cover all keys.
     pub has_all_rules: bool,
-    /// PD's configuration.
     pub config: Config,
     /// What `scheduler show` printed.
     pub schedulers: Option<BTreeSet<String>>,
@@ -81,7 +79,6 @@ pub struct Snapshot {
     pub operators: Option<BTreeMap<RegionId, String>>,
     /// The modeled messages in the logs, sorted.
     pub sightings: Vec<Sighting>,
-    /// How many logs were read.
     pub logs_read: usize,
     /// How far the logs of replicas are, as `tikv-ctl` printed on their stores.
     pub logs: BTreeMap<(RegionId, StoreId), LogPosition>,
@@ -220,7 +217,6 @@ pub struct RecoveryStage {
 }
 
 impl Snapshot {
-    /// The Regions whose ranges were given.
     pub fn with_ranges(&self) -> &[Region] {
         &self.regions[..self.regions.len() - self.without_range]
     }

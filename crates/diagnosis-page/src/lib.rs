@@ -60,7 +60,6 @@ impl Planner {
         self.now_ms = now_ms as u64;
     }
 
-    /// The report in HTML.
     pub async fn html(&self) -> String {
         let page = Page::of(&self.report(&self.snapshot)).html();
         figure::render(page).await

@@ -33,7 +33,6 @@ pub enum Progress<'a> {
     Played(Release, &'a Outcome),
     /// A sequence was tried.
     Tried {
-        /// The sequence.
         actions: &'a [Action],
         /// Whether it ended as the search wants.
         is_hit: bool,

@@ -20,7 +20,6 @@ pub enum Aspect {
     Unavailable,
     /// Unsafe recovery neither finishes nor fails.
     RecoveryStuck,
-    /// Unsafe recovery has failed.
     RecoveryFailed,
     /// A table lacks TiFlash replicas that it asks for.
     TiflashMissing,
@@ -106,7 +105,6 @@ impl Aspect {
 /// One thing that is so at the end of a run.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Fact {
-    /// Its kind.
     pub aspect: Aspect,
     /// The table or the command that it is about; empty if it is about the cluster.
     pub subject: String,
@@ -148,7 +146,6 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Whether the run ends with this fact.
     pub fn has(&self, fact: &Fact) -> bool {
         self.facts().is_some_and(|facts| facts.contains(fact))
     }

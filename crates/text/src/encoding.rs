@@ -8,7 +8,6 @@ pub enum Encoding {
     Utf8,
     /// As Windows PowerShell writes it.
     Utf16Le,
-    /// UTF-16 with the high byte first.
     Utf16Be,
     /// GBK and its successor, which Chinese Windows uses.
     Gb18030,

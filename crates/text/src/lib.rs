@@ -30,10 +30,8 @@ pub use encoding::Encoding;
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
-    /// English.
     #[default]
     En,
-    /// 简体中文.
     Zh,
 }
 

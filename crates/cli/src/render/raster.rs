@@ -23,7 +23,6 @@ const CHINESE: [&str; 5] =
 
 const INSTALL: &str = "Install one, such as the Debian package fonts-noto-cjk";
 
-/// Draws slides.
 pub(super) struct Painter {
     fonts: FontdbResolver,
     family: String,

@@ -91,7 +91,6 @@ impl<'a> Value<'a> {
         self.node().is_listed_region
     }
 
-    /// Whether it is a list.
     pub(super) fn is_array(self) -> bool {
         self.node().shape == Shape::Array
     }

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What a line is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Line {
     /// Nothing, or a fence of Markdown.
@@ -23,7 +22,6 @@ pub(super) enum Line {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
-    /// Nothing at all.
     Empty,
     /// Prompts, prose, and whatever else.
     Text,
@@ -33,7 +31,6 @@ pub enum Kind {
     Table,
     /// YAML, such as a topology file of `tiup` or what TiDB Operator shows.
     Yaml,
-    /// A configuration file in TOML.
     Toml,
     /// What `tikv-ctl` prints, but for the Regions of a store.
     TikvCtl,

@@ -32,7 +32,6 @@ impl<'a> PrintedRow<'a> {
         self.columns.iter().position(|column| column.eq_ignore_ascii_case(name))
     }
 
-    /// Whether the result has this column.
     pub(super) fn has(self, name: &str) -> bool {
         self.position(name).is_some()
     }
@@ -63,7 +62,6 @@ impl<'a> PrintedRow<'a> {
         time.duration_since(date(1970, 1, 1).into()).as_millis().try_into().ok()
     }
 
-    /// A number.
     pub(super) fn number(self, name: &str) -> Option<u64> {
         units::integer(self.get(name)?)
     }

@@ -31,7 +31,6 @@ pub struct Page<'a> {
 }
 
 impl<'a> Page<'a> {
-    /// The page of a report.
     pub fn of(report: &'a Report<'a>) -> Page<'a> {
         let Report { input: snapshot, plan, lang, .. } = report;
         let mut schemas = snapshot.table_names.values().map(|name| name.split('.').next());
@@ -40,7 +39,6 @@ impl<'a> Page<'a> {
         Page { report, snapshot, plan, rows: Rows::of(report), has_one_schema, lang: *lang }
     }
 
-    /// Its HTML.
     pub fn html(&self) -> Html {
         let is_lost = 0 < self.plan.regions.lost();
         let has_losses = is_lost && !advice::fails(self.report);

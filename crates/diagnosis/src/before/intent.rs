@@ -155,7 +155,6 @@ impl Selection {
         (stores.into_iter().collect(), unmatched)
     }
 
-    /// Whether it names members of PD.
     pub(super) fn includes_pd(&self) -> bool {
         matches!(self, Selection::Nodes(nodes) if nodes.includes_pd())
     }

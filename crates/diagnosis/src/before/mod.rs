@@ -50,16 +50,13 @@ pub struct Gate {
     pub reasons: Vec<Reason>,
 }
 
-/// One reason for an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
     /// The answer that it supports.
     pub safety: Safety,
     /// The sentence that the operator reads, translated.
     pub text: String,
-    /// The stores that it is about.
     pub stores: Vec<StoreId>,
-    /// The Regions that it is about.
     pub regions: Vec<RegionId>,
     /// The names of their tables.
     pub tables: Vec<String>,

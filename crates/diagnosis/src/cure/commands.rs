@@ -24,7 +24,6 @@ pub enum PlannedCommand {
     Deploy(Deployed),
     /// Keeps an Offline store in the cluster.
     CancelDelete {
-        /// The store.
         store: StoreId,
         /// Whether pd-ctl has `store cancel-delete`, as it does from 6.1.
         has_command: bool,
@@ -51,7 +50,6 @@ pub enum PlannedCommand {
     RepairOffline {
         /// The store whose data is changed.
         store: StoreId,
-        /// The failed stores.
         failed: Vec<StoreId>,
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
@@ -66,7 +64,6 @@ pub enum PlannedCommand {
     AddLearner(RegionId, StoreId),
     /// Deletes a Region from PD.
     Forget {
-        /// The Region.
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
@@ -79,7 +76,6 @@ pub enum PlannedCommand {
     SetTiflashReplica {
         /// The table, as SQL takes its name.
         table: String,
-        /// How many.
         count: u64,
         /// How many it had.
         before: u64,
@@ -90,7 +86,6 @@ pub enum PlannedCommand {
     RemoveTiflashReplicas(String),
     /// Compares the table's rows with its indexes.
     CheckTable(String),
-    /// Waits for a state.
     Await(Wait),
     /// Saves the output of a command, for another diagnosis.
     Save(String),
@@ -104,10 +99,8 @@ pub enum PlannedCommand {
     PauseWrites,
 }
 
-/// A store to add.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewStore {
-    /// Its engine.
     pub engine: Engine,
     /// The labels that it needs.
     pub labels: BTreeMap<String, String>,
@@ -116,9 +109,7 @@ pub struct NewStore {
 /// Where a step is typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// In a shell.
     Shell,
-    /// In a SQL client.
     Sql,
     /// Nowhere: it is done to a machine or an application.
     Manual,
@@ -220,7 +211,6 @@ impl PlannedCommand {
         steps
     }
 
-    /// Whether it gives up stores for good.
     pub fn gives_up(&self) -> bool {
         use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};
         matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
@@ -240,7 +230,6 @@ impl PlannedCommand {
         PlannedCommand::Show(snapshot.release().unwrap_or(LATEST).knobs().show_words)
     }
 
-    /// Where it is typed.
     pub fn tool(&self) -> Tool {
         use PlannedCommand as Step;
         if matches!(

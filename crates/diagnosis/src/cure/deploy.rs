@@ -25,7 +25,6 @@ pub enum Task {
     Restart(Vec<StoreId>),
     /// Restart stores of one engine one by one. TiKV's leaders move first.
     Reload(Engine, Vec<StoreId>),
-    /// Upgrade the cluster.
     Upgrade(Release),
     /// Add so many stores of an engine. TiUP takes all engines from one file.
     ScaleOut(Engine, usize),
@@ -38,11 +37,9 @@ pub enum Task {
 /// A task with its command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deployed {
-    /// What it does.
     pub task: Task,
     /// The line to type.
     pub command: String,
-    /// Whether it is for TiDB Operator.
     pub is_kubernetes: bool,
 }
 

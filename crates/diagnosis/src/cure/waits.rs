@@ -10,14 +10,12 @@ use text::{Lang, text};
 
 use cluster_files::Snapshot;
 
-/// A state to wait for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// PD shows these stores as Up.
     Up(Vec<StoreId>),
     /// At least so many stores are Up.
     UpCount(usize),
-    /// The store is Tombstone.
     Tombstone(StoreId),
     /// The Region has no member on the store any more.
     Removed(RegionId, StoreId),
@@ -41,9 +39,7 @@ pub enum Wait {
 /// The answer that ends a wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Until {
-    /// The query prints `true`.
     True,
-    /// The query returns a row.
     Row,
     /// The output has these words, in any case.
     Says(&'static str),

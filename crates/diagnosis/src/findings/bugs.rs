@@ -20,7 +20,6 @@ use cluster_files::Snapshot;
 
 /// A bug that an incident of the library tells.
 pub(crate) struct Bug {
-    /// The ID of the incident.
     pub(crate) incident: &'static str,
     /// The upstream issue; the incident's ID if there is none.
     issue: &'static str,

@@ -25,7 +25,6 @@ use cluster_files::Snapshot;
 /// A finding with everything that there is to say about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Its kind.
     pub code: Code,
     /// The finding that this one is a consequence of.
     pub follows_from: Option<Code>,
@@ -49,7 +48,6 @@ pub struct Finding {
     pub fix: Option<String>,
     /// The first release of the cluster's line that fixes its cause.
     pub fixed_in: Option<&'static str>,
-    /// The ID of the incident that explains it.
     pub incident: Option<&'static str>,
 }
 
@@ -72,7 +70,6 @@ pub enum Prognosis {
 pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
-    /// The steps in their order.
     pub steps: Vec<PlannedCommand>,
 }
 

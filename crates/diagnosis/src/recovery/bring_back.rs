@@ -7,7 +7,6 @@ use sim::StoreId;
 
 use sim::health::quorum::Shortage;
 
-/// How many sets are listed at most.
 const SETS: usize = 10;
 /// How many demands are looked at before the search gives up: some seconds' work. With thirty
 /// failed stores it takes less than a hundredth of this if Regions have three voters, and a third
@@ -20,7 +19,6 @@ pub struct BringBack {
     /// Every smallest set of stores whose return gives each Region its majority again: the first
     /// ten, sorted.
     pub sets: Vec<Vec<StoreId>>,
-    /// Why there is no set.
     pub without_set: Option<WithoutSet>,
     /// Each store that can come back, and how many Regions would have a majority again if it alone
     /// did.
@@ -32,10 +30,7 @@ pub struct BringBack {
 pub enum WithoutSet {
     /// So many Regions stay without a majority even if every store comes back that can: they have
     /// too many voters on stores that are gone for good.
-    Beyond {
-        /// How many.
-        regions: usize,
-    },
+    Beyond { regions: usize },
     /// There are too many stores and combinations to search.
     TooMany,
 }

@@ -15,7 +15,6 @@ use cluster_files::Snapshot;
 /// What comes of the recovery that a plan is about, on one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// The release.
     pub release: Release,
     /// Whether the whole recovery fails.
     pub fails: Chance,
@@ -25,7 +24,6 @@ pub struct Forecast {
     pub regions: LossCounts,
     /// Regions with members of a kind that cannot be simulated, in the order of their keys.
     pub unusual: Vec<RegionId>,
-    /// What happens to each table.
     pub tables: BTreeMap<TableId, TableForecast>,
     /// The TiFlash stores whose logs decide what brings the TiFlash replicas back: it takes more
     /// where one of them is ahead of all running TiKV stores.
@@ -36,32 +34,25 @@ pub struct Forecast {
 /// counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Frequency {
-    /// In no case.
     #[default]
     Never,
     /// It depends on the logs.
     Sometimes,
-    /// In every case.
     Always,
 }
 
 /// Regions by how often they lose acknowledged writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LossCounts {
-    /// In [`Frequency::Never`].
     pub never: usize,
-    /// In [`Frequency::Sometimes`].
     pub sometimes: usize,
-    /// In [`Frequency::Always`].
     pub always: usize,
     /// Those that were not simulated: nobody knows.
     pub unknown: usize,
 }
 
-/// What happens to a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TableForecast {
-    /// Whether it loses acknowledged writes.
     pub writes_lost: Frequency,
     /// Whether some of its keys have no leader afterwards.
     pub unavailable: Frequency,

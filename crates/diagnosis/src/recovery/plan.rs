@@ -75,22 +75,16 @@ pub struct Plan {
 /// How many Regions stand how. Together they are all Regions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RegionCounts {
-    /// In [`Standing::Untouched`].
     pub untouched: usize,
-    /// In [`Standing::Degraded`].
     pub degraded: usize,
-    /// In [`Standing::MajorityLost`].
     pub majority_lost: usize,
-    /// In [`Standing::AllVotersLost`].
     pub all_voters_lost: usize,
 }
 
 /// What the plan comes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Majorities {
-    /// Every Region has its majority.
     NoMajorityLost,
-    /// A Region has lost its majority.
     MajorityLost,
     /// Stores, Regions or leaders are missing, or dead stores were not named, so nobody can say
     /// that no Region has.
@@ -261,7 +255,6 @@ impl Plan {
         all.into_iter().collect()
     }
 
-    /// What it comes to.
     pub fn verdict(&self, snapshot: &Snapshot) -> Majorities {
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
             Majorities::NotEnoughData

@@ -18,10 +18,8 @@ use cluster_files::{RecoveryStage, Snapshot};
 /// After 40 s, and since 8.5.7 after 60 s, PD asks again. PD: `storeRequestInterval`.
 const USUAL_S: u64 = 40;
 
-/// How far a recovery is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The stage that it is in.
     pub stage: Stage,
     /// What made it fail, in PD's words.
     pub error: Option<String>,
@@ -228,7 +226,6 @@ impl Progress {
 }
 
 impl Departure {
-    /// It in words, with what to do.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Departure::Overlooked(stores) => {

@@ -14,7 +14,6 @@ use cluster_files::Snapshot;
 pub struct TableLoss {
     /// The table's id, as in the keys of its rows. A partition has an id of its own.
     pub id: TableId,
-    /// How many Regions it has.
     pub regions: usize,
     /// How many of them cannot elect a leader.
     pub hit: usize,
@@ -29,7 +28,6 @@ pub struct TableLoss {
 /// Regions of which no table has a part, such as those of TiDB's own metadata.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OutsideLoss {
-    /// How many there are.
     pub regions: usize,
     /// How many of them cannot elect a leader.
     pub hit: usize,

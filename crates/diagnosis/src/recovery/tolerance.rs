@@ -23,7 +23,6 @@ pub const MACHINE: &str = "machine";
 pub struct Level {
     /// The label whose values make the groups, such as `zone`; `None` where each store is one.
     pub label: Option<String>,
-    /// How many groups there are.
     pub groups: usize,
     /// What the loss of one group would cost, the worst first.
     pub one: Vec<Loss>,
@@ -50,7 +49,6 @@ pub enum Mislabeled {
     Missing {
         /// The label's key.
         label: String,
-        /// The stores.
         stores: Vec<StoreId>,
     },
     /// These stores run on the same machine, and a label says otherwise: PD may put two replicas
@@ -60,7 +58,6 @@ pub enum Mislabeled {
         label: String,
         /// The machine's address, without a port.
         machine: String,
-        /// The stores.
         stores: Vec<StoreId>,
     },
 }
@@ -226,7 +223,6 @@ fn location_labels(snapshot: &Snapshot) -> Vec<String> {
     labels
 }
 
-/// The labels that do not fit.
 pub fn mislabeled(snapshot: &Snapshot) -> Vec<Mislabeled> {
     let is_tikv = |store: &&Store| {
         store.meta.engine == Engine::TiKv

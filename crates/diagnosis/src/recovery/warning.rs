@@ -112,7 +112,6 @@ impl Warning {
             || matches!(self, Warning::Obstacle(obstacle) if obstacle.is_doubt())
     }
 
-    /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Warning::Obstacle(reason) => obstacle(reason, lang),

@@ -14,7 +14,6 @@ use crate::before::Gate;
 use crate::cure::commands::PlannedCommand;
 use crate::findings::{Cure, Finding, Prognosis};
 
-/// The version of the format.
 const FORMAT: u32 = 1;
 
 /// The report, with the answer about a command if one was asked for.

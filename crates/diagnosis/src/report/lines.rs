@@ -25,13 +25,10 @@ const MOST_NAMED: usize = 3;
 pub struct Line {
     /// Its indentation in columns.
     pub indent: usize,
-    /// How it is shown.
     pub style: Style,
-    /// Its text.
     pub text: String,
 }
 
-/// How a line is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Style {
     /// It stands out.

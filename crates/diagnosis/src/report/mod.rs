@@ -32,7 +32,6 @@ pub struct Options {
     pub releases: Vec<Release>,
     /// Why some files could not be read.
     pub unread: Vec<String>,
-    /// The language of the texts.
     pub lang: Lang,
 }
 
@@ -41,9 +40,7 @@ pub struct Options {
 pub struct Report<'a> {
     /// What was read.
     pub input: &'a Snapshot,
-    /// The language of the texts.
     pub lang: Lang,
-    /// The verdict on the cluster.
     pub health: Health,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -67,10 +64,8 @@ pub struct Report<'a> {
     pub muted: Vec<Code>,
 }
 
-/// A subject that was not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unchecked {
-    /// The subject.
     pub subject: Subject,
     /// Whether the cluster cannot be called healthy without it.
     pub is_essential: bool,
@@ -246,7 +241,6 @@ impl<'a> Report<'a> {
 }
 
 impl Unchecked {
-    /// The subject in words.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self.subject {
             Subject::Stores => "subject-stores",

@@ -15,7 +15,6 @@ use text::{Lang, roughly, text};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     pub kind: ChangeKind,
-    /// The store that it is about.
     pub store: Option<StoreId>,
     /// How it has gone between the samples.
     pub pace: Pace,
@@ -23,7 +22,6 @@ pub struct Change {
     pub text: String,
 }
 
-/// The work that a change consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangeKind {
     /// An Offline store is emptied.

@@ -165,7 +165,6 @@ struct Cost {
 }
 
 impl PlanJson<'_> {
-    /// The recovery plan of a report.
     pub fn of<'a>(report: &Report<'a>) -> PlanJson<'a> {
         let Report { input: snapshot, plan, forecasts, .. } = report;
         let (lang, warnings) = (report.lang, Warning::all(snapshot, plan));

@@ -38,7 +38,6 @@ pub struct Sheet {
     pub facts: Vec<Section>,
     /// What follows from it.
     pub sections: Vec<Section>,
-    /// What stands above the commands.
     pub commands_heading: &'static str,
     pub commands: Vec<ListedCommand>,
     /// What to know once these commands are done.
@@ -48,16 +47,13 @@ pub struct Sheet {
 /// Lines below a heading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section {
-    /// What they are about.
     pub heading: String,
-    /// The lines.
     pub lines: Vec<Entry>,
 }
 
 /// A line of a section. The page can unfold it if it stands for the rest of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// The line.
     pub text: String,
     /// The rest of a list, where the line only says how long that is.
     pub rest: Vec<String>,
@@ -80,7 +76,6 @@ impl From<String> for Entry {
 }
 
 impl Sheet {
-    /// The recovery plan of a report.
     pub fn of(report: &Report<'_>) -> Sheet {
         let Report { input: snapshot, plan, forecasts, recovery: steps, .. } = report;
         let lang = report.lang;
@@ -202,7 +197,6 @@ pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<S
     lines
 }
 
-/// All ways in which TiFlash replicas come back.
 fn tiflash_repairs(forecasts: &[Forecast]) -> BTreeSet<TiflashRepair> {
     let tables = forecasts.iter().flat_map(|forecast| forecast.tables.values());
     tables.filter_map(|table| table.tiflash).collect()
@@ -603,7 +597,6 @@ impl Page<'_> {
 }
 
 impl Mislabeled {
-    /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Mislabeled::Missing { label, stores } => {

@@ -25,13 +25,10 @@ use crate::findings::{Context, Finding, by_cause};
 /// A cure that a simulated cluster can carry out now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlayableCure {
-    /// The finding that it is for.
     pub code: Code,
-    /// The stores of that finding.
     pub stores: Vec<StoreId>,
     /// The Regions of that finding, ascending.
     pub regions: Vec<RegionId>,
-    /// The stores that it gives up.
     pub gives_up: Vec<StoreId>,
     /// The steps as `diagnose` prints them; none if only a simulation has this cure.
     pub steps: Vec<PlannedCommand>,

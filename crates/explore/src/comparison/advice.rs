@@ -19,7 +19,6 @@ pub enum Standing {
     Spared,
     /// All releases have the same harms.
     Alike,
-    /// The run does not apply.
     NotApplicable,
 }
 
@@ -31,7 +30,6 @@ impl Standing {
 }
 
 impl Comparison {
-    /// The standing of one of its groups.
     pub fn standing(&self, group: &Group) -> Standing {
         let common = self.common();
         let worst = |group: &Group| {

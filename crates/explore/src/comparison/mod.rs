@@ -26,7 +26,6 @@ pub struct Comparison {
 pub struct Group {
     /// The releases, oldest first.
     pub releases: Vec<Release>,
-    /// Their outcome.
     pub outcome: Outcome,
     /// The facts of the outcome that some seeds did not have.
     pub by_luck: BTreeSet<Fact>,
@@ -41,7 +40,6 @@ pub struct Boundary {
     pub to: Release,
     /// The facts that only one of them has.
     pub facts: BTreeSet<Fact>,
-    /// The reason.
     pub behaviors: Behaviors,
 }
 

@@ -25,7 +25,6 @@ pub enum CureId {
 }
 
 impl CureId {
-    /// Those of a report.
     pub fn all(report: &Report<'_>) -> Vec<CureId> {
         let findings = report.findings.iter();
         let cures = findings.flat_map(|it| (0..it.cures.len()).map(|at| CureId::Of(it.code, at)));

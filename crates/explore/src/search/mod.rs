@@ -18,7 +18,6 @@ use crate::rerun::{Playable, Sequence};
 use crate::script::{Action, Script, failures};
 use crate::{Aspect, Behaviors, Fact, Host, Outcome, Progress};
 
-/// The tries of a round.
 const ROUND: u64 = 24;
 
 /// The time before the first try's action. Every Region has elected a leader by then.
@@ -155,7 +154,6 @@ impl Search {
         self.kinds
     }
 
-    /// The number of sequences that were tried.
     pub fn tries(&self) -> u64 {
         self.tries
     }

@@ -36,7 +36,6 @@ const MOST_REGIONS: usize = 1_000;
 /// A recovery on one release, simulated.
 #[derive(Clone, Debug)]
 pub struct Rehearsal {
-    /// The release.
     pub release: Release,
     /// Whether the whole recovery fails. Then Regions stay without a leader.
     pub fails: Chance,
@@ -50,11 +49,9 @@ pub struct Rehearsal {
 /// Whether something happens, over all orders of the logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Chance {
-    /// In no case.
     Never,
     /// It depends on the logs.
     Sometimes(Condition),
-    /// In every case.
     Always,
 }
 

@@ -40,7 +40,6 @@ pub(super) struct Playthrough {
     pub(super) outcomes: Vec<RegionOutcome>,
 }
 
-/// What became of a Region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RegionOutcome {
     pub(super) data: Data,
@@ -56,11 +55,9 @@ pub(super) struct RegionOutcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Data {
     Kept,
-    /// Writes that had been acknowledged are gone.
     LastWritesLost,
     /// An empty Region took its place.
     Lost,
-    /// It has no leader.
     Unavailable,
 }
 

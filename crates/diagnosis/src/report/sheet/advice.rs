@@ -19,10 +19,8 @@ use crate::{Majorities, Progress, Report};
 /// How many sets of stores the advice names.
 const MOST_SETS: usize = 3;
 
-/// The first thing to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NextStep {
-    /// It in words.
     pub text: String,
     /// The finding whose cure begins with it.
     pub finding: Option<Code>,
