@@ -157,15 +157,12 @@ fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
     let (snapshot, unread) = input::read(Reader::default(), files, None)?;
     ensure!(unread.is_empty(), "cannot read {}", unread.join("\n"));
     let report = Report::of(&snapshot, &diagnosis::Options::default());
-    let (setup, commands) = diagnosis_page::live::start(&report).context(
+    let (setup, commands) = explore::real_cluster::start(&report).context(
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;
-    let mut cluster = Scenario::parse("cluster", "scenario cluster\nstore 1 tikv")?;
-    cluster.setup = setup;
-    cluster.releases =
-        Releases::one(diagnosis::releases(&snapshot).first().copied().unwrap_or(Release::V8_5_8));
-    Ok((cluster, Some(commands)))
+    let release = diagnosis::releases(&snapshot).first().copied().unwrap_or(Release::V8_5_8);
+    Ok((Scenario::of_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
 fn write(finding: &Finding, folder: &Path) -> Result<()> {

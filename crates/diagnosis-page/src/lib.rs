@@ -1,13 +1,15 @@
 //! The page "Check your cluster" in a browser: files go in, and HTML comes out.
 
-pub mod live;
+#![allow(clippy::wildcard_enum_match_arm, reason = "it only decides how a report is shown")]
+
 pub mod page;
 
 use std::collections::BTreeSet;
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::report::lines::Line;
-use diagnosis::{Options, Report, Sheet};
+use diagnosis::report::lines::{self, Line};
+use diagnosis::{Options, Report};
+use explore::real_cluster;
 use page::Page;
 use sim::StoreId;
 use text::Lang;
@@ -58,7 +60,6 @@ impl Planner {
         self.now_ms = now_ms as u64;
     }
 
-    /// The report in HTML.
     pub async fn html(&self) -> String {
         let page = Page::of(&self.report(&self.snapshot)).html();
         figure::render(page).await
@@ -66,28 +67,27 @@ impl Planner {
 
     /// A run file with this cluster; empty if the lab cannot show it.
     pub fn live(&self) -> String {
-        live::cluster(&self.report(&self.masked())).unwrap_or_default()
+        real_cluster::cluster(&self.report(&self.masked())).unwrap_or_default()
     }
 
     /// A run file with this cluster and the cure that a button names in `data-cure`; empty if it
     /// cannot be played.
     pub fn cure(&self, id: &str) -> String {
-        live::cure(&self.report(&self.masked()), id).unwrap_or_default()
+        real_cluster::cure(&self.report(&self.masked()), id).unwrap_or_default()
     }
 
     /// What `regionscope diagnose` and `regionscope plan` print, with names and addresses masked.
     pub fn ticket(&self) -> String {
         let masked = self.masked();
         let report = self.report(&masked);
-        let indented = |Line { indent, text, .. }| " ".repeat(indent) + text.as_str();
-        let mut lines: Vec<String> =
-            diagnosis::report::lines::diagnosis(&report).into_iter().map(indented).collect();
+        let mut ticket: Vec<String> =
+            lines::diagnosis(&report).iter().map(Line::to_string).collect();
         if !masked.stores.is_empty() && !masked.regions.is_empty() {
-            lines.push(String::new());
-            lines.extend(Sheet::of(&report).printed(self.lang).iter().map(ToString::to_string));
+            ticket.push(String::new());
+            ticket.extend(lines::plan(&report).iter().map(Line::to_string));
         }
-        lines.extend([String::new(), self.lang.text("plan-masked").to_owned()]);
-        lines.join("\n") + "\n"
+        ticket.extend([String::new(), self.lang.text("plan-masked").to_owned()]);
+        ticket.join("\n") + "\n"
     }
 }
 

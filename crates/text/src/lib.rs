@@ -17,26 +17,23 @@
 //! }
 //! ```
 
+mod brief;
 mod encoding;
 mod pattern;
 
 use std::fmt::Display;
 use std::sync::OnceLock;
 
+pub use brief::{list, roughly};
 pub use encoding::Encoding;
 
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
-    /// English.
     #[default]
     En,
-    /// 简体中文.
     Zh,
 }
-
-/// The texts of each language, by the order of [`Lang::ALL`].
-static TEXTS: [OnceLock<Texts>; Lang::ALL.len()] = [const { OnceLock::new() }; Lang::ALL.len()];
 
 impl Lang {
     /// All languages, in the order in which the page offers them.
@@ -113,7 +110,13 @@ impl Lang {
     }
 
     fn texts(self) -> &'static Texts {
-        TEXTS[self as usize].get_or_init(|| Texts::read(self.source()))
+        static EN: OnceLock<Texts> = OnceLock::new();
+        static ZH: OnceLock<Texts> = OnceLock::new();
+        let texts = match self {
+            Lang::En => &EN,
+            Lang::Zh => &ZH,
+        };
+        texts.get_or_init(|| Texts::read(self.source()))
     }
 }
 

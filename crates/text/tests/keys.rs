@@ -8,7 +8,8 @@ use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternEl
 use fluent_syntax::parser;
 use text::Lang;
 
-/// The crates that show no text of the files: they may not know `text`.
+/// The crates that are not searched for keys: `sim` may not know `text`, whose own documentation
+/// has made-up keys.
 const NO_TEXTS: [&str; 2] = ["sim", "text"];
 
 /// The placeholders of each key.
@@ -65,12 +66,33 @@ fn the_code_names_each_key_and_gives_it_its_placeholders() {
         }
         named.extend(source.split('"').map(str::to_owned));
     }
+    for key in keys_of_codes() {
+        match messages.get(&key) {
+            None => faults.push(format!("codes!: English has no {key}")),
+            Some(wanted) if !wanted.is_empty() => {
+                faults.push(format!("codes!: gives {key} nothing, it has {wanted:?}"))
+            }
+            Some(_) => {}
+        }
+        named.insert(key);
+    }
     for key in messages.keys() {
         if !named.contains(key) {
             faults.push(format!("nothing shows {key}"));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+/// The keys that `codes!` derives from the name of each kind of finding. They are read from its
+/// source, because this crate may not know `sim`.
+fn keys_of_codes() -> Vec<String> {
+    let path = root().join("crates/sim/src/health/finding.rs");
+    let source = fs::read_to_string(path).expect("a source can be read");
+    let (_, table) = source.split_once("\ncodes! {").expect("the codes are declared here");
+    let rows = table[..end_of_call(table)].lines().filter(|row| !row.trim().starts_with("//"));
+    let names = rows.filter_map(|row| row.split('"').nth(1));
+    names.flat_map(|name| [format!("code-{name}"), format!("means-{name}")]).collect()
 }
 
 /// Where text stands that is no sentence of ours.
@@ -296,12 +318,13 @@ fn variable(inline: &InlineExpression<&str>, found: &mut BTreeSet<String>) {
     found.insert(id.name.to_owned());
 }
 
-/// The sources of every crate that may know `text`.
+/// The sources of every crate that may know `text`, and the one file of `text` that names a key.
 fn sources() -> Vec<PathBuf> {
     let crates = fs::read_dir(root().join("crates")).expect("the crates are there").flatten();
     let knows = |path: &PathBuf| !NO_TEXTS.iter().any(|name| path.ends_with(name));
     let folders = crates.map(|entry| entry.path()).filter(knows).chain([root().join("web")]);
-    folders.flat_map(|folder| sources_in(folder.join("src"))).collect()
+    let sources = folders.flat_map(|folder| sources_in(folder.join("src")));
+    sources.chain([root().join("crates/text/src/brief.rs")]).collect()
 }
 
 /// The Rust files of a folder and of those in it.

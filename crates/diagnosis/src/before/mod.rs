@@ -11,11 +11,10 @@ mod topology;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::issue_words;
-use crate::words::list;
 use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 pub use self::intent::Intent;
 use self::intent::{Action, Selection};
@@ -51,16 +50,13 @@ pub struct Gate {
     pub reasons: Vec<Reason>,
 }
 
-/// One reason for an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
     /// The answer that it supports.
     pub safety: Safety,
     /// The sentence that the operator reads, translated.
     pub text: String,
-    /// The stores that it is about.
     pub stores: Vec<StoreId>,
-    /// The Regions that it is about.
     pub regions: Vec<RegionId>,
     /// The names of their tables.
     pub tables: Vec<String>,

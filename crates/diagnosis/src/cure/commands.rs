@@ -2,18 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::list;
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Role;
 use sim::{RegionId, Release, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::cure::deploy::{Deployed, Task, is_kubernetes};
 use crate::cure::waits::{Until, Wait};
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
+
+/// The placeholder for the host of a new store, which its number follows.
+pub const NEW_HOST: &str = "NEW_HOST_";
 
 /// One step for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +24,6 @@ pub enum PlannedCommand {
     Deploy(Deployed),
     /// Keeps an Offline store in the cluster.
     CancelDelete {
-        /// The store.
         store: StoreId,
         /// Whether pd-ctl has `store cancel-delete`, as it does from 6.1.
         has_command: bool,
@@ -49,7 +50,6 @@ pub enum PlannedCommand {
     RepairOffline {
         /// The store whose data is changed.
         store: StoreId,
-        /// The failed stores.
         failed: Vec<StoreId>,
         /// Whether tikv-ctl has `--data-dir`, as it does from 5.1.
         has_data_dir: bool,
@@ -64,7 +64,6 @@ pub enum PlannedCommand {
     AddLearner(RegionId, StoreId),
     /// Deletes a Region from PD.
     Forget {
-        /// The Region.
         region: RegionId,
         /// Whether it is deleted from PD's storage too, as it can be from 7.3.
         from_storage: bool,
@@ -77,7 +76,6 @@ pub enum PlannedCommand {
     SetTiflashReplica {
         /// The table, as SQL takes its name.
         table: String,
-        /// How many.
         count: u64,
         /// How many it had.
         before: u64,
@@ -88,7 +86,6 @@ pub enum PlannedCommand {
     RemoveTiflashReplicas(String),
     /// Compares the table's rows with its indexes.
     CheckTable(String),
-    /// Waits for a state.
     Await(Wait),
     /// Saves the output of a command, for another diagnosis.
     Save(String),
@@ -102,10 +99,8 @@ pub enum PlannedCommand {
     PauseWrites,
 }
 
-/// A store to add.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewStore {
-    /// Its engine.
     pub engine: Engine,
     /// The labels that it needs.
     pub labels: BTreeMap<String, String>,
@@ -114,9 +109,7 @@ pub struct NewStore {
 /// Where a step is typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// In a shell.
     Shell,
-    /// In a SQL client.
     Sql,
     /// Nowhere: it is done to a machine or an application.
     Manual,
@@ -218,7 +211,6 @@ impl PlannedCommand {
         steps
     }
 
-    /// Whether it gives up stores for good.
     pub fn gives_up(&self) -> bool {
         use PlannedCommand::{AutoDetect, Delete, RemoveFailedStores, RepairOffline};
         matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
@@ -238,7 +230,6 @@ impl PlannedCommand {
         PlannedCommand::Show(snapshot.release().unwrap_or(LATEST).knobs().show_words)
     }
 
-    /// Where it is typed.
     pub fn tool(&self) -> Tool {
         use PlannedCommand as Step;
         if matches!(
@@ -279,7 +270,7 @@ impl PlannedCommand {
             Self::AutoDetect => "pd-ctl unsafe remove-failed-stores --auto-detect".to_owned(),
             Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
-            Self::DescribeStores(stores) => format!("echo '{}' > scale-out.yml", topology(stores)),
+            Self::DescribeStores(stores) => write_topology(stores, NEW_HOST),
             Self::RepairOffline { store, failed, has_data_dir } => {
                 let (flag, below) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
@@ -403,8 +394,9 @@ fn plain<'a>(text: &'a str, placeholder: &'a str) -> &'a str {
     if !text.is_empty() && text.chars().all(is_allowed) { text } else { placeholder }
 }
 
-/// A topology for TiUP on one line. Labels come from the files, so only plain ones are written.
-fn topology(stores: &[NewStore]) -> String {
+/// The command that writes a topology for TiUP on one line. Each host is `host_prefix` and a
+/// number. Labels come from the files, so only plain ones are written.
+pub(super) fn write_topology(stores: &[NewStore], host_prefix: &str) -> String {
     let mut sections: BTreeMap<Role, Vec<String>> = BTreeMap::new();
     for (store, number) in stores.iter().zip(1..) {
         let label = |(key, value): (&String, &String)| {
@@ -417,13 +409,14 @@ fn topology(stores: &[NewStore]) -> String {
             true => labels,
             false => format!(", {section}: {{server.labels: {{{labels}}}}}"),
         };
-        let node = format!("{{host: NEW_HOST_{number}{labels}}}");
+        let node = format!("{{host: {host_prefix}{number}{labels}}}");
         sections.entry(Role::of(store.engine)).or_default().push(node);
     }
     let section = |(role, nodes): (Role, Vec<String>)| {
         format!("{}_servers: [{}]", role.name(), nodes.join(", "))
     };
-    format!("{{{}}}", sections.into_iter().map(section).collect::<Vec<_>>().join(", "))
+    let sections = Vec::from_iter(sections.into_iter().map(section)).join(", ");
+    format!("echo '{{{sections}}}' > scale-out.yml")
 }
 
 /// A table that SQL can name, with the IDs of its partitions.
@@ -469,22 +462,26 @@ impl NamedTable {
     }
 }
 
-/// The steps as lines to copy, each with its note. Commands that give up stores, and those that
-/// follow a wait, are commented out, so that pasting all lines does not run them.
-pub fn lines(steps: &[PlannedCommand], lang: Lang) -> Vec<(String, String)> {
-    let mut waits = false;
-    let line = |step: &PlannedCommand| {
-        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
-        let comment = if is_held { "# " } else { "" };
-        waits |= step.until().is_some();
-        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
-        (format!("{comment}{}", step.command()), format!("{tool}{}", step.instruction(lang)))
-    };
-    steps.iter().map(line).collect()
+/// A step among others that are copied together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedCommand {
+    pub command: String,
+    /// What it is for.
+    pub note: String,
+    /// Whether it is printed as a comment, so that pasting all lines does not run it.
+    pub is_held: bool,
 }
 
-/// The notice above commands of which some are commented out.
-pub fn on_comments(lines: &[(String, String)], lang: Lang) -> Option<&'static str> {
-    let is_comment = |(line, _): &(String, String)| line.starts_with("# ");
-    lines.iter().any(is_comment).then(|| lang.text("commands-wait"))
+/// The steps as commands to copy. Those that give up stores, follow a wait or are not for a shell
+/// are held.
+pub fn listed(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
+    let mut waits = false;
+    let listed = |step: &PlannedCommand| {
+        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
+        waits |= step.until().is_some();
+        let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
+        let note = format!("{tool}{}", step.instruction(lang));
+        ListedCommand { command: step.command(), note, is_held }
+    };
+    steps.iter().map(listed).collect()
 }

@@ -11,10 +11,9 @@ pub(crate) mod settings;
 mod starts;
 mod stores;
 
-use crate::words::list;
 use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use self::bugs::Bug;
 pub(crate) use self::order::by_cause;
@@ -26,7 +25,6 @@ use cluster_files::Snapshot;
 /// A finding with everything that there is to say about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Its kind.
     pub code: Code,
     /// The finding that this one is a consequence of.
     pub follows_from: Option<Code>,
@@ -50,7 +48,6 @@ pub struct Finding {
     pub fix: Option<String>,
     /// The first release of the cluster's line that fixes its cause.
     pub fixed_in: Option<&'static str>,
-    /// The ID of the incident that explains it.
     pub incident: Option<&'static str>,
 }
 
@@ -73,7 +70,6 @@ pub enum Prognosis {
 pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
-    /// The steps in their order.
     pub steps: Vec<PlannedCommand>,
 }
 

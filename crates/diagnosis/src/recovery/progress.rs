@@ -3,14 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::list;
 use sim::event::RecoveryStage as Stage;
 use sim::health::RecoveryFacts;
 use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::Plan;
 use cluster_files::{RecoveryStage, Snapshot};
@@ -19,10 +18,8 @@ use cluster_files::{RecoveryStage, Snapshot};
 /// After 40 s, and since 8.5.7 after 60 s, PD asks again. PD: `storeRequestInterval`.
 const USUAL_S: u64 = 40;
 
-/// How far a recovery is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The stage that it is in.
     pub stage: Stage,
     /// What made it fail, in PD's words.
     pub error: Option<String>,
@@ -229,7 +226,6 @@ impl Progress {
 }
 
 impl Departure {
-    /// It in words, with what to do.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Departure::Overlooked(stores) => {

@@ -1,10 +1,10 @@
 //! What to know before the planned recovery: its obstacles, and what makes it worse.
 
-use crate::words::{list, obstacle};
+use crate::words::obstacle;
 use sim::health::recovery::Obstacle;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 
 use crate::Plan;
 use crate::findings::bugs;
@@ -112,7 +112,6 @@ impl Warning {
             || matches!(self, Warning::Obstacle(obstacle) if obstacle.is_doubt())
     }
 
-    /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Warning::Obstacle(reason) => obstacle(reason, lang),

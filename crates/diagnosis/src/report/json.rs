@@ -14,7 +14,6 @@ use crate::before::Gate;
 use crate::cure::commands::PlannedCommand;
 use crate::findings::{Cure, Finding, Prognosis};
 
-/// The version of the format.
 const FORMAT: u32 = 1;
 
 /// The report, with the answer about a command if one was asked for.
@@ -45,7 +44,7 @@ pub fn diagnosis(report: &Report<'_>, gate: Option<&Gate>) -> Value {
         let changes = motion.changes.iter().map(|change| {
             let left_s = if let Pace::Moving(ms) = change.pace { Some(ms / 1_000) } else { None };
             json!({
-                "kind": change.kind,
+                "kind": change.kind.name(),
                 "store": change.store.map(|store| store.0),
                 "state": change.pace.name(),
                 "seconds_left": left_s,

@@ -12,10 +12,11 @@ use std::collections::BTreeSet;
 use crate::words::name;
 use sim::health::{Code, Diagnosis, Health, Severity, Subject};
 use sim::ids::HOUR;
-use sim::{Release, StoreId};
+use sim::region::Peer;
+use sim::{RegionId, Release, StoreId};
 use text::{Lang, text};
 
-use self::motion::{Motion, Pace};
+use self::motion::{ChangeKind, Motion, Pace};
 use crate::cure::commands::{PlannedCommand, Tool};
 use crate::findings::evidence::releases;
 use crate::findings::{Context, Finding, Prognosis, by_cause};
@@ -31,7 +32,6 @@ pub struct Options {
     pub releases: Vec<Release>,
     /// Why some files could not be read.
     pub unread: Vec<String>,
-    /// The language of the texts.
     pub lang: Lang,
 }
 
@@ -40,9 +40,7 @@ pub struct Options {
 pub struct Report<'a> {
     /// What was read.
     pub input: &'a Snapshot,
-    /// The language of the texts.
     pub lang: Lang,
-    /// The verdict on the cluster.
     pub health: Health,
     /// The findings, the most important first.
     pub findings: Vec<Finding>,
@@ -66,10 +64,8 @@ pub struct Report<'a> {
     pub muted: Vec<Code>,
 }
 
-/// A subject that was not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unchecked {
-    /// The subject.
     pub subject: Subject,
     /// Whether the cluster cannot be called healthy without it.
     pub is_essential: bool,
@@ -137,7 +133,8 @@ impl<'a> Report<'a> {
         let Some(motion) = &self.motion else {
             return self.problems.push(text!(self.lang, "motion-none"));
         };
-        let mut scale_ins = motion.changes.iter().filter(|change| change.kind == "scale-in");
+        let mut scale_ins =
+            motion.changes.iter().filter(|change| change.kind == ChangeKind::ScaleIn);
         let is_moving = scale_ins.clone().all(|change| matches!(change.pace, Pace::Moving(_)));
         let is_stuck = scale_ins.any(|change| change.pace == Pace::Stuck);
         for finding in self.findings.iter_mut().filter(|it| it.code == Code::StoreOffline) {
@@ -173,6 +170,18 @@ impl<'a> Report<'a> {
         let is_outage = finding.code.severity() == Severity::Unavailable;
         self.muted.contains(&finding.code)
             || !is_outage && finding.follows_from.is_some_and(|cause| self.muted.contains(&cause))
+    }
+
+    /// Whether a finding says that this member will never answer although its store runs.
+    pub fn is_dead_on_living_store(&self, region: RegionId, peer: Peer) -> bool {
+        let Report { input, plan, findings, .. } = self;
+        let is_late = input.down_peers.contains(&peer.id) || input.pending_peers.contains(&peer.id);
+        let mut dead =
+            findings.iter().filter(|it| matches!(it.code, Code::DeadLearner | Code::DeadPeer));
+        let names_it = |finding: &Finding| {
+            finding.stores.contains(&peer.store) && finding.regions.binary_search(&region).is_ok()
+        };
+        is_late && !plan.gone.contains(&peer.store) && dead.any(names_it)
     }
 
     /// The time of the latest heartbeat in the files, in UTC, to the second.
@@ -232,7 +241,6 @@ impl<'a> Report<'a> {
 }
 
 impl Unchecked {
-    /// The subject in words.
     pub fn text(self, lang: Lang) -> &'static str {
         lang.text(match self.subject {
             Subject::Stores => "subject-stores",

@@ -1,18 +1,16 @@
 //! The recovery plan as a page of text, in the order in which an operator has to know it.
 
 pub mod advice;
-mod printed;
 
 use std::collections::BTreeSet;
 
-use crate::words::list;
 use sim::event::RecoveryStage;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
-use text::{Lang, text};
+use text::{Lang, list, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, PlannedCommand};
+use crate::cure::commands::{self, ListedCommand, PlannedCommand};
 use crate::cure::deploy::is_kubernetes;
 use crate::cure::shell;
 use crate::findings::bugs;
@@ -26,7 +24,6 @@ use crate::recovery::warning::Warning;
 use crate::releases::LATEST;
 use crate::{Majorities, Plan, Progress, Report};
 use cluster_files::{Problem, Snapshot};
-pub use printed::Printed;
 
 /// How many rows of a list are shown at once.
 const ROWS: usize = 20;
@@ -41,10 +38,8 @@ pub struct Sheet {
     pub facts: Vec<Section>,
     /// What follows from it.
     pub sections: Vec<Section>,
-    /// What stands above the commands.
     pub commands_heading: &'static str,
-    /// What to type, each command with a note. See [`commands::lines`].
-    pub commands: Vec<(String, String)>,
+    pub commands: Vec<ListedCommand>,
     /// What to know once these commands are done.
     pub afterwards: Option<Section>,
 }
@@ -52,23 +47,20 @@ pub struct Sheet {
 /// Lines below a heading.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Section {
-    /// What they are about.
     pub heading: String,
-    /// The lines.
-    pub lines: Vec<Line>,
+    pub lines: Vec<Entry>,
 }
 
-/// A line, and what it stands for.
+/// A line of a section. The page can unfold it if it stands for the rest of a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
-    /// The line.
+pub struct Entry {
     pub text: String,
     /// The rest of a list, where the line only says how long that is.
     pub rest: Vec<String>,
 }
 
-impl Line {
-    /// It where nobody can unfold the rest of a list.
+impl Entry {
+    /// Its text for a terminal or a ticket, where nobody can unfold the rest of a list.
     pub fn folded(&self, lang: Lang) -> String {
         match self.rest.is_empty() {
             true => self.text.clone(),
@@ -77,14 +69,13 @@ impl Line {
     }
 }
 
-impl From<String> for Line {
-    fn from(text: String) -> Line {
-        Line { text, rest: Vec::new() }
+impl From<String> for Entry {
+    fn from(text: String) -> Entry {
+        Entry { text, rest: Vec::new() }
     }
 }
 
 impl Sheet {
-    /// The recovery plan of a report.
     pub fn of(report: &Report<'_>) -> Sheet {
         let Report { input: snapshot, plan, forecasts, recovery: steps, .. } = report;
         let lang = report.lang;
@@ -103,7 +94,7 @@ impl Sheet {
         let warnings = Warning::all(snapshot, plan);
         let problems = report.problems.iter().cloned();
         let lines = problems.chain(warnings.iter().map(|warning| warning.text(lang)));
-        let lines: Vec<Line> = lines.map(Line::from).collect();
+        let lines: Vec<Entry> = lines.map(Entry::from).collect();
         if !lines.is_empty() {
             // Where harm may be hidden, that is what has to be known first.
             let is_first = plan.verdict(snapshot) == Majorities::NotEnoughData
@@ -120,7 +111,7 @@ impl Sheet {
             _ => (page.recovery(), Some(page.afterwards())),
         };
         let sections = progress.into_iter().chain(what_if).chain(follows).collect();
-        let commands = commands::lines(steps, lang);
+        let commands = commands::listed(steps, lang);
         let gives_up = steps.iter().any(PlannedCommand::gives_up);
         let commands_heading =
             lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
@@ -173,7 +164,7 @@ fn what_if(report: &Report<'_>) -> Option<Section> {
     let lines = cost.into_iter().chain([text!(lang, "report-what-if-scope")]);
     (!living.is_empty()).then(|| Section {
         heading: text!(lang, "report-what-if", stores = list(lang, &living)),
-        lines: lines.map(Line::from).collect(),
+        lines: lines.map(Entry::from).collect(),
     })
 }
 
@@ -206,7 +197,6 @@ pub fn repairs(snapshot: &Snapshot, forecasts: &[Forecast], lang: Lang) -> Vec<S
     lines
 }
 
-/// All ways in which TiFlash replicas come back.
 fn tiflash_repairs(forecasts: &[Forecast]) -> BTreeSet<TiflashRepair> {
     let tables = forecasts.iter().flat_map(|forecast| forecast.tables.values());
     tables.filter_map(|table| table.tiflash).collect()
@@ -233,7 +223,7 @@ struct Page<'a> {
 
 impl Page<'_> {
     fn section(&self, heading: &'static str, lines: Vec<String>) -> Section {
-        let lines = lines.into_iter().map(Line::from).collect();
+        let lines = lines.into_iter().map(Entry::from).collect();
         Section { heading: self.lang.text(heading).to_owned(), lines }
     }
 
@@ -330,7 +320,7 @@ impl Page<'_> {
             Some(1) => "report-bring-back-one",
             Some(_) => "report-bring-back-group",
         };
-        let mut lines: Vec<Line> = Vec::new();
+        let mut lines: Vec<Entry> = Vec::new();
         for group in sets.iter().filter(|group| 1 < group.len()) {
             let names: Vec<String> = group.iter().map(|id| self.store(*id)).collect();
             lines.push(names.join(" + ").into());
@@ -348,8 +338,8 @@ impl Page<'_> {
         if !start_again.is_empty() {
             let how =
                 if is_kubernetes(self.snapshot) { "plan-pods-down" } else { "plan-start-again" };
-            lines.extend([Line::default(), lang.text(how).to_owned().into()]);
-            lines.extend(start_again.into_iter().map(|start| Line::from(start.command())));
+            lines.extend([Entry::default(), lang.text(how).to_owned().into()]);
+            lines.extend(start_again.into_iter().map(|start| Entry::from(start.command())));
         }
         Section { heading: lang.text(heading).to_owned(), lines }
     }
@@ -374,10 +364,10 @@ impl Page<'_> {
         if steps.contains(&PlannedCommand::AutoDetect) {
             lines.push(lang.text("report-auto-detect").to_owned());
         }
-        let mut lines: Vec<Line> = lines.into_iter().map(Line::from).collect();
+        let mut lines: Vec<Entry> = lines.into_iter().map(Entry::from).collect();
         let rows = self.tables();
         if 1 < rows.len() {
-            lines.push(Line::default());
+            lines.push(Entry::default());
             lines.extend(self.rows(rows));
         }
         let mut commands = steps.iter().filter(|step| step.gives_up()).map(PlannedCommand::command);
@@ -547,7 +537,7 @@ impl Page<'_> {
                 .then(|| text!(lang, "report-down-voters", regions = list(lang, down)));
             let pending = (!pending.is_empty())
                 .then(|| text!(lang, "report-pending-voters", regions = list(lang, pending)));
-            let late = down.into_iter().chain(pending).map(Line::from);
+            let late = down.into_iter().chain(pending).map(Entry::from);
             let lines = late.chain(levels.iter().flat_map(|level| self.level(level))).collect();
             sections.push(Section { heading: lang.text("report-tolerance").to_owned(), lines });
         }
@@ -559,7 +549,7 @@ impl Page<'_> {
         sections
     }
 
-    fn level(&self, level: &Level) -> Vec<Line> {
+    fn level(&self, level: &Level) -> Vec<Entry> {
         let lang = self.lang;
         let label = match level.label.as_deref() {
             None => lang.text("report-one-store"),
@@ -579,21 +569,21 @@ impl Page<'_> {
         }
         lines.extend(level.two.first().map(|worst| {
             let worst = loss(worst);
-            Line::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
+            Entry::from(text!(lang, "report-worst-two", pairs = level.two.len(), worst))
         }));
         lines
     }
 
     /// So many lines, and one that stands for the rest.
-    fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Line> {
+    fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Entry> {
         let rest = lines.split_off(count.min(lines.len()));
         let more = rest.len();
-        let last = (0 < more).then(|| Line { text: text!(self.lang, "report-more", more), rest });
-        lines.into_iter().map(Line::from).chain(last).collect()
+        let last = (0 < more).then(|| Entry { text: text!(self.lang, "report-more", more), rest });
+        lines.into_iter().map(Entry::from).chain(last).collect()
     }
 
     /// The rows with their columns below each other.
-    fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Line> {
+    fn rows(&self, rows: Vec<Vec<String>>) -> Vec<Entry> {
         let widest = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
         let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len)).map(widest).collect();
         let line = |row: &Vec<String>| {
@@ -607,7 +597,6 @@ impl Page<'_> {
 }
 
 impl Mislabeled {
-    /// It in words.
     pub fn text(&self, lang: Lang) -> String {
         match self {
             Mislabeled::Missing { label, stores } => {

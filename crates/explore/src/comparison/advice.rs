@@ -19,12 +19,17 @@ pub enum Standing {
     Spared,
     /// All releases have the same harms.
     Alike,
-    /// The run does not apply.
     NotApplicable,
 }
 
+impl Standing {
+    /// Whether it has a harm that some release is spared.
+    pub fn is_affected(self) -> bool {
+        matches!(self, Standing::Broken | Standing::Flawed)
+    }
+}
+
 impl Comparison {
-    /// The standing of one of its groups.
     pub fn standing(&self, group: &Group) -> Standing {
         let common = self.common();
         let worst = |group: &Group| {
@@ -108,14 +113,14 @@ impl Comparison {
     /// them that leave another.
     fn upgrade_advice(&self, present: Release, lang: Lang) -> Vec<String> {
         let (release, better) = (present.range(), self.upgrades(present));
+        if better.is_empty() {
+            return vec![text!(lang, "releases-no-upgrade", release)];
+        }
         let is_prevented = |fact: &&Fact| {
             better.iter().filter_map(|it| self.group(*it)).all(|it| !it.outcome.has(fact))
         };
         let own = self.harms(present).unwrap_or_default();
         let prevented = Fact::texts(own.into_iter().filter(is_prevented), lang);
-        if better.is_empty() {
-            return vec![text!(lang, "releases-no-upgrade", release)];
-        }
         let releases = Comparison::ranges(&better, lang);
         let mut sentences = vec![match prevented.first() {
             Some(fact) => text!(lang, "releases-upgrade", release, releases, fact),
@@ -162,8 +167,7 @@ impl Comparison {
     }
 
     fn is_affected(&self, release: Release) -> bool {
-        let standing = self.group(release).map(|group| self.standing(group));
-        matches!(standing, Some(Standing::Broken | Standing::Flawed))
+        self.group(release).is_some_and(|group| self.standing(group).is_affected())
     }
 
     fn is_broken(&self, release: Release) -> bool {
@@ -177,7 +181,8 @@ impl Comparison {
     /// Sorted releases in few words, with the patch releases that they stand for: `6.5.0–6.5.12`.
     pub fn ranges(releases: &[Release], lang: Lang) -> String {
         let follows = |one: &Release, next: &Release| {
-            *one as usize + 1 == *next as usize && one.line().is_some() && one.line() == next.line()
+            let are_neighbors = Release::ALL.windows(2).any(|pair| pair == [*one, *next]);
+            are_neighbors && one.line().is_some() && one.line() == next.line()
         };
         let range = |run: &[Release]| match run {
             [first, .., last] => format!("{first}–{}", last.last_alike().unwrap_or(last.name())),
