@@ -29,19 +29,7 @@ pub(crate) fn look(exercise: &Exercise, replicas: &Replicas) -> Look {
                 let asks = replicas.stores.iter().filter(|column| !column.lookups.is_empty());
                 stores.extend(asks.map(|column| column.store));
             }
-            Condition::AllLed
-            | Condition::DeadPeers { .. }
-            | Condition::Running(_)
-            | Condition::Down(_)
-            | Condition::Writable(_)
-            | Condition::SplitBrain
-            | Condition::TiupFinished
-            | Condition::PdHasLeader
-            | Condition::PdMembersRun(_)
-            | Condition::Alert(_)
-            | Condition::Within(..)
-            | Condition::RecoveryFinished
-            | Condition::RecoveryFailed => {}
+            _ => {}
         }
     }
     if stores.is_empty() {

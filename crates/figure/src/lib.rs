@@ -3,6 +3,8 @@
 //!
 //! [`Story::tell`] plays a scenario and keeps a [`Moment`] after each step, which [`moment`] draws.
 
+#![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
+
 pub mod action_bar;
 pub mod drawing;
 mod goals;

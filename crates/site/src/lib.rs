@@ -3,6 +3,8 @@
 //! Pages, pictures and `embed.js` have fixed addresses. All that a page loads is in `assets/` under
 //! a name with a content hash, so that no cache can combine the files of two builds.
 
+#![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
+
 mod assets;
 mod bundle;
 mod embedding;

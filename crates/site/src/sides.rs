@@ -4,6 +4,8 @@
 //! the bug. So the story is played in every release. For the library that takes too long for each
 //! build, and the results are kept in `sides.txt`.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "the results are saved")]
+
 use std::collections::BTreeMap;
 use std::thread;
 

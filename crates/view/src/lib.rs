@@ -4,7 +4,9 @@
 //! [`Projector`] turns a cluster into a [`ClusterView`], part by part shared with the one before.
 //! [`Timeline`] keeps those views. Everything that is said on the screen, in English and 简体中文,
 //! comes from the crate `text`; the log and the answers of the real
-//! tools are in the tools' own format, from [`tools`].
+//! tools are in the tools' own format, from [`console`].
+
+#![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
 pub mod export;
 pub mod control;

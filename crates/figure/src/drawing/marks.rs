@@ -83,13 +83,7 @@ pub(super) fn draw(
         Mark::Follower if member.leads > 0 => {
             (("leads", region, store), Glyph::Circle, 0.45 * radius, Paint::fill(color))
         }
-        Mark::Follower
-        | Mark::Learner
-        | Mark::Pending
-        | Mark::Leaderless
-        | Mark::Stray
-        | Mark::Stopped
-        | Mark::Dead => return,
+        _ => return,
     };
     pen.glyph(name, glyph, at, radius, paint).opacity = opacity;
 }

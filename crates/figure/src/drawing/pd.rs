@@ -289,12 +289,7 @@ fn remark(pen: &mut Pen<'_>) {
         PdActivity::LearnerInTheWay(store) | PdActivity::LearnerAdded(store) => {
             pen.panel.columns.iter().position(|column| column.stores.contains(&store))
         }
-        PdActivity::Silent
-        | PdActivity::Recovery(_)
-        | PdActivity::RecoveryFailed
-        | PdActivity::ChangeHeld
-        | PdActivity::Operators(..)
-        | PdActivity::Blocked(_) => None,
+        _ => None,
     };
     if let Some(column) = about.filter(|it| pen.panel.opened.is_some() && *it > 0) {
         let x = pen.x(column) - 0.6 * em;

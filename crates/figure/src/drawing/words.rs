@@ -505,15 +505,6 @@ pub(super) fn message(content: Content, with_indexes: bool, lang: Lang) -> Optio
         Content::Rejected => text!(lang, "picture-rejected"),
         Content::Snapshot => text!(lang, "picture-snapshot"),
         Content::TransferLeader => text!(lang, "picture-transfer"),
-        Content::Entries(_)
-        | Content::Has(_)
-        | Content::Commit(_)
-        | Content::Heartbeat
-        | Content::HeartbeatResponse
-        | Content::Lookup
-        | Content::Address
-        | Content::NoAddress
-        | Content::Order
-        | Content::Report => return None,
+        _ => return None,
     })
 }

@@ -24,7 +24,6 @@ pub(super) struct Article<'a> {
 }
 
 impl<'a> Article<'a> {
-    #[expect(clippy::wildcard_enum_match_arm, reason = "most Markdown needs no change")]
     pub(super) fn html(&self) -> Html {
         let mut ids = self.ids.iter();
         let mut events = parse(self.text).peekable();

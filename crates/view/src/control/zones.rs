@@ -37,7 +37,6 @@ fn new_zone(zones: &[&str]) -> String {
 }
 
 /// The same request for another zone, if it names one.
-#[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
 fn in_zone(request: &Request, zone: &str) -> Option<Request> {
     let Request::Command(mut command) = request.clone() else { return None };
     match &mut command {

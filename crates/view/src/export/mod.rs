@@ -4,6 +4,8 @@
 //! Names that users choose (zones, tables, addresses) are escaped for each format, and characters
 //! without a shape are left out, so that no name can change the file.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "other programs read these formats")]
+
 pub mod share;
 pub mod summary;
 pub mod itf;

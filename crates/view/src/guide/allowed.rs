@@ -1,5 +1,7 @@
 //! The kinds of actions, and which of them the author of an embedded cluster allows.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "authors forbid actions by their kind")]
+
 use commands::Request;
 use sim::command::MachineCommand;
 use sim::host::HostAction;

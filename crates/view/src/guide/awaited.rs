@@ -157,7 +157,6 @@ impl Highlight {
     }
 
     /// The kind of an event, if it deserves a pause.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
     pub fn of(event: &EventKind) -> Option<Highlight> {
         Some(match event {
             EventKind::BecameLeader { .. } => Highlight::Election,

@@ -1,5 +1,7 @@
 //! The cures of the diagnosis as actions of one click.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "cures decide what is run")]
+
 use std::rc::Rc;
 
 use commands::Request;

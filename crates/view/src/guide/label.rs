@@ -8,7 +8,6 @@ use super::choice::stores_name;
 use crate::{ClusterView, Lang};
 
 /// An action in a few words, from its commands.
-#[expect(clippy::wildcard_enum_match_arm, reason = "rare commands share a label")]
 pub fn action_label(commands: &[&Command], view: &ClusterView, lang: Lang) -> Option<String> {
     if commands.contains(&&Command::Pd(PdCommand::RecoverPd)) {
         return Some(match commands.last()? {

@@ -217,15 +217,6 @@ fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
         }
         Trouble::Cut => state(Rank::Degraded, text!(lang, "state-cut"), Vec::new()),
         Trouble::None => state(Rank::Healthy, text!(lang, "state-healthy"), Vec::new()),
-        Trouble::DiskFull(_)
-        | Trouble::LowSpace(_)
-        | Trouble::TiflashMissing { .. }
-        | Trouble::DeadMembers { .. }
-        | Trouble::Offline(_)
-        | Trouble::OutOfService(_)
-        | Trouble::Behind { .. }
-        | Trouble::Lookups { .. }
-        | Trouble::Unreported { .. }
-        | Trouble::Other(_) => state(Rank::Degraded, plain(), Vec::new()),
+        _ => state(Rank::Degraded, plain(), Vec::new()),
     }
 }

@@ -65,7 +65,6 @@ fn plain(text: String) -> Sentence {
     Sentence { text, why: None }
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
 fn news(view: &ClusterView, event: &Event, lang: Lang) -> Option<String> {
     Some(match &event.kind {
         E::BecameLeader { region, peer, .. } => {

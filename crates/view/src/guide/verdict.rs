@@ -227,28 +227,7 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
             .matrix
             .failing_lookup()
             .map(|arc| Trouble::Lookups { from: arc.from, to: arc.to })?,
-        Code::RegionRefused
-        | Code::RecoveryFailed
-        | Code::DeadPeer
-        | Code::RuleUnmet
-        | Code::StoreSlow
-        | Code::StartRefused
-        | Code::StorePanic
-        | Code::SchedulingHalted
-        | Code::LimitZero
-        | Code::EvictLeader
-        | Code::OperatorRunning
-        | Code::OperatorTimeout
-        | Code::TombstoneKept
-        | Code::PdNoMajority
-        | Code::PdMemberDown
-        | Code::AddressUnusable
-        | Code::PdLeaderNew
-        | Code::StoreRestarted
-        | Code::MixedReleases
-        | Code::SharedMachine
-        | Code::RecoveryDamage
-        | Code::PastErrors => return None,
+        _ => return None,
     })
 }
 

@@ -25,18 +25,7 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
         }
         let (label, tone) = match outcome {
             RequestOutcome::Answered => (lang.text("inspect-answered"), Tone::Good),
-            RequestOutcome::NotLeader
-            | RequestOutcome::NoLeader
-            | RequestOutcome::EpochNotMatch
-            | RequestOutcome::RegionNotFound
-            | RequestOutcome::RecoveryInProgress
-            | RequestOutcome::ProposalInMergingMode
-            | RequestOutcome::DiskFull
-            | RequestOutcome::StoreNotReachable
-            | RequestOutcome::TimedOut
-            | RequestOutcome::StaleCommand
-            | RequestOutcome::NoTimestamp
-            | RequestOutcome::RegionUnknown => (outcome.name(), Tone::Bad),
+            _ => (outcome.name(), Tone::Bad),
         };
         let cell = |count| if count == 0 { plain("–") } else { toned(count, tone) };
         block.row(label, counts.map(cell).to_vec());

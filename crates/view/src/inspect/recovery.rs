@@ -26,13 +26,7 @@ fn stages(cluster: &Cluster, lang: Lang) -> Block {
         RecoveryStage::Idle => Tone::Plain,
         RecoveryStage::Finished => Tone::Good,
         RecoveryStage::Failed => Tone::Bad,
-        RecoveryStage::CollectReport
-        | RecoveryStage::TombstoneTiFlashLearner
-        | RecoveryStage::ForceLeaderForCommitMerge
-        | RecoveryStage::ForceLeader
-        | RecoveryStage::DemoteFailedVoter
-        | RecoveryStage::CreateEmptyRegion
-        | RecoveryStage::ExitForceLeader => Tone::Busy,
+        _ => Tone::Busy,
     };
     let text = match phrases::stage(stage, lang) {
         words if words.eq_ignore_ascii_case(stage.name()) => stage.name().to_owned(),

@@ -224,17 +224,8 @@ fn importance(content: Content) -> u8 {
     match content {
         Content::Heartbeat | Content::HeartbeatResponse | Content::Commit(_) => 0,
         Content::Entries(_) | Content::Has(_) => 1,
-        Content::RequestVote
-        | Content::RequestPreVote
-        | Content::Granted
-        | Content::Rejected
-        | Content::TransferLeader
-        | Content::Lookup
-        | Content::Address
-        | Content::NoAddress
-        | Content::Order
-        | Content::Report => 2,
         Content::Snapshot => 3,
+        _ => 2,
     }
 }
 

@@ -1,5 +1,7 @@
 //! What a cluster looks like at one moment, and the record of those moments.
 
+#![warn(clippy::wildcard_enum_match_arm, reason = "goals are checked against this state")]
+
 pub mod affected;
 pub mod branches;
 pub mod cluster_view;

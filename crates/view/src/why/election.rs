@@ -24,7 +24,6 @@ pub(super) fn failure_before(events: &[Event], event: EventId) -> Option<EventId
 }
 
 /// Whether the first event keeps the leader's heartbeats from the follower until the last one.
-#[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
 fn silences(events: &[Event], leader: StoreId, follower: StoreId) -> bool {
     let mut later = events.iter().map(|event| &event.kind);
     match &events[0].kind {

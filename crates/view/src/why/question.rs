@@ -159,44 +159,8 @@ impl Question {
             }
             E::InvariantBroken(broken) => answers(&[(Q::Invariant(broken.invariant), 1)]),
 
-            // Nothing that the page shows is as it is because of these alone.
-            E::Commanded(_)
-            | E::TiupEnded { .. }
-            | E::RegionSplit { .. }
-            | E::MergePrepared { .. }
-            | E::MergeRolledBack { .. }
-            | E::SplitRefused { .. }
-            | E::SnapshotCanceled { .. }
-            | E::SnapshotApplied { .. }
-            | E::TombstoneRefused { .. }
-            | E::EntriesLost { .. }
-            | E::Resolved { .. }
-            | E::PdRequestFailed { .. }
-            | E::Connected { .. }
-            | E::ConnectTimedOut { .. }
-            | E::ConnectionAborted { .. }
-            | E::UnreachableBroadcast { .. }
-            | E::StoreServing(_)
-            | E::DiskUsageChanged { .. }
-            | E::OperatorNotSent { .. }
-            | E::TombstoneKept(_)
-            | E::DrStateSwitched { .. }
-            | E::ReplicationUpdated { .. }
-            | E::LeaderKnown { .. }
-            | E::RepairUnblocked(_)
-            | E::PlanSent { .. }
-            | E::StoreReported { .. }
-            | E::ForceLeaderRefused { .. }
-            | E::ForceLeaderExited { .. }
-            | E::DemotionProposed { .. }
-            | E::StoreStartFailed { .. }
-            | E::StoreHeartbeatRefused { .. }
-            | E::SplitBrain { .. }
-            | E::EmptyRegionCreated(_)
-            | E::TableCreated { .. }
-            | E::TableDropped { .. }
-            | E::TableSplit { .. }
-            | E::TableDestroyed { .. } => 0,
+            // Nothing that the page shows is as it is because of another event alone.
+            _ => 0,
         }
     }
 }

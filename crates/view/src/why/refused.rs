@@ -48,12 +48,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             FaultRefusal::StorePaused(store) | FaultRefusal::StoreNotPaused(store) => {
                 Question::Process(*store)
             }
-            FaultRefusal::SameNodeOnBothSides(_)
-            | FaultRefusal::NoRaftWithPd
-            | FaultRefusal::RateTooHigh { .. }
-            | FaultRefusal::DiskOverfull(_)
-            | FaultRefusal::ApplyPaused(_)
-            | FaultRefusal::ApplyNotPaused(_) => return None,
+            _ => return None,
         },
         R::Start(fault) => match fault {
             StartFault::AddressInUse { by: store, .. } | StartFault::Replaced { store, .. } => {
@@ -62,10 +57,7 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             StartFault::Exists(store) | StartFault::DuplicatedAddress { by: store, .. } => {
                 Question::Record(*store)
             }
-            StartFault::ClusterIdMismatch { .. }
-            | StartFault::WouldBootstrap(_)
-            | StartFault::Labels(_)
-            | StartFault::NoVoter { .. } => return None,
+            _ => return None,
         },
         R::Pd(_) => Question::Pd,
         R::RecoveryRunning | R::NoRecoveryRunning | R::RecoveryInProgress(_) => Question::Recovery,
@@ -84,34 +76,8 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             BuildFault::InJointState | BuildFault::NoVoterLeft | BuildFault::NoStep => return None,
         },
         R::PeerOnStore { region, store } => Question::PeerCreated(*region, *store),
-        // The command itself is wrong, whatever has happened.
-        R::UnknownStore(_)
-        | R::UnknownTable(_)
-        | R::Table(_)
-        | R::LoadTooHigh { .. }
-        | R::NoStoreSpecified
-        | R::NoOnlineRecovery
-        | R::RecoveryNotModelled
-        | R::NoAbort
-        | R::UnknownFlag(_)
-        | R::TransferRegionWithoutRoles
-        | R::SplitInJointState
-        | R::MergeInJointState
-        | R::NotAdjacent
-        | R::SchedulerExists
-        | R::SchedulerNotFound
-        | R::MaxReplicasZero
-        | R::IsolationLevel
-        | R::TooManyTiflashReplicas { .. }
-        | R::Disk { .. }
-        | R::Tiup(_)
-        | R::Host(_)
-        | R::NoFile(_)
-        | R::WrongFile(_)
-        | R::Config(_)
-        | R::UnknownAddress(_)
-        | R::Limit(_)
-        | R::VoterOnTiflash(_) => return None,
+        // Otherwise the command itself is wrong, whatever has happened.
+        _ => return None,
     })
 }
 

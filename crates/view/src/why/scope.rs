@@ -28,15 +28,7 @@ fn scope(question: Question, events: &[Event]) -> Option<Scope> {
         Q::Resolve(_, store) | Q::Process(store) | Q::Record(store) | Q::KeptRecord(store) => {
             Scope::Store(store)
         }
-        Q::FewStores
-        | Q::PeerCreated(..)
-        | Q::NoVoter(..)
-        | Q::Operator(_)
-        | Q::NoOperator(_)
-        | Q::Recovery
-        | Q::RecoveryAt(_)
-        | Q::Pd
-        | Q::Invariant(_) => return None,
+        _ => return None,
     })
 }
 
@@ -57,66 +49,6 @@ fn of_event(events: &[Event], event: EventId) -> Option<Scope> {
         | E::PeerDown { region, .. }
         | E::RepairBlocked { region, .. }
         | E::HeartbeatRefused { region, .. } => Some(Scope::Region(*region)),
-        E::Commanded(_)
-        | E::TiupEnded { .. }
-        | E::StoreStarted(_)
-        | E::StoreWaitsForPd(_)
-        | E::StoreStartFailed { .. }
-        | E::StoreHeartbeatRefused { .. }
-        | E::SplitBrain { .. }
-        | E::StoreResumed(_)
-        | E::BecameLeader { .. }
-        | E::SteppedDown { .. }
-        | E::MembershipChanged { .. }
-        | E::RegionSplit { .. }
-        | E::MergePrepared { .. }
-        | E::RegionsMerged { .. }
-        | E::MergeRolledBack { .. }
-        | E::SplitRefused { .. }
-        | E::PeerCreated { .. }
-        | E::SnapshotCanceled { .. }
-        | E::SnapshotApplied { .. }
-        | E::PeerDestroyed { .. }
-        | E::TombstoneRefused { .. }
-        | E::EntriesLost { .. }
-        | E::Resolved { .. }
-        | E::PdRequestFailed { .. }
-        | E::Connected { .. }
-        | E::ConnectTimedOut { .. }
-        | E::ConnectionAborted { .. }
-        | E::UnreachableBroadcast { .. }
-        | E::StoreStatusChanged { .. }
-        | E::PdLeaderLost
-        | E::PdLeaderElected
-        | E::StoreForgotten(_)
-        | E::StoreRegistered(_)
-        | E::StoreServing(_)
-        | E::OperatorNotSent { .. }
-        | E::TombstoneKept(_)
-        | E::StoreReplaced { .. }
-        | E::StoreErased(_)
-        | E::DrStateSwitched { .. }
-        | E::ReplicationUpdated { .. }
-        | E::MaxReplicasSet(_)
-        | E::RegionCacheReset
-        | E::LeaderKnown { .. }
-        | E::OperatorCreated { .. }
-        | E::OperatorEnded { .. }
-        | E::RepairUnblocked(_)
-        | E::RecoveryStage { .. }
-        | E::PlanSent { .. }
-        | E::StoreReported { .. }
-        | E::ForceLeaderRefused { .. }
-        | E::ForceLeaderEntered { .. }
-        | E::ForceLeaderExited { .. }
-        | E::DemotionProposed { .. }
-        | E::EmptyRegionCreated(_)
-        | E::TableCreated { .. }
-        | E::TableDropped { .. }
-        | E::TableSplit { .. }
-        | E::TableDestroyed { .. }
-        | E::ReplicaRuleSet { .. }
-        | E::TableAvailable(_)
-        | E::InvariantBroken(_) => None,
+        _ => None,
     }
 }

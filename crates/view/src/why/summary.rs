@@ -63,7 +63,6 @@ fn of_question(question: Question, answer: &E, lang: Lang) -> Option<String> {
 }
 
 /// An event as a clause. Most are told plainly enough in the list of events.
-#[expect(clippy::wildcard_enum_match_arm, reason = "a few events out of all")]
 fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
     match &event.kind {
         E::LearnerSkipped { region, peer }
@@ -99,7 +98,6 @@ fn of_event(event: &Event, names: &Names, lang: Lang) -> String {
 }
 
 /// A command as a clause: in words if a click can give it, and otherwise as it is typed.
-#[expect(clippy::wildcard_enum_match_arm, reason = "a few commands out of all")]
 fn of_command(command: &Command, lang: Lang) -> String {
     let list = |ids: &[StoreId]| lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
     match command {

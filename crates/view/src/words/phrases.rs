@@ -105,18 +105,7 @@ pub fn clients(stats: &ClientStats, lang: Lang) -> String {
             .filter(|(_, count)| 0 < *count)
             .map(|(outcome, count)| match outcome {
                 RequestOutcome::Answered => text!(lang, "clients-succeeded", count),
-                RequestOutcome::NotLeader
-                | RequestOutcome::NoLeader
-                | RequestOutcome::EpochNotMatch
-                | RequestOutcome::RegionNotFound
-                | RequestOutcome::RecoveryInProgress
-                | RequestOutcome::ProposalInMergingMode
-                | RequestOutcome::DiskFull
-                | RequestOutcome::StoreNotReachable
-                | RequestOutcome::TimedOut
-                | RequestOutcome::StaleCommand
-                | RequestOutcome::NoTimestamp
-                | RequestOutcome::RegionUnknown => format!("{count} {}", outcome.name()),
+                _ => format!("{count} {}", outcome.name()),
             })
             .collect();
         for (_, error, count) in stats.errors().filter(|(of, ..)| *of == kind) {

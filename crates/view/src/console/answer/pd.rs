@@ -203,7 +203,6 @@ fn operator_metrics(cluster: &Cluster) -> String {
     let running = cluster.pd().operators().count();
     let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for event in cluster.events() {
-        #[expect(clippy::wildcard_enum_match_arm, reason = "all others are not about operators")]
         let counted = match &event.kind {
             EventKind::OperatorCreated { name, .. } => ("create", name.name()),
             EventKind::OperatorEnded { name, status, .. } => (end_metric(*status), name.name()),

@@ -90,56 +90,7 @@ fn own_words(refusal: &Refusal, lang: Lang) -> Option<String> {
         R::Pd(PdFault::DisksInUse) => lang.text("refused-pd-disks").to_owned(),
         R::Pd(PdFault::OtherCluster) => lang.text("refused-other-cluster").to_owned(),
         R::Pd(PdFault::AllocIdTooSmall { least }) => text!(lang, "refused-alloc-id", least),
-        R::Pd(
-            PdFault::NoLeader
-            | PdFault::Stopped
-            | PdFault::UnreachableFromTidb
-            | PdFault::NotBootstrapped
-            | PdFault::AlreadyBootstrapped,
-        )
-        | R::UnknownTable(_)
-        | R::Tiup(_)
-        | R::Host(_)
-        | R::NoFile(_)
-        | R::Config(_)
-        | R::Table(_)
-        | R::LoadTooHigh { .. }
-        | R::NoStoreSpecified
-        | R::RecoveryRunning
-        | R::NoOnlineRecovery
-        | R::NoAbort
-        | R::UnknownFlag(_)
-        | R::NoRecoveryRunning
-        | R::FailedStoreUnknown(_)
-        | R::FailedStoreConnected(_)
-        | R::TombstonesHoldRegions(_)
-        | R::StoreNotInPd(_)
-        | R::NoStoreToLimit(_)
-        | R::StoreAlreadyRemoved(_)
-        | R::StoreUnhealthy(_)
-        | R::StoreDelete { .. }
-        | R::StoreCancelDelete { .. }
-        | R::TransferRegionWithoutRoles
-        | R::RegionNotInPd(_)
-        | R::NoRegionToDelete(_)
-        | R::NoPeerOnStore { .. }
-        | R::PeerOnStore { .. }
-        | R::OperatorExists(_)
-        | R::NoOperator(_)
-        | R::SplitInJointState
-        | R::MergeInJointState
-        | R::AbnormalPeer(_)
-        | R::NotAdjacent
-        | R::NoVoterOnStore { .. }
-        | R::CannotBuild { .. }
-        | R::SchedulerExists
-        | R::SchedulerNotFound
-        | R::NoLeader(_)
-        | R::RecoveryInProgress(_)
-        | R::MaxReplicasZero
-        | R::IsolationLevel
-        | R::TooManyTiflashReplicas { .. }
-        | R::Disk { .. } => return None,
+        _ => return None,
     })
 }
 

@@ -171,75 +171,8 @@ impl FoldKey {
             E::StoreHeartbeatRefused { store, is_tombstone } => {
                 FoldKey::HeartbeatRefused(*store, *is_tombstone)
             }
-            // Each of these changes something, so the next one does not say the same.
-            E::Commanded(_)
-            | E::TiupEnded { .. }
-            | E::StoreStarted(_)
-            | E::StoreStopped(_)
-            | E::StorePanicked { .. }
-            | E::StorePaused(_)
-            | E::StoreWaitsForPd(_)
-            | E::StoreStartFailed { .. }
-            | E::SplitBrain { .. }
-            | E::StoreResumed(_)
-            | E::DiskLost(_)
-            | E::BecameLeader { .. }
-            | E::SteppedDown { .. }
-            | E::MembershipChanged { .. }
-            | E::RegionSplit { .. }
-            | E::MergePrepared { .. }
-            | E::RegionsMerged { .. }
-            | E::MergeRolledBack { .. }
-            | E::SplitRefused { .. }
-            | E::PeerCreated { .. }
-            | E::SnapshotCanceled { .. }
-            | E::SnapshotApplied { .. }
-            | E::PeerDestroyed { .. }
-            | E::TombstoneRefused { .. }
-            | E::EntriesLost { .. }
-            | E::Resolved { cached: false, .. }
-            | E::Connected { .. }
-            | E::StoreStatusChanged { .. }
-            | E::PdLeaderLost
-            | E::PdLeaderElected
-            | E::StoreForgotten(_)
-            | E::StoreRegistered(_)
-            | E::StoreServing(_)
-            | E::DiskUsageChanged { .. }
-            | E::OperatorNotSent { .. }
-            | E::TombstoneKept(_)
-            | E::StoreReplaced { .. }
-            | E::StoreErased(_)
-            | E::DrStateSwitched { .. }
-            | E::ReplicationUpdated { .. }
-            | E::MaxReplicasSet(_)
-            | E::RegionCacheReset
-            | E::HeartbeatRefused { .. }
-            | E::LeaderKnown { .. }
-            | E::PeerDown { .. }
-            | E::OperatorCreated { .. }
-            | E::OperatorEnded { .. }
-            | E::RepairBlocked { .. }
-            | E::RepairUnblocked(_)
-            | E::RecoveryStage { .. }
-            | E::PlanSent { .. }
-            | E::StoreReported { .. }
-            | E::ForceLeaderRefused { .. }
-            | E::ForceLeaderEntered { .. }
-            | E::ForceLeaderExited { .. }
-            | E::DemotionProposed { .. }
-            | E::LearnerSkipped { .. }
-            | E::OrphanIgnored { .. }
-            | E::EmptyRegionCreated(_)
-            | E::ReplicaChangeHeld { .. }
-            | E::TableCreated { .. }
-            | E::TableDropped { .. }
-            | E::TableSplit { .. }
-            | E::TableDestroyed { .. }
-            | E::ReplicaRuleSet { .. }
-            | E::TableAvailable(_)
-            | E::TableNotReady { .. }
-            | E::InvariantBroken(_) => return None,
+            // Every other event changes something, so the next one does not say the same.
+            _ => return None,
         })
     }
 }

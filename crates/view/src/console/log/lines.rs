@@ -352,7 +352,6 @@ fn heartbeat_error(store: StoreId, is_tombstone: bool, knobs: &Knobs) -> String 
 }
 
 /// The last line of a store that PD refuses. TiKV: `components/server/src/server.rs:init_servers`.
-#[expect(clippy::wildcard_enum_match_arm, reason = "PD refuses a start for few reasons")]
 fn start_failure(tikv: Printer, error: &Refusal) -> Option<LogLine> {
     let (source, message) = match error {
         Refusal::StoreBuried(_) => {

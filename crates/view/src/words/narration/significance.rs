@@ -151,30 +151,7 @@ pub fn significance(kind: &E) -> Significance {
         E::DemotionProposed { .. } => routine.by(Knob::LearnersOnDemotion),
         E::HeartbeatRefused { .. } => notable.by(Knob::StoredRegions),
         E::SnapshotCanceled { .. } => notable.by(Knob::SnapshotCancel),
-        E::BecameLeader { .. }
-        | E::SteppedDown { .. }
-        | E::MembershipChanged { .. }
-        | E::PeerCreated { .. }
-        | E::SnapshotApplied { .. }
-        | E::Resolved { .. }
-        | E::Connected { .. }
-        | E::ConnectTimedOut { .. }
-        | E::StoreHeartbeatRefused { .. }
-        | E::ConnectionAborted { .. }
-        | E::UnreachableBroadcast { .. }
-        | E::StoreServing(_)
-        | E::OperatorNotSent { .. }
-        | E::ReplicationUpdated { .. }
-        | E::LeaderKnown { .. }
-        | E::OperatorCreated { .. }
-        | E::OperatorEnded { .. }
-        | E::RepairUnblocked(_)
-        | E::PlanSent { .. }
-        | E::StoreReported { .. }
-        | E::ForceLeaderEntered { failed_store_runs: None, .. }
-        | E::ForceLeaderExited { .. }
-        | E::TableCreated { .. }
-        | E::TableSplit { .. } => routine,
+        _ => routine,
     }
 }
 
