@@ -11,9 +11,9 @@ use crate::flags::{Flags, plain};
 use crate::menu::{Group::Look, Menu, MenuContext, Offer, look, offer, when};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
-use crate::tikv_ctl::{self, Place};
+use crate::tikv_ctl::Place;
 use crate::words::{Word, Words};
-use crate::{files, shell, tiup};
+use crate::{files, shell, stores, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -219,7 +219,7 @@ pub(crate) fn action_line(hosts: &Hosts, action: &HostAction) -> String {
         HostAction::Mount(names) if names.is_empty() => "sudo mount -a".to_owned(),
         HostAction::Mount(names) => format!("sudo mount {}", names.join(" ")),
         HostAction::Systemctl(verb, unit) => format!("sudo systemctl {} {unit}", verb.name()),
-        HostAction::TikvCtl(path, command) => tikv_ctl::line_in(path, command),
+        HostAction::TikvCtl(path, command) => stores::line(command, Some(path)),
     };
     line(hosts, &command)
 }

@@ -53,7 +53,7 @@ fn line(command: &Command) -> String {
         Command::StartStores(stores) => stores::start(stores),
         Command::AddStores(stores) => stores::add(stores),
         Command::LoseDisk(store) => stores::lose_disk(*store),
-        Command::Machine(command) => stores::line(command),
+        Command::Machine(command) => stores::line(command, None),
         Command::Cut(links) => network::cut(links),
         Command::Delay { links, by_ms } => network::delay(links, *by_ms),
         Command::SetMessageFaults { links, message_faults, percent } => {

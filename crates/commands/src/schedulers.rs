@@ -1,7 +1,8 @@
 //! Pausing and configuring PD's schedulers. PD: `tools/pd-ctl/pdctl/command/scheduler.go`.
 
+use sim::config_fault::ConfigFault;
 use sim::setting::SchedulerKind;
-use sim::{PdCommand, Refusal, Scheduler, StoreId};
+use sim::{PdCommand, Scheduler, StoreId};
 
 use crate::config_queries::ConfigQuery;
 use crate::error::{ParseError, Problem};
@@ -61,7 +62,7 @@ fn not_modelled() -> Problem {
 fn kind(words: &mut Words<'_>, usage: &'static str) -> Result<SchedulerKind, ParseError> {
     let name = argument(words, usage)?;
     SchedulerKind::ALL.into_iter().find(|kind| kind.name() == name.text).ok_or_else(|| {
-        let unknown = Refusal::SchedulerNotFound.to_string().replace("[404]", "Failed! [500]");
+        let unknown = format!("Failed! [500] \"{}\"", ConfigFault::SchedulerNotFound);
         let is_real = name.text == "all" || name.text.ends_with("-scheduler");
         name.error(if is_real { not_modelled() } else { Problem::PdAnswer(unknown) })
     })

@@ -3,6 +3,7 @@
 use sim::sorted::SortedMap;
 
 use sim::command::MachineCommand;
+use sim::host::data_dir;
 use sim::store::{Engine, StoreMeta};
 use sim::{Command, StoreId};
 use text::{Lang, text};
@@ -212,8 +213,10 @@ pub(crate) fn add(stores: &[StoreMeta]) -> String {
     line
 }
 
-/// The text of a command to a machine.
-pub(crate) fn line(command: &MachineCommand) -> String {
+/// The text of a command to a machine. `path` is the `--data-dir` of `tikv-ctl`, if it was given
+/// without a store ID.
+pub(crate) fn line(command: &MachineCommand, path: Option<&str>) -> String {
+    let directory = |store: StoreId| path.map_or_else(|| data_dir(store), str::to_owned);
     match command {
         MachineCommand::Restart(stores) => format!("restart store {}", List(stores)),
         MachineCommand::Pause(stores) => format!("pause store {}", List(stores)),
@@ -237,14 +240,15 @@ pub(crate) fn line(command: &MachineCommand) -> String {
         MachineCommand::MountDisks(stores) => format!("mount disk of {}", List(stores)),
         MachineCommand::OnHost(hosts, action) => host::action_line(hosts, action),
         MachineCommand::RecreateRegion { store, region } => {
-            format!("tikv-ctl --data-dir /tikv/{store}/data recreate-region -p pd:2379 -r {region}")
+            let directory = directory(*store);
+            format!("tikv-ctl --data-dir {directory} recreate-region -p pd:2379 -r {region}")
         }
         MachineCommand::Tombstone { store, regions, force } => {
             let (pd, force) = if *force { ("", " --force") } else { (" -p pd:2379", "") };
-            let regions = List(regions);
-            format!("tikv-ctl --data-dir /tikv/{store}/data tombstone{pd} -r {regions}{force}")
+            let (directory, regions) = (directory(*store), List(regions));
+            format!("tikv-ctl --data-dir {directory} tombstone{pd} -r {regions}{force}")
         }
-        MachineCommand::RemoveFailStores(asked) => tikv_ctl::line(asked),
+        MachineCommand::RemoveFailStores(asked) => tikv_ctl::line(asked, &directory(asked.store)),
     }
 }
 
@@ -279,7 +283,7 @@ pub(crate) fn sentence(command: &MachineCommand, lang: Lang) -> String {
         | MachineCommand::RemoveFailStores(_)
         | MachineCommand::RecreateRegion { .. }
         | MachineCommand::Tombstone { .. } => {
-            text!(lang, "command-ran", command = line(command))
+            text!(lang, "command-ran", command = line(command, None))
         }
     }
 }

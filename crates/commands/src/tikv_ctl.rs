@@ -10,6 +10,7 @@ use sim::{Command, RegionId, StoreId};
 
 use crate::error::{ParseError, Problem};
 use crate::flags::{self, Flags, plain};
+use crate::host;
 use crate::menu::{
     Group::{Look, Replicas},
     Menu, Offer, ask, look, offer, when,
@@ -17,7 +18,6 @@ use crate::menu::{
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::words::{List, Word, Words, id};
-use crate::{host, stores};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -211,19 +211,14 @@ pub(crate) fn raft_region_line(at: &Place, region: Option<RegionId>) -> String {
     }
 }
 
-/// The text of a change of the disk at a path that has no store ID.
-pub(crate) fn line_in(path: &str, change: &MachineCommand) -> String {
-    stores::line(change).replacen(&data_dir(ANY_STORE), path, 1)
-}
-
 /// The text of `unsafe-recover remove-fail-stores`.
-pub(crate) fn line(asked: &RemoveFailStores) -> String {
+pub(crate) fn line(asked: &RemoveFailStores, directory: &str) -> String {
     let regions = match asked.regions.as_slice() {
         [] => "--all-regions".to_owned(),
         some => format!("-r {}", List(some)),
     };
     let promote = if asked.promote_learner { " --promote-learner" } else { "" };
-    let (store, failed) = (asked.store, List(&asked.failed));
-    let place = format!("--data-dir /tikv/{store}/data");
+    let failed = List(&asked.failed);
+    let place = format!("--data-dir {directory}");
     format!("tikv-ctl {place} unsafe-recover remove-fail-stores -s {failed} {regions}{promote}")
 }

@@ -90,7 +90,7 @@ pub struct Half {
     /// Its place among the clusters of the run.
     cluster: usize,
     /// Its heading in each language.
-    headings: [Heading; 2],
+    headings: [(Lang, Heading); 2],
     /// The Raft logs and messages that the view does not record.
     detail: Rc<Detail>,
     /// The replicas that an exercise asks for.
@@ -204,7 +204,9 @@ impl Moment {
     pub fn picture(&self, size: Size, lang: Lang) -> Picture {
         let mut sides = Vec::new();
         for Half { cluster, view, detail, headings, .. } in &self.halves {
-            let heading = (!self.is_shared).then(|| headings[lang as usize].clone());
+            let (_, heading) =
+                headings.iter().find(|(of, _)| *of == lang).expect("each language has a heading");
+            let heading = (!self.is_shared).then(|| heading.clone());
             sides.push(Side { cluster: *cluster, view, detail, heading });
         }
         let focus = Focus { wanted: self.halves[0].wanted.clone(), ..Focus::default() };
@@ -234,7 +236,7 @@ impl Half {
             verdict: Verdict::of(view),
             cluster,
             headings: Lang::ALL
-                .map(|lang| staging::heading(run.scenario(), look, world.release, lang)),
+                .map(|lang| (lang, staging::heading(run.scenario(), look, world.release, lang))),
             detail: Rc::new(Detail::of(&world.cluster, view, scene)),
             wanted: Vec::new(),
             look: look.cloned(),

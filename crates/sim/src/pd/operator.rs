@@ -202,11 +202,11 @@ impl Operator {
     }
 
     /// Its name. PD has one of its own where the peer to be replaced leads.
-    fn full_name(&self) -> String {
-        let replaces = [OperatorName::ReplaceRuleDownPeer, OperatorName::ReplaceRuleOfflinePeer];
-        match replaces.contains(&self.name) && self.steps.iter().any(OpStep::moves_leader) {
-            true => self.name.name().replace("-peer", "-leader-peer"),
-            false => self.name.name().to_owned(),
+    fn full_name(&self) -> &'static str {
+        match (self.name, self.steps.iter().any(OpStep::moves_leader)) {
+            (OperatorName::ReplaceRuleDownPeer, true) => "replace-rule-down-leader-peer",
+            (OperatorName::ReplaceRuleOfflinePeer, true) => "replace-rule-offline-leader-peer",
+            (name, _) => name.name(),
         }
     }
 

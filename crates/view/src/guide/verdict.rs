@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use sim::health::Code;
 pub use sim::health::Health;
+use sim::health::{Code, Severity};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::text;
@@ -78,12 +78,10 @@ impl Verdict {
     /// The verdict on a view.
     pub fn of(view: &ClusterView) -> Verdict {
         let findings = &view.findings;
-        // Of the findings that leave a cluster available, only those about TiFlash and PD matter
-        // more than a Region's last replica.
         let last_replica =
             findings.get(Code::FewReplicas).filter(|it| matches!(it.voters, Some((1, _))));
         let first = findings.faults.first();
-        let first = first.filter(|it| it.code <= Code::TiflashMissing).or(last_replica).or(first);
+        let first = first.filter(|it| outranks_last_replica(it.code)).or(last_replica).or(first);
         let health = findings.health;
         let leading = match first {
             _ if is_hopeless(view) => Trouble::Hopeless,
@@ -229,6 +227,22 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
             .map(|arc| Trouble::Lookups { from: arc.from, to: arc.to })?,
         _ => return None,
     })
+}
+
+/// Whether a finding matters more than a Region that is down to its last replica. Of those that
+/// leave a cluster available, only the ones about unsafe recovery, PD and TiFlash do.
+fn outranks_last_replica(code: Code) -> bool {
+    match code {
+        Code::RecoveryHangs
+        | Code::RecoveryRunning
+        | Code::RecoveryFailed
+        | Code::PdMemberDown
+        | Code::AddressUnusable
+        | Code::StoreUnregistered
+        | Code::DeadLearner
+        | Code::TiflashMissing => true,
+        _ => code.severity() == Severity::Unavailable,
+    }
 }
 
 /// Learners that a Region lists on a running TiFlash store, although that store has destroyed them.
