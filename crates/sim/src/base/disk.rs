@@ -10,7 +10,6 @@ const RESERVE_MIB: u64 = 5 * GIB;
 /// The sizes in a store heartbeat. kvproto: `pdpb.StoreStats`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct DiskSpace {
-    /// The size of the disk.
     pub capacity_mib: u64,
     /// What the store's replicas take.
     pub used_mib: u64,

@@ -25,7 +25,6 @@ impl Fingerprint {
         }
     }
 
-    /// The digest.
     pub(crate) fn value(self) -> u64 {
         let z = (self.0 ^ (self.0 >> 32)).wrapping_mul(0xD6E8_FEB8_6659_FD93);
         z ^ (z >> 32)

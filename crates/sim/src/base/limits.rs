@@ -45,28 +45,20 @@ pub(crate) const MESSAGE_BYTES: u64 = 512;
 /// A limit that a file or a command would exceed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {
-    /// [`MAX_STORES`].
     Stores,
-    /// [`MAX_TABLES`].
     Tables,
-    /// [`MAX_REGIONS`].
     Regions,
-    /// [`MAX_REPLICAS`].
     Replicas,
-    /// [`MAX_PEERS`].
     Peers,
-    /// [`MAX_PEER_PAIRS`].
     PeerPairs,
     /// [`MAX_HISTORY_BYTES`], in MiB.
     History,
     /// [`MAX_COUNT`], for the replicas that a placement rule asks for.
     RuleCount,
-    /// [`MAX_ID`].
     Ids,
 }
 
 impl Limit {
-    /// The largest amount that is allowed.
     pub fn most(self) -> u64 {
         match self {
             Limit::Stores => MAX_STORES,
@@ -107,7 +99,6 @@ impl fmt::Display for Limit {
     }
 }
 
-/// The totals of a cluster's Regions.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RegionTotals {
     regions: u64,
@@ -117,7 +108,6 @@ pub struct RegionTotals {
 }
 
 impl RegionTotals {
-    /// The totals of Regions with these numbers of replicas.
     pub fn of(replicas: impl Iterator<Item = u64>) -> RegionTotals {
         replicas.fold(RegionTotals::default(), |sum, replicas| RegionTotals {
             regions: sum.regions + 1,

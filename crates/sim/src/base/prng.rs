@@ -39,7 +39,6 @@ impl Prng {
         self.roll().is_multiple_of(n)
     }
 
-    /// One of the choices.
     pub fn one_of<T: Clone>(&mut self, choices: &[T]) -> T {
         choices[self.below(choices.len())].clone()
     }

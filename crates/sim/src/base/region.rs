@@ -111,7 +111,6 @@ impl Key {
         Key::new(&halves.map(|byte| byte as u8).collect::<Vec<u8>>())
     }
 
-    /// Its bytes.
     pub fn bytes(&self) -> &[u8] {
         &self.0
     }
@@ -206,9 +205,7 @@ impl PeerRole {
 pub struct Peer {
     /// The peer's own id, never reused.
     pub id: PeerId,
-    /// The store it belongs on.
     pub store: StoreId,
-    /// What it counts for.
     pub role: PeerRole,
 }
 
@@ -231,7 +228,6 @@ impl fmt::Display for Peer {
 /// time: that is what an epoch is for. An uninitialised peer knows no members.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Region {
-    /// The region's id.
     pub id: RegionId,
     /// First key; empty means unbounded.
     pub start: Key,
@@ -254,7 +250,6 @@ impl Region {
         epoch < self.epoch && self.peer_on(store).is_none()
     }
 
-    /// The member with this id.
     pub fn peer(&self, id: PeerId) -> Option<Peer> {
         self.peers.iter().copied().find(|peer| peer.id == id)
     }

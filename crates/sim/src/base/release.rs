@@ -44,15 +44,12 @@ macro_rules! knobs {
         }
 
         impl Knob {
-            /// All of them.
             pub const ALL: &[Knob] = &[$(Knob::$name),+];
 
-            /// The name of its field in [`Knobs`].
             pub fn field(self) -> &'static str {
                 match self { $(Knob::$name => stringify!($field),)+ }
             }
 
-            /// How many values it has.
             pub fn values(self) -> usize {
                 match self { $(Knob::$name => $name::ALL.len(),)+ }
             }
@@ -555,7 +552,6 @@ knobs! {
 }
 
 impl PlanResend {
-    /// The interval in milliseconds.
     pub fn interval_ms(self) -> u64 {
         match self {
             PlanResend::After40s => 40_000,
@@ -613,7 +609,6 @@ macro_rules! releases {
                 last.first().copied()
             }
 
-            /// How this release behaves.
             pub fn knobs(self) -> Knobs {
                 match self {
                     $(Release::$release => Knobs {

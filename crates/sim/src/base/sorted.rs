@@ -24,27 +24,22 @@ pub struct SortedSet<T> {
 }
 
 impl<K, V> SortedMap<K, V> {
-    /// An empty map.
     pub const fn new() -> SortedMap<K, V> {
         SortedMap { entries: Vec::new() }
     }
 
-    /// How many entries it has.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether it has no entry.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Removes all entries.
     pub fn clear(&mut self) {
         self.entries.clear();
     }
 
-    /// Its entries, by key.
     pub fn iter(&self) -> Iter<'_, K, V> {
         Iter(self.entries.iter())
     }
@@ -64,22 +59,18 @@ impl<K, V> SortedMap<K, V> {
         Values(self.entries.iter())
     }
 
-    /// Its values, by key, to be changed.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.entries.iter_mut().map(|(_, value)| value)
     }
 
-    /// Its keys, in order, without the values.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.entries.into_iter().map(|(key, _)| key)
     }
 
-    /// Its values, by key, without the keys.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.entries.into_iter().map(|(_, value)| value)
     }
 
-    /// The entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.entries.first().map(|(key, value)| (key, value))
     }
@@ -89,7 +80,6 @@ impl<K, V> SortedMap<K, V> {
         if self.entries.is_empty() { None } else { Some(self.entries.remove(0)) }
     }
 
-    /// Keeps the entries for which `keep` holds.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.entries.retain_mut(|(key, value)| keep(key, value));
     }
@@ -104,7 +94,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.entries.binary_search_by(|(here, _)| here.borrow().cmp(key))
     }
 
-    /// The value of a key.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -112,7 +101,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| &self.entries[at].1)
     }
 
-    /// The value of a key, to be changed.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -120,7 +108,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| &mut self.entries[at].1)
     }
 
-    /// Whether it has the key.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -128,7 +115,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).is_ok()
     }
 
-    /// Sets the value of a key and returns the one before.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.entries[at].1, value)),
@@ -147,7 +133,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// Removes a key and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -155,7 +140,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|at| self.entries.remove(at).1)
     }
 
-    /// The key's entry, to be filled where there is none.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         let place = self.place(&key);
         Entry { map: self, key, place }
@@ -199,7 +183,6 @@ pub struct Entry<'a, K, V> {
 }
 
 impl<'a, K, V> Entry<'a, K, V> {
-    /// The value, or else the one that `make` gives.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         let at = self.place.unwrap_or_else(|at| {
             self.map.entries.insert(at, (self.key, make()));
@@ -208,12 +191,10 @@ impl<'a, K, V> Entry<'a, K, V> {
         &mut self.map.entries[at].1
     }
 
-    /// The value, or else `value`.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value, or else the default one.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -223,22 +204,18 @@ impl<'a, K, V> Entry<'a, K, V> {
 }
 
 impl<T> SortedSet<T> {
-    /// An empty set.
     pub const fn new() -> SortedSet<T> {
         SortedSet { items: Vec::new() }
     }
 
-    /// How many items it has.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// Whether it has no item.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// Removes all items.
     pub fn clear(&mut self) {
         self.items.clear();
     }
@@ -248,12 +225,10 @@ impl<T> SortedSet<T> {
         self.items.iter()
     }
 
-    /// The smallest item.
     pub fn first(&self) -> Option<&T> {
         self.items.first()
     }
 
-    /// The largest item.
     pub fn last(&self) -> Option<&T> {
         self.items.last()
     }
@@ -264,19 +239,16 @@ impl<T> SortedSet<T> {
         SortedSet { items: self.items.drain(..count).collect() }
     }
 
-    /// Removes the smallest item.
     pub fn pop_first(&mut self) -> Option<T> {
         if self.items.is_empty() { None } else { Some(self.items.remove(0)) }
     }
 
-    /// Keeps the items for which `keep` holds.
     pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.items.retain(keep);
     }
 }
 
 impl<T: Ord> SortedSet<T> {
-    /// Whether it has the item.
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,
@@ -284,7 +256,6 @@ impl<T: Ord> SortedSet<T> {
         self.items.binary_search_by(|here| here.borrow().cmp(item)).is_ok()
     }
 
-    /// The items in a range.
     pub fn range<Q: Ord + ?Sized, R: RangeBounds<Q>>(&self, range: R) -> slice::Iter<'_, T>
     where
         T: Borrow<Q>,
@@ -322,7 +293,6 @@ impl<T: Ord> SortedSet<T> {
     }
 }
 
-/// The entries of a map, by key.
 #[derive(Debug)]
 pub struct Iter<'a, K, V>(slice::Iter<'a, (K, V)>);
 
@@ -330,7 +300,6 @@ pub struct Iter<'a, K, V>(slice::Iter<'a, (K, V)>);
 #[derive(Debug)]
 pub struct IterMut<'a, K, V>(slice::IterMut<'a, (K, V)>);
 
-/// The values of a map, by key.
 #[derive(Debug)]
 pub struct Values<'a, K, V>(slice::Iter<'a, (K, V)>);
 

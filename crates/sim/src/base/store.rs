@@ -15,7 +15,6 @@ pub enum Engine {
 }
 
 impl Engine {
-    /// The product's name.
     pub fn name(self) -> &'static str {
         match self {
             Engine::TiKv => "TiKV",
@@ -27,9 +26,7 @@ impl Engine {
 /// What a store tells PD of itself when it registers. kvproto: `metapb.Store`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreMeta {
-    /// Its id.
     pub id: StoreId,
-    /// Whether it is TiKV or TiFlash.
     pub engine: Engine,
     /// The address that clients use, e.g. `10.0.1.5:20160`. See [`StoreMeta::peer_address`].
     pub address: String,
@@ -62,7 +59,6 @@ impl StoreMeta {
         }
     }
 
-    /// Whether this is one of its addresses.
     pub fn listens_at(&self, address: &str) -> bool {
         self.address == address || self.peer_address() == address
     }
@@ -109,7 +105,6 @@ pub enum StoreState {
 }
 
 impl StoreState {
-    /// All of them.
     pub const ALL: [StoreState; 3] = [StoreState::Up, StoreState::Offline, StoreState::Tombstone];
 
     /// kvproto's name.
@@ -139,7 +134,6 @@ pub enum StoreStatus {
 }
 
 impl StoreStatus {
-    /// All of them.
     pub const ALL: [StoreStatus; 5] = [
         StoreStatus::Up,
         StoreStatus::Disconnected,

@@ -159,7 +159,6 @@ impl Cluster {
         }
     }
 
-    /// Ends every fault.
     pub(super) fn heal_all(&mut self, cause: EventId) {
         self.ctx.network.heal(None);
         self.ctx.machines.restore(self.ctx.now);

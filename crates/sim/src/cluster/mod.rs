@@ -60,7 +60,6 @@ const PD_RETRY_MS: u64 = 1_000;
 /// How often it asks for a store's address. TiKV: `LEADER_CHANGE_RETRY`.
 const GET_STORE_TRIES: u64 = 10;
 
-/// See the module.
 pub struct Cluster {
     origin: Origin,
     pub(crate) ctx: Context,
@@ -86,7 +85,6 @@ pub struct Cluster {
 pub enum DeadReason {
     /// Its store's process does not run.
     StoreStopped,
-    /// Its store is a Tombstone.
     StoreTombstone,
     /// PD no longer knows its store.
     StoreErased,
@@ -179,17 +177,14 @@ impl Cluster {
         }
     }
 
-    /// The cluster as it was at the start.
     pub fn setup(&self) -> &Setup {
         &self.origin.setup
     }
 
-    /// The simulated time.
     pub fn now(&self) -> Millis {
         self.ctx.now
     }
 
-    /// The behaviours in force.
     pub fn knobs(&self) -> Knobs {
         self.ctx.knobs
     }
@@ -209,22 +204,18 @@ impl Cluster {
         self.stores.values()
     }
 
-    /// The store of this id.
     pub fn store(&self, id: StoreId) -> Option<&Store> {
         self.stores.get(&id)
     }
 
-    /// The placement driver.
     pub fn pd(&self) -> &Pd {
         &self.pd
     }
 
-    /// TiDB's tables.
     pub fn tidb(&self) -> &Tidb {
         &self.tidb
     }
 
-    /// The clients.
     pub fn clients(&self) -> &Clients {
         &self.clients
     }

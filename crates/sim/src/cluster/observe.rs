@@ -38,7 +38,6 @@ impl Cluster {
         Recovery::of(&facts, &facts.failed_stores())
     }
 
-    /// The cluster as it is now.
     pub fn facts(&self) -> Facts<'_> {
         let (regions, peers) = self.region_facts();
         let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
@@ -82,7 +81,6 @@ impl Cluster {
         self.pd.stores().get(&store.id()).map_or(store.meta(), |record| &record.meta)
     }
 
-    /// The room on a store's disk.
     pub fn space(&self, store: &Store) -> Space {
         let disk = self.ctx.disks.space(store.id(), store.used_mib());
         Space::of(disk, store.meta().engine, self.pd.is_low_space(store.id()))

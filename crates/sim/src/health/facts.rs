@@ -23,7 +23,6 @@ pub struct Facts<'a> {
     pub knobs: Option<Knobs>,
     /// The present, in milliseconds since the Unix epoch. Only logs are compared with it.
     pub now_ms: Option<u64>,
-    /// Whether PD answers.
     pub is_pd_serving: Option<bool>,
     /// Whether PD is silent only because its leader changes in good order, which stops no client.
     pub is_pd_handing_over: bool,
@@ -55,11 +54,9 @@ pub struct Facts<'a> {
     pub rules: Cow<'a, RuleSet>,
     /// Whether [`Facts::rules`] are all of PD's own.
     pub knows_rules: bool,
-    /// PD's `max-replicas`.
     pub max_replicas: Option<u64>,
     /// The settings that can hold PD back.
     pub scheduling: Scheduling,
-    /// The latest unsafe recovery.
     pub recovery: Option<RecoveryFacts>,
     /// The links that carry nothing in at least one direction, each with its smaller end first.
     pub cuts: SortedSet<(Node, Node)>,
@@ -69,7 +66,6 @@ pub struct Facts<'a> {
     pub sightings: Option<&'a [Sighting]>,
 }
 
-/// A store.
 #[derive(Clone, Copy, Debug)]
 pub struct StoreFacts<'a> {
     /// Its ID, engine, address and labels.
@@ -78,7 +74,6 @@ pub struct StoreFacts<'a> {
     pub version: Option<&'a str>,
     /// Whether no rule can place a peer there, as on a TiFlash compute node.
     pub is_compute: bool,
-    /// PD's record.
     pub record: Record,
     /// Whether PD has had a heartbeat within 20 s. An Offline store keeps its state when it dies.
     pub is_heard: Option<bool>,
@@ -88,15 +83,12 @@ pub struct StoreFacts<'a> {
     pub started_ms: Option<u64>,
     /// PD's `physically_destroyed`: it was deleted by force, which cannot be canceled.
     pub is_destroyed: bool,
-    /// Its process.
     pub process: Option<Process>,
-    /// The room on its disk.
     pub space: Option<Space>,
     /// TiKV's measure of its disk's latency, from 1 to 100. It is not simulated.
     pub slow_score: Option<u64>,
 }
 
-/// PD's record of a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
     /// The store's `state_name`.
@@ -107,10 +99,8 @@ pub enum Record {
     Unknown,
 }
 
-/// The process of a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Process {
-    /// It works.
     Running,
     /// It replicates logs, and applies none.
     NotApplying,
@@ -122,7 +112,6 @@ pub enum Process {
     Stopped,
 }
 
-/// The room on a store's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Space {
     /// Nothing is held back for lack of it.
@@ -133,31 +122,24 @@ pub enum Space {
     Full,
 }
 
-/// A Region.
 #[derive(Clone, Copy, Debug)]
 pub struct RegionFacts<'a> {
     /// Its newest known range and members.
     pub region: &'a Region,
-    /// Whether its keys are known.
     pub has_range: bool,
-    /// Its leader.
     pub leader: Leader,
     /// How PD's copy differs from the leader's. Files show only PD's.
     pub in_pd: Option<InPd<'a>>,
-    /// Whether an operator is known to run on it.
     pub has_operator: bool,
     /// That operator, if the simulation has it. A real PD has many more kinds.
     pub operator: Option<OperatorName>,
 }
 
-/// The leader of a Region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Leader {
-    /// The peer on this store leads.
     Elected(StoreId),
     /// A peer leads by order of unsafe recovery, and accepts no writes.
     Forced,
-    /// No peer leads.
     None,
     /// The peer on this store sent the last heartbeat. It may have died since.
     Reported(StoreId),
@@ -178,7 +160,6 @@ pub enum InPd<'a> {
     Outdated(&'a RegionEpoch),
 }
 
-/// The condition of a peer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PeerFacts {
     /// For how many seconds its leader has not heard from it; 0 if only "down" was given.
@@ -195,18 +176,14 @@ pub struct PeerFacts {
     pub is_destroyed: bool,
 }
 
-/// A table or partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableFacts {
-    /// Its ID.
     pub id: TableId,
-    /// Its first key.
     pub start: Key,
     /// The first key of its rows, which follow its indexes.
     pub rows: Key,
     /// The first key after it.
     pub end: Key,
-    /// How many TiFlash replicas it wants.
     pub tiflash_replicas: Option<u64>,
     /// Whether TiDB shows AVAILABLE 1 and PROGRESS 1, and holds back no change.
     pub is_tiflash_ready: Option<bool>,
@@ -232,7 +209,6 @@ pub struct Scheduling {
 /// An unsafe recovery, as PD shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryFacts {
-    /// Its stage.
     pub stage: RecoveryStage,
     /// How long it has been running.
     pub lasted_ms: Option<u64>,
@@ -332,7 +308,6 @@ impl TableFacts {
 }
 
 impl<'a> Facts<'a> {
-    /// PD's record of any store.
     pub fn record(&self, store: StoreId) -> Record {
         match self.stores.get(&store) {
             Some(store) => store.record,
@@ -354,7 +329,6 @@ impl<'a> Facts<'a> {
         self.stores.get(&store).map(|store| store.meta.engine)
     }
 
-    /// The condition of a peer.
     pub fn peer(&self, peer: PeerId) -> PeerFacts {
         self.peers.get(&peer).copied().unwrap_or_default()
     }

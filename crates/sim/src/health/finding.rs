@@ -19,7 +19,6 @@ macro_rules! codes {
         }
 
         impl Code {
-            /// All of them.
             pub const ALL: &[Code] = &[$(Code::$code),+];
 
             /// The name that scripts rely on. It never changes.
@@ -128,7 +127,6 @@ codes! {
     PastErrors: "past-errors", Note;
 }
 
-/// How much a finding weighs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
     /// It is worth knowing, and no fault.
@@ -155,30 +153,21 @@ pub enum Health {
 /// A part of the cluster that the rules can check only if it was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
-    /// The stores and their states.
     Stores,
-    /// The Regions with their members.
     Regions,
     /// The TiFlash replicas that tables want.
     Tiflash,
-    /// The placement rules.
     Placement,
-    /// The space on the stores' disks.
     Disks,
-    /// The schedule limits.
     Limits,
-    /// The schedulers.
     Schedulers,
-    /// The health of PD's own members.
     PdMembers,
     /// The logs, which alone show failing address lookups.
     Logs,
 }
 
-/// All cases of one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Observation {
-    /// The kind.
     pub code: Code,
     /// The stores at fault, ascending.
     pub stores: Vec<StoreId>,
@@ -196,7 +185,6 @@ pub struct Observation {
 /// Everything that the rules find.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// The verdict.
     pub health: Health,
     /// The findings in the order of their codes.
     pub findings: Vec<Observation>,
@@ -269,7 +257,6 @@ impl Diagnosis {
         Diagnosis { health, findings, unchecked }
     }
 
-    /// The finding with this code.
     pub fn get(&self, code: Code) -> Option<&Observation> {
         self.findings.iter().find(|finding| finding.code == code)
     }

@@ -52,7 +52,6 @@ pub enum Message {
 /// All lines of one file with one message. Times are milliseconds since the Unix epoch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Sighting {
-    /// The message.
     pub message: Message,
     /// The file's name.
     pub file: String,
@@ -65,7 +64,6 @@ pub struct Sighting {
 }
 
 impl Message {
-    /// The store that the message is about.
     pub fn store(self) -> Option<StoreId> {
         match self {
             Message::StoreNotFound(store)
@@ -92,7 +90,6 @@ impl Message {
         }
     }
 
-    /// The Region that the message is about.
     pub fn region(self) -> Option<RegionId> {
         use Message::{DestroyedPeer, OperatorTimeout, SnapshotCanceled};
         let (DestroyedPeer(region) | SnapshotCanceled(region) | OperatorTimeout(region)) = self

@@ -38,7 +38,6 @@ pub struct Ending {
 }
 
 impl<'a> Placement<'a> {
-    /// The checker of a release.
     pub fn new(cluster: &'a Facts<'a>, knobs: Knobs) -> Placement<'a> {
         let stores = cluster.stores.iter().filter_map(|(id, store)| Some((*id, record(store)?)));
         let outlook = Outlook::new(knobs, stores.collect(), &cluster.rules);

@@ -50,7 +50,6 @@ pub enum Obstacle {
     StoresInDoubt,
     /// These Offline stores do not count as failed, and nothing shows that they are alive.
     OfflineInDoubt {
-        /// The stores.
         stores: Vec<StoreId>,
         /// How many Regions have no majority if they are dead.
         lost: usize,
@@ -74,7 +73,6 @@ pub enum Obstacle {
     UnlistedLeaders(Vec<StoreId>),
 }
 
-/// A command of a recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecoveryStep {
     /// Keeps an Offline store. PD might mark it as Tombstone afterwards, with all that it holds.

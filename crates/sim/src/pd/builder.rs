@@ -71,7 +71,6 @@ pub(super) fn steps_of(
     }
 }
 
-/// The members that the region has after a change.
 pub(super) fn members_after(info: &RegionInfo, change: Change, new: PeerId) -> Vec<Peer> {
     let mut members = info.region.peers.clone();
     members.retain(|peer| change.removes().is_none_or(|gone| gone.id != peer.id));

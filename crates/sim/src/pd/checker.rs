@@ -26,32 +26,20 @@ use crate::proto::placement::RuleRole;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Change {
     /// A new peer.
-    Add {
-        /// On this store.
-        store: StoreId,
-        /// With this role.
-        role: PeerRole,
-    },
+    Add { store: StoreId, role: PeerRole },
     /// A member goes.
     Remove(Peer),
     /// A new peer takes a member's place.
     Replace {
-        /// The member that goes.
         old: Peer,
         /// The store of the new one.
         store: StoreId,
-        /// Its role.
         role: PeerRole,
     },
     /// A member's role becomes this one.
     SetRole(Peer, PeerRole),
     /// An orphan takes the place and role of a member that goes.
-    TakeOver {
-        /// The orphan.
-        orphan: Peer,
-        /// The member that goes.
-        old: Peer,
-    },
+    TakeOver { orphan: Peer, old: Peer },
     /// The peer on this store leads.
     TransferLeader(StoreId),
     /// The joint configuration is left.
@@ -71,7 +59,6 @@ impl Change {
         }
     }
 
-    /// The member that goes.
     pub(super) fn removes(self) -> Option<Peer> {
         match self {
             Change::Remove(peer)
@@ -103,14 +90,12 @@ pub(super) struct Blockage {
     pub(super) rule_set_by: Option<EventId>,
 }
 
-/// What a check found.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum CheckResult {
     /// Nothing to do, or no leader that could do it.
     Leave,
     /// The region reaches across the edges of rules, and has to be split there.
     Split(Vec<Key>),
-    /// Something to do.
     Repair(Repair),
     /// Something to do when a store has room again.
     Deferred(Millis),
@@ -118,7 +103,6 @@ pub(super) enum CheckResult {
     Blocked(Vec<Blockage>),
 }
 
-/// One check of one region.
 struct Check<'a> {
     cluster: &'a ClusterInfo<'a>,
     info: &'a RegionInfo,

@@ -21,11 +21,8 @@ use crate::proto::setting::ScheduleConfig;
 
 /// What PD knows when it decides about a region.
 pub struct Situation {
-    /// The moment.
     pub now: Millis,
-    /// How PD behaves.
     pub knobs: Knobs,
-    /// Its stores.
     pub stores: StoreTable,
     /// How many MiB they hold.
     pub held_mib: SortedMap<StoreId, u64>,

@@ -24,13 +24,11 @@ pub struct RegionFit<'a> {
 /// The members that count for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleFit<'a> {
-    /// The rule.
     pub rule: &'a Rule,
     /// The members, at most as many as the rule's count; healthy ones first, then by id.
     pub peers: Vec<Peer>,
     /// Those among them whose role would have to change.
     pub different_role: Vec<Peer>,
-    /// Their stores.
     pub(super) stores: Vec<&'a StoreMeta>,
 }
 

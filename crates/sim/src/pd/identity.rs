@@ -33,12 +33,7 @@ pub(super) enum Identity {
     /// A new PD that has not been bootstrapped.
     New,
     /// What `pd-recover` was given.
-    Given {
-        /// `--cluster-id`.
-        cluster_id: u64,
-        /// `--alloc-id`.
-        alloc_id: u64,
-    },
+    Given { cluster_id: u64, alloc_id: u64 },
 }
 
 impl PdCommand {
@@ -89,7 +84,6 @@ impl Pd {
         }
     }
 
-    /// All of PD's disks are gone.
     pub(super) fn lose_disks(&mut self, cause: EventId) {
         self.disk = Disk::lost_by(cause);
         self.members.deploy();

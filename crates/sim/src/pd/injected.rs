@@ -11,12 +11,10 @@ use crate::proto::event::{EventKind, EventLog};
 use crate::proto::message::{RecoveryPlan, StoreReport};
 use crate::proto::refusal::Refusal;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub(super) struct InjectedPlans {
     /// Plans that no heartbeat has fetched yet, each with the event of the command.
     waiting: SortedMap<StoreId, (RecoveryPlan, EventId)>,
-    /// The latest report of each store.
     reports: SortedMap<StoreId, StoreReport>,
 }
 
@@ -40,7 +38,6 @@ impl InjectedPlans {
         (Some(plan), Some(sent))
     }
 
-    /// Takes note of what a store reports.
     pub(super) fn note(&mut self, store: StoreId, report: Option<&StoreReport>) {
         if let Some(report) = report {
             self.reports.insert(store, report.clone());

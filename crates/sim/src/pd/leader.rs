@@ -45,7 +45,6 @@ const COLLECT_TENTHS: u64 = 9;
 /// A store's last heartbeat is written to disk this often. PD: `storePersistInterval`.
 const PERSIST_INTERVAL_MS: u64 = 5 * MINUTE;
 
-/// Whether PD answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PdState {
     /// It has a leader.
@@ -108,14 +107,12 @@ impl Disk {
         self.regions.insert(region.id, region);
     }
 
-    /// Deletes a region.
     pub(super) fn delete(&mut self, region: RegionId) {
         self.regions.remove(&region);
     }
 }
 
 impl Pd {
-    /// Whether PD answers.
     pub fn presence(&self) -> PdState {
         self.presence
     }

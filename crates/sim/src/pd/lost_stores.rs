@@ -22,7 +22,6 @@ pub(super) struct LostStores {
 }
 
 impl LostStores {
-    /// The record was erased.
     pub(super) fn erase(&mut self, store: StoreId) {
         self.erased.insert(store);
     }

@@ -9,7 +9,6 @@ use crate::base::ids::{EventId, Millis, PdMemberId};
 use crate::proto::event::EventLog;
 use crate::proto::refusal::PdFault;
 
-/// Which members PD has, and which of them run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Members {
     /// All three, unless `--force-new-cluster` has left one alone.
@@ -92,12 +91,10 @@ impl Members {
 }
 
 impl Pd {
-    /// PD's own members.
     pub fn members(&self) -> &Members {
         &self.members
     }
 
-    /// The member that leads, if one does.
     pub fn leader(&self) -> Option<PdMemberId> {
         self.has_leader().then_some(self.members.candidate)
     }

@@ -98,7 +98,6 @@ fn fit_together(source: &RegionInfo, target: &RegionInfo, config: &ScheduleConfi
 
 /// The neighbour that takes a region in.
 enum MergeTarget {
-    /// This one.
     Now(RegionId),
     /// None before this moment.
     Later(Millis),

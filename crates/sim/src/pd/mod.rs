@@ -86,7 +86,6 @@ use store_check::STORE_CHECK_MS;
 use stores::{IdAllocator, StoreRecord, StoreTable};
 use unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 
-/// The placement driver.
 pub struct Pd {
     knobs: Knobs,
     config: ScheduleConfig,
@@ -196,7 +195,6 @@ impl Pd {
         }
     }
 
-    /// Changes how PD behaves from now on.
     pub(crate) fn set_knobs(&mut self, knobs: Knobs) {
         self.knobs = knobs;
         self.recovery.set_knobs(knobs);
@@ -454,7 +452,6 @@ impl Pd {
 
 /// What PD believes and wants, for those who look.
 impl Pd {
-    /// All stores it has a record of.
     pub fn stores(&self) -> &StoreTable {
         &self.stores
     }
@@ -464,7 +461,6 @@ impl Pd {
         self.regions.iter()
     }
 
-    /// One region of its cache.
     pub fn region(&self, region: RegionId) -> Option<&RegionInfo> {
         self.regions.get(region)
     }
@@ -503,7 +499,6 @@ impl Pd {
         self.rules.for_region(region)
     }
 
-    /// The rule for the TiFlash replicas of a table.
     pub fn tiflash_rule(&self, table: TableId) -> Option<&Rule> {
         let rules = self.rules.all().iter().map(|rule| &**rule);
         rules.filter(|rule| rule.table == Some(table)).find(|rule| rule.group.id == "tiflash")
@@ -515,7 +510,6 @@ impl Pd {
         &self.rules.config
     }
 
-    /// `max-replicas`.
     pub fn max_replicas(&self) -> u64 {
         self.rules.config.count
     }
@@ -536,7 +530,6 @@ impl Pd {
         self.operators.iter()
     }
 
-    /// The operator on a region.
     pub fn operator(&self, region: RegionId) -> Option<&Operator> {
         self.operators.get(region)
     }
@@ -551,7 +544,6 @@ impl Pd {
         self.limits.per_minute(record.meta.id, record.meta.engine, load)
     }
 
-    /// Unsafe recovery.
     pub fn recovery(&self) -> &UnsafeRecovery {
         &self.recovery
     }

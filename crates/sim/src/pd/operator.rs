@@ -24,7 +24,6 @@ pub enum Priority {
     Urgent,
 }
 
-/// What an operator counts as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OperatorKind {
     /// Makes up replicas; `replica-schedule-limit` bounds how many run.
@@ -98,18 +97,14 @@ fn classify(name: OperatorName) -> (OperatorKind, Priority) {
     }
 }
 
-/// A running operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operator {
-    /// The region.
     pub region: RegionId,
     /// PD's description.
     pub name: OperatorName,
     /// What it is to change, in PD's words, e.g. `add peer: store [503]`.
     pub brief: String,
-    /// What it counts as.
     pub kind: OperatorKind,
-    /// How important it is.
     pub priority: Priority,
     /// What to do, in order.
     pub steps: Vec<OpStep>,
@@ -129,12 +124,10 @@ pub struct Operator {
     pub(super) delivery: LostPeerRemoval,
 }
 
-/// What has become of an operator.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Progress {
     /// It goes on; this is to be sent to the leader, unless only waiting helps.
     Running(Option<Schedule>),
-    /// It is over.
     Ended(OperatorEnd),
 }
 
@@ -148,7 +141,6 @@ pub(super) enum Occasion {
 }
 
 impl Operator {
-    /// A new operator for the region.
     pub(super) fn new(
         info: &RegionInfo,
         name: OperatorName,
@@ -307,12 +299,10 @@ pub(super) struct Operators {
 }
 
 impl Operators {
-    /// The operator on this region.
     pub(super) fn get(&self, region: RegionId) -> Option<&Operator> {
         self.running.get(&region)
     }
 
-    /// Remembers what has become of an operator.
     pub(super) fn remember(&mut self, now: Millis, status: OperatorEnd, operator: Operator) {
         self.ended.retain(|_, (at, ..)| now.since(*at) < REMEMBERED_MS);
         self.ended.insert(operator.region, (now, status, operator));
@@ -344,7 +334,6 @@ impl Operators {
         self.pushes.first().filter(|(at, _)| *at <= now).map(|(_, region)| *region)
     }
 
-    /// Starts an operator.
     pub(super) fn add(&mut self, operator: Operator) {
         if operator.delivery == LostPeerRemoval::AtOnce {
             self.pushes.insert((operator.push_at, operator.region));
@@ -355,7 +344,6 @@ impl Operators {
         assert!(displaced.is_none(), "region {region} has an operator already");
     }
 
-    /// Takes an operator away.
     pub(super) fn remove(&mut self, region: RegionId) -> Option<Operator> {
         let operator = self.running.remove(&region)?;
         self.pushes.remove(&(operator.push_at, region));

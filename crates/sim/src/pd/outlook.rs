@@ -36,7 +36,6 @@ pub(crate) struct Outlook<'a> {
 /// A rule for which PD cannot find enough stores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shortfall {
-    /// The rule.
     pub rule: Rule,
     /// How many peers it lacks on stores that stay in service, and are far enough apart.
     pub missing: u64,

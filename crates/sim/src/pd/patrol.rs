@@ -137,7 +137,6 @@ impl Patrol {
         before.unwrap_or_default()
     }
 
-    /// A blockage of the region is reported.
     pub(super) fn report(&mut self, region: RegionId, blockage: Blockage) {
         self.reported.insert(region, blockage);
     }

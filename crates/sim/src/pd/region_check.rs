@@ -72,7 +72,6 @@ impl RegionCheck {
 pub struct RegionCounts([u64; RegionCheck::ALL.len()]);
 
 impl RegionCounts {
-    /// The number for one check.
     pub fn get(&self, check: RegionCheck) -> u64 {
         self.0[check as usize]
     }

@@ -22,9 +22,7 @@ pub struct RegionInfo {
     pub down_peers: Vec<(Peer, u64)>,
     /// Members that only a snapshot can help.
     pub pending_peers: Vec<Peer>,
-    /// Approximate size in MiB.
     pub approximate_size_mib: u64,
-    /// Approximate number of keys.
     pub approximate_keys: u64,
     /// What its leader says of DR Auto-Sync.
     pub replication: Option<RegionReplication>,
@@ -35,7 +33,6 @@ pub struct RegionInfo {
     pub replaceable: bool,
     /// Whether it has made another region's heartbeat stale.
     pub has_refused: bool,
-    /// When its last heartbeat was accepted.
     pub last_heartbeat: Millis,
 }
 
@@ -76,27 +73,22 @@ impl RegionInfo {
         }
     }
 
-    /// The region's id.
     pub fn id(&self) -> RegionId {
         self.region.id
     }
 
-    /// The region's epoch.
     pub fn epoch(&self) -> RegionEpoch {
         self.region.epoch
     }
 
-    /// Whether the leader reports this member as down.
     pub fn is_down(&self, peer: PeerId) -> bool {
         self.down_peers.iter().any(|(down, _)| down.id == peer)
     }
 
-    /// Whether the leader reports this member as pending.
     pub fn is_pending(&self, peer: PeerId) -> bool {
         self.pending_peers.iter().any(|pending| pending.id == peer)
     }
 
-    /// Whether this member leads.
     pub fn is_leader(&self, peer: PeerId) -> bool {
         self.leader.is_some_and(|leader| leader.id == peer)
     }
@@ -109,7 +101,6 @@ fn is_recreated(region: &Region) -> bool {
     region.epoch == first && !(region.start.is_empty() && region.end.is_empty())
 }
 
-/// What an accepted heartbeat changed.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct RegionChange {
     /// PD did not know the region, or knew an older epoch of it.
@@ -148,7 +139,6 @@ pub(super) struct RegionTree {
 }
 
 impl RegionTree {
-    /// The region with this id.
     pub(super) fn get(&self, id: RegionId) -> Option<&RegionInfo> {
         self.by_id.get(&id)
     }
@@ -182,7 +172,6 @@ impl RegionTree {
         self.held_by.get(&store).map_or(0, |held| held.mib)
     }
 
-    /// The regions led from `store`.
     pub(super) fn leaders_on(&self, store: StoreId) -> &SortedSet<RegionId> {
         const NONE: &SortedSet<RegionId> = &SortedSet::new();
         self.leaders_on.get(&store).unwrap_or(NONE)

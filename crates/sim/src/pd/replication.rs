@@ -68,7 +68,6 @@ struct Census {
 }
 
 impl Replication {
-    /// The mode.
     pub fn mode(&self) -> ReplicationMode {
         self.mode
     }
@@ -93,12 +92,10 @@ impl Replication {
         self.status.as_ref()
     }
 
-    /// When it looks next.
     pub(super) fn next_due(&self) -> Option<Millis> {
         self.status.is_some().then_some(self.next_tick)
     }
 
-    /// A store says which state it is in.
     pub(super) fn acknowledge(&mut self, store: StoreId, state_id: u64) {
         if self.status.is_some() {
             self.acknowledged.insert(store, state_id);

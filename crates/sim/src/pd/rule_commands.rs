@@ -18,7 +18,6 @@ impl Pd {
         groups
     }
 
-    /// All rules as they would be after a change.
     pub(crate) fn rules_after(&self, change: &RuleChange) -> Vec<Arc<Rule>> {
         self.rules.changed(change, None).all().to_vec()
     }

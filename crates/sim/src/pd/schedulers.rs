@@ -31,9 +31,7 @@ const BATCH: u64 = 3;
 /// What is scheduled besides the checks of regions. It is on PD's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedulers {
-    /// Whether balance-leader was removed.
     without_balance_leader: bool,
-    /// Whether balance-region was removed.
     without_balance_region: bool,
     /// Stores that are to lead nothing, and the events of the commands that asked for it.
     evicting: SortedMap<StoreId, EventId>,
@@ -48,12 +46,10 @@ pub(super) struct Schedulers {
 }
 
 impl Schedulers {
-    /// Whether balance-leader runs.
     pub(super) fn balances_leaders(&self) -> bool {
         !self.without_balance_leader
     }
 
-    /// Whether balance-region runs.
     pub(super) fn balances_regions(&self) -> bool {
         !self.without_balance_region
     }

@@ -24,23 +24,12 @@ pub enum OpStep {
     TransferLeader {
         /// The store that leads.
         from: StoreId,
-        /// The store that shall lead.
         to: StoreId,
     },
     /// Several roles change in one joint configuration, which is entered.
-    EnterJoint {
-        /// Learners that become voters.
-        promote: Vec<Peer>,
-        /// Voters that become learners.
-        demote: Vec<Peer>,
-    },
+    EnterJoint { promote: Vec<Peer>, demote: Vec<Peer> },
     /// The joint configuration is left.
-    LeaveJoint {
-        /// Learners that became voters.
-        promote: Vec<Peer>,
-        /// Voters that became learners.
-        demote: Vec<Peer>,
-    },
+    LeaveJoint { promote: Vec<Peer>, demote: Vec<Peer> },
     /// The region becomes several.
     SplitRegion {
         /// Its range before.
@@ -244,7 +233,6 @@ impl OpStep {
         }
     }
 
-    /// Whether it changes who is a member, or the role of one.
     pub(super) fn changes_members(&self) -> bool {
         match self {
             OpStep::AddLearner(_)
@@ -258,7 +246,6 @@ impl OpStep {
         }
     }
 
-    /// Whether it hands leadership over.
     pub(super) fn moves_leader(&self) -> bool {
         matches!(self, OpStep::TransferLeader { .. })
     }

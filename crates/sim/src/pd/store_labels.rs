@@ -12,7 +12,6 @@ use crate::proto::setting::LabelChange;
 type Labels = SortedMap<String, String>;
 
 impl Pd {
-    /// The labels that a store has after a change.
     pub(super) fn labels_after(
         &self,
         store: StoreId,

@@ -10,12 +10,10 @@ use crate::proto::setting::ONE;
 /// All stores PD knows. An erased one is not among them.
 pub type StoreTable = SortedMap<StoreId, StoreRecord>;
 
-/// What PD knows of one store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreRecord {
     /// What the store said of itself.
     pub meta: StoreMeta,
-    /// PD's state for it.
     pub state: StoreState,
     /// New, and still taking its share of regions. PD: NodeState Preparing; Serving otherwise.
     pub preparing: bool,
@@ -40,9 +38,7 @@ pub struct StoreRecord {
 /// What `pd-ctl store weight` sets, in thousandths. PD divides a store's scores by them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Weights {
-    /// `leader_weight`.
     pub leader: u64,
-    /// `region_weight`.
     pub region: u64,
 }
 
@@ -93,7 +89,6 @@ pub struct IdAllocator {
 }
 
 impl IdAllocator {
-    /// An allocator whose first id is `next`.
     pub fn starting_at(next: u64) -> IdAllocator {
         IdAllocator { next }
     }

@@ -19,11 +19,9 @@ use crate::proto::setting::ScheduleConfig;
 /// The answer to the question where a peer may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StoreChoice {
-    /// Here.
     Store(StoreId),
     /// On some store that has taken enough for now; not before this moment.
     Deferred(Millis),
-    /// Nowhere.
     Nowhere,
 }
 

@@ -39,7 +39,6 @@ pub enum Command {
     Cut(Links),
     /// `delay A,… B,… 2s` or `delay A,… <-> B,… 2s`: messages on the links take this much longer.
     Delay {
-        /// Which links.
         links: Links,
         /// Milliseconds added to the link's own latency; 0 takes the delay away.
         by_ms: u64,
@@ -49,7 +48,6 @@ pub enum Command {
     SetMessageFaults {
         /// Which links; none is PD's.
         links: Links,
-        /// Which messages, and what becomes of them.
         message_faults: MessageFaults,
         /// In a hundred; 0 takes these message faults away.
         percent: u64,
@@ -111,62 +109,30 @@ pub enum TableCommand {
     /// `USE db`: later statements may leave this database out.
     Use(String),
     /// `CREATE TABLE t`: a table without rows, whose keys get a region of their own.
-    Create {
-        /// The table.
-        table: String,
-        /// `IF NOT EXISTS`: one that is there already is no error.
-        if_not_exists: bool,
-    },
+    Create { table: String, if_not_exists: bool },
     /// `DROP TABLE t`: TiDB forgets it at once; its keys and its TiFlash rule go with the garbage
     /// collection, ten minutes later at the earliest.
-    Drop {
-        /// The table.
-        table: String,
-        /// `IF EXISTS`: that there is none is no error.
-        if_exists: bool,
-    },
+    Drop { table: String, if_exists: bool },
     /// `CREATE DATABASE db`: tables can be made in it.
-    CreateDatabase {
-        /// The database.
-        name: String,
-        /// `IF NOT EXISTS`.
-        if_not_exists: bool,
-    },
+    CreateDatabase { name: String, if_not_exists: bool },
     /// `CREATE PLACEMENT POLICY p …`.
     CreatePolicy {
-        /// The policy.
         policy: PlacementPolicy,
         /// `IF NOT EXISTS`: one of its name stays as it is.
         if_not_exists: bool,
     },
     /// `ALTER PLACEMENT POLICY p …`: the replicas of the tables that have it move.
-    AlterPolicy {
-        /// The policy.
-        policy: PlacementPolicy,
-        /// `IF EXISTS`.
-        if_exists: bool,
-    },
+    AlterPolicy { policy: PlacementPolicy, if_exists: bool },
     /// `DROP PLACEMENT POLICY p`, which no table may have.
-    DropPolicy {
-        /// The policy.
-        name: String,
-        /// `IF EXISTS`.
-        if_exists: bool,
-    },
+    DropPolicy { name: String, if_exists: bool },
     /// `ALTER TABLE t PLACEMENT POLICY = p`.
     Place {
-        /// The table.
         table: String,
         /// The policy it gets; `None` for `DEFAULT`.
         policy: Option<String>,
     },
     /// `SPLIT TABLE t …`: its regions are split.
-    Split {
-        /// The table.
-        table: String,
-        /// Before which rows.
-        at: SplitPoints,
-    },
+    Split { table: String, at: SplitPoints },
 }
 
 /// Before which rows a table is split.
@@ -175,11 +141,9 @@ pub enum SplitPoints {
     /// `BETWEEN (lower) AND (upper) REGIONS n`: so that the rows from `lower` to `upper` are in so
     /// many regions of the same width.
     Between {
-        /// The first row.
         lower: i64,
         /// The row after the last.
         upper: i64,
-        /// How many regions.
         regions: u64,
     },
     /// `BY (row), …`: before each of these rows.
@@ -195,14 +159,11 @@ impl From<PdCommand> for Command {
 /// What an operator does to a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Load {
-    /// A peer is added.
     Add,
-    /// A peer is removed.
     Remove,
 }
 
 impl Load {
-    /// Both.
     pub const ALL: [Load; 2] = [Load::Add, Load::Remove];
 
     /// PD's name.
@@ -214,7 +175,6 @@ impl Load {
     }
 }
 
-/// What is asked of PD, or done to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PdCommand {
     /// `stop pd`: ends all of PD's processes. Nobody gets an answer from PD until they start again.
@@ -277,15 +237,9 @@ pub enum PdCommand {
     /// `curl -X POST …/pd/api/v1/store/N/state?state=Up`: the same, also before 6.1.
     UpStore(StoreId),
     /// `pd-ctl store label N …`: changes PD's record, not the configuration of the store.
-    SetStoreLabels {
-        /// The store.
-        store: StoreId,
-        /// What changes.
-        change: LabelChange,
-    },
+    SetStoreLabels { store: StoreId, change: LabelChange },
     /// `pd-ctl store weight N LEADER REGION`: the store's share in balancing.
     SetStoreWeight {
-        /// The store.
         store: StoreId,
         /// The leader weight, in thousandths.
         leader: u64,
@@ -328,7 +282,6 @@ pub enum PdCommand {
     RemoveEvictLeader,
     /// `pd-ctl scheduler pause NAME SECONDS`, `pd-ctl scheduler resume NAME`.
     PauseScheduler {
-        /// The scheduler.
         kind: SchedulerKind,
         /// For how long; 0 resumes it.
         seconds: u64,
@@ -339,7 +292,6 @@ pub enum PdCommand {
     AddOperator(AddOperator),
     /// `pd-ctl operator add split-region R --policy=usekey --keys=HEX,…`.
     SplitRegion {
-        /// The region.
         region: RegionId,
         /// How its leader finds where to split.
         policy: SplitPolicy,
@@ -347,12 +299,7 @@ pub enum PdCommand {
         keys: Vec<Key>,
     },
     /// `pd-ctl operator add transfer-region R S…`: always refused, since placement rules are on.
-    TransferRegion {
-        /// The region.
-        region: RegionId,
-        /// The stores it should be on.
-        stores: Vec<StoreId>,
-    },
+    TransferRegion { region: RegionId, stores: Vec<StoreId> },
     /// `pd-ctl operator remove R`: cancels the region's operator.
     RemoveOperator(RegionId),
 }
@@ -361,49 +308,22 @@ pub enum PdCommand {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AddOperator {
     /// `remove-peer R S`.
-    RemovePeer {
-        /// The region.
-        region: RegionId,
-        /// The store whose peer is removed.
-        store: StoreId,
-    },
+    RemovePeer { region: RegionId, store: StoreId },
     /// `add-learner R S`.
-    AddLearner {
-        /// The region.
-        region: RegionId,
-        /// The store that gets a learner.
-        store: StoreId,
-    },
+    AddLearner { region: RegionId, store: StoreId },
     /// `add-peer R S`: adds a voter.
-    AddPeer {
-        /// The region.
-        region: RegionId,
-        /// The store that gets a voter.
-        store: StoreId,
-    },
+    AddPeer { region: RegionId, store: StoreId },
     /// `transfer-peer R A B`.
     TransferPeer {
-        /// The region.
         region: RegionId,
-        /// The store whose peer is removed.
         from: StoreId,
         /// The store that gets a peer of the same role.
         to: StoreId,
     },
     /// `transfer-leader R S`.
-    TransferLeader {
-        /// The region.
-        region: RegionId,
-        /// The store whose peer is to lead.
-        store: StoreId,
-    },
+    TransferLeader { region: RegionId, store: StoreId },
     /// `merge-region A B`.
-    MergeRegion {
-        /// The region that is merged.
-        source: RegionId,
-        /// The adjacent region that it is merged into.
-        target: RegionId,
-    },
+    MergeRegion { source: RegionId, target: RegionId },
 }
 
 impl From<AddOperator> for PdCommand {
@@ -446,37 +366,21 @@ pub enum TikvTest {
     /// `tikv-test plan N …`: PD's answer to the store's next heartbeat carries this plan of unsafe
     /// recovery, which PD's own controller knows nothing of. A second plan takes the place of one
     /// that has not been fetched. TiKV: `pd.rs:must_set_unsafe_recovery_plan`.
-    HandPlan {
-        /// The store.
-        store: StoreId,
-        /// The plan.
-        plan: RecoveryPlan,
-    },
+    HandPlan { store: StoreId, plan: RecoveryPlan },
     /// `tikv-test change-peer R …`, `tikv-test leave-joint R`: PD asks the region's leader for
     /// these changes in one step, whatever the placement rules say. TiKV: `pd.rs:must_add_peer`,
     /// `must_joint_confchange`.
     ChangePeers {
-        /// The region.
         region: RegionId,
         /// One change is simple, several enter a joint configuration, none leaves it.
         changes: Vec<PeerChange>,
     },
     /// `tikv-test exit-force-leader R N`: the store's peer of the region has to end its force
     /// leader, or its way there. Without one nothing happens. TiKV: `cluster.rs:exit_force_leader`.
-    ExitForceLeader {
-        /// The region.
-        region: RegionId,
-        /// The store.
-        store: StoreId,
-    },
+    ExitForceLeader { region: RegionId, store: StoreId },
     /// `tikv-test put R`, `tikv-test get R`, `tikv-test read-index R`: one request to the region's
     /// leader. What TiKV would answer with an error is refused. TiKV: `call_command_on_leader`.
-    Request {
-        /// The region.
-        region: RegionId,
-        /// What is asked of it.
-        request: ClientRequest,
-    },
+    Request { region: RegionId, request: ClientRequest },
     /// `tikv-test compact-log R`: the region's peers drop all they have applied from their logs,
     /// whoever lacks it. TiKV's tests set `raft-log-gc-count-limit` to 8.
     CompactLog(RegionId),
@@ -487,7 +391,6 @@ pub enum TikvTest {
 pub enum ClientRequest {
     /// A write, which is an entry of the region's log.
     Put,
-    /// A read.
     Get,
     /// The index up to which a read has to wait.
     ReadIndex,
@@ -529,7 +432,6 @@ pub struct RecoveryOptions {
     pub disable_paranoid_check: bool,
 }
 
-/// What is done to the machines that stores run on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MachineCommand {
     /// Stops the processes and starts them again at once, with empty caches.
@@ -546,25 +448,18 @@ pub enum MachineCommand {
     /// `slow disk of … by 200ms`: what a peer says after a write to its log, and what it applies,
     /// comes this much later.
     SlowDisk {
-        /// Whose disk.
         store: StoreId,
         /// Milliseconds; 0 makes it fast again.
         by_ms: u64,
     },
     /// `fill disk of … to 85%`: other files take up space until so much of the disk is used.
     FillDisk {
-        /// Whose disk.
         store: StoreId,
         /// Of its capacity; 0 deletes the files.
         percent: u64,
     },
     /// `resize disk of … to 500GiB`: the disk gets another capacity.
-    ResizeDisk {
-        /// Whose disk.
-        store: StoreId,
-        /// The capacity in MiB.
-        mib: u64,
-    },
+    ResizeDisk { store: StoreId, mib: u64 },
     /// `unmount disk of …`: a stopped store's data directory looks empty, as after a reboot at
     /// which its disk was not mounted. The data is intact.
     UnmountDisk(StoreId),
@@ -574,7 +469,6 @@ pub enum MachineCommand {
     OnHost(Hosts, HostAction),
     /// `skew clock of … by 30s`: the store's wall clock is off.
     SkewClock {
-        /// Whose clock.
         store: StoreId,
         /// Milliseconds it is ahead; below zero it is behind.
         by_ms: i64,
@@ -590,9 +484,7 @@ pub enum MachineCommand {
     },
     /// `tikv-ctl --data-dir … tombstone`: a stopped store gives up its peers of some Regions.
     Tombstone {
-        /// The store.
         store: StoreId,
-        /// The Regions.
         regions: Vec<RegionId>,
         /// `--force`: also peers that PD still lists as members.
         force: bool,
@@ -603,9 +495,7 @@ pub enum MachineCommand {
 /// stores for gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RemoveFailStores {
-    /// The stopped store.
     pub store: StoreId,
-    /// Those that are gone.
     pub failed: Vec<StoreId>,
     /// The regions; none for all.
     pub regions: Vec<RegionId>,

@@ -21,9 +21,7 @@ pub enum ConfigFault {
     StoreRemoved(StoreId),
     /// Neither can one that was deleted with `force`.
     StoreDestroyed(StoreId),
-    /// A malformed key of a label.
     LabelKey(String),
-    /// A malformed value of a label.
     LabelValue(String),
     /// The store does not have the label that is to be deleted.
     NoSuchLabel(String),
@@ -31,7 +29,6 @@ pub enum ConfigFault {
     MissingLocationLabel(String),
     /// With `strictly-match-label`, a store has this label, which is no location label.
     ForeignLabel(String),
-    /// The scheduler does not run.
     SchedulerNotFound,
     /// The `batch` of evict-leader is not between 1 and 10.
     EvictBatch,
@@ -61,13 +58,10 @@ pub enum ConfigFault {
 /// A change that the simulation does not follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unsupported {
-    /// The removal of a PD member.
     PdMember,
     /// Stopping, starting or removing TiDB.
     TidbProcess,
-    /// Voters on TiFlash stores.
     TiflashVoters,
-    /// A change of the label `engine`.
     EngineLabel,
 }
 

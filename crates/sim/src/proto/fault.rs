@@ -10,7 +10,6 @@ use crate::proto::refusal::Refusal;
 /// One end of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Node {
-    /// A store.
     Store(StoreId),
     /// PD, with which every store speaks: heartbeats, plans, operators, addresses.
     Pd,
@@ -34,9 +33,7 @@ impl fmt::Display for Node {
 /// The links from every node of one group to every node of another, and perhaps back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Links {
-    /// The senders.
     pub from: Vec<Node>,
-    /// The receivers.
     pub to: Vec<Node>,
     /// Whether the ways back are meant too.
     pub both_ways: bool,
@@ -48,7 +45,6 @@ impl Links {
         Links { both_ways: true, ..Links::one_way(a, b) }
     }
 
-    /// The links from one group of stores to another.
     pub fn one_way(from: &[StoreId], to: &[StoreId]) -> Links {
         let nodes = |stores: &[StoreId]| stores.iter().copied().map(Node::Store).collect();
         Links { from: nodes(from), to: nodes(to), both_ways: false }
@@ -85,7 +81,6 @@ macro_rules! message_kinds {
         pub enum MessageKind { $($(#[$doc])* $name),* }
 
         impl MessageKind {
-            /// All of them.
             pub const ALL: &[MessageKind] = &[$(MessageKind::$name),*];
 
             /// Its name in the protocol.
@@ -133,7 +128,6 @@ pub enum MessageFault {
     /// It is lost. The sender is told that its receiver is unreachable, as TiKV's raft client tells
     /// of each message that it discards.
     Drop,
-    /// It arrives twice.
     Duplicate,
     /// It arrives up to a second later than it should, overtaken by others.
     Reorder,
@@ -150,10 +144,8 @@ impl MessageFault {
     }
 }
 
-/// Which messages a message fault matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageFaults {
-    /// What becomes of them.
     pub message_fault: MessageFault,
     /// Only messages of this kind.
     pub kind: Option<MessageKind>,
@@ -184,7 +176,6 @@ pub enum Fault {
     Delay(Links, u64),
     /// Something becomes of so many messages in a hundred.
     MessageFaults(Links, MessageFaults, u64),
-    /// A store's process stalls.
     Stall(StoreId),
     /// A store applies nothing.
     HeldApplier(StoreId),
@@ -241,10 +232,7 @@ pub enum FaultRefusal {
     /// Messages of Raft pass between stores only.
     NoRaftWithPd,
     /// A rate of more than a hundred in a hundred.
-    RateTooHigh {
-        /// What was asked for.
-        percent: u64,
-    },
+    RateTooHigh { percent: u64 },
     /// The process stalls already.
     StorePaused(StoreId),
     /// A disk would hold more than its capacity.

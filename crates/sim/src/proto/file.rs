@@ -9,15 +9,12 @@ use crate::proto::tiup::{NewNode, Nodes, TiupAction};
 pub enum Document {
     /// Nodes to add.
     Topology(Vec<NewNode>),
-    /// A list of placement rules.
     Rules(Vec<Rule>),
-    /// A rule group with its rules.
     Bundle(RuleBundle),
     /// A list of such groups.
     Bundles(Vec<RuleBundle>),
 }
 
-/// A command that reads a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileReader {
     /// `tiup cluster scale-out`.
@@ -53,7 +50,6 @@ impl FileReader {
     }
 }
 
-/// A command that names a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileCommand {
     /// `echo '…' > FILE`.

@@ -5,12 +5,10 @@ use crate::base::region::{Peer, RegionEpoch};
 use crate::base::store::StoreStatus;
 use crate::proto::event::{EventLog, OperatorName, RecoveryStage, Subject};
 
-/// What the health check looks at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// A table: its regions, and what concerns the whole cluster.
     Table(TableId),
-    /// A region.
     Region(RegionId),
     /// A store: whether PD hears it, the members on it, and who fails to look up its address.
     Store(StoreId),
@@ -23,7 +21,6 @@ pub enum HealthIssue {
     PdSilent,
     /// The region has no leader.
     NoLeader {
-        /// The region.
         region: RegionId,
         /// Stores of voters that do not run; empty where an election is all that is missing.
         stopped: Vec<StoreId>,
@@ -37,7 +34,6 @@ pub enum HealthIssue {
     /// PD refuses the heartbeats of a region: it has read another one from its storage, of a newer
     /// version, which no store has any more. Its keys belong to no region then.
     RefusedByPd {
-        /// The region.
         region: RegionId,
         /// The one in its way.
         by: RegionId,
@@ -49,61 +45,38 @@ pub enum HealthIssue {
     /// it holds. PD: `cluster.go:checkStore`.
     OfflineStoreAtRisk(StoreId),
     /// PD and the leader disagree on epoch or members.
-    Disagreement {
-        /// The region.
-        region: RegionId,
-        /// What PD has.
-        pd: RegionEpoch,
-        /// What the leader has.
-        leader: RegionEpoch,
-    },
+    Disagreement { region: RegionId, pd: RegionEpoch, leader: RegionEpoch },
     /// A member sits on a store that is not Up.
     StoreNotUp {
-        /// The region.
         region: RegionId,
-        /// The member.
         peer: Peer,
         /// What PD calls the store; `None` where it has no record of it.
         status: Option<StoreStatus>,
     },
     /// The leader has not heard from a member for ten minutes.
     PeerDown {
-        /// The region.
         region: RegionId,
-        /// The member.
         peer: Peer,
         /// For how many seconds, as the leader last reported.
         seconds: u64,
     },
     /// A member is so far behind that only a snapshot can help it.
-    PeerPending {
-        /// The region.
-        region: RegionId,
-        /// The member.
-        peer: Peer,
-    },
+    PeerPending { region: RegionId, peer: Peer },
     /// A store with members has a full disk: it refuses writes, and its followers fall behind.
     DiskFull(StoreId),
     /// A store that PD counts on has not been heard from.
     HeartbeatStale {
-        /// The store.
         store: StoreId,
         /// Milliseconds since its last heartbeat; `None` if there never was one.
         silent_ms: Option<u64>,
     },
     /// A store looks up the address of another that PD has no record of, and does not stop although
     /// no region has a member there (tikv#17875).
-    LookedUpInVain {
-        /// Who.
-        by: StoreId,
-        /// Whose address.
-        store: StoreId,
-    },
+    LookedUpInVain { by: StoreId, store: StoreId },
     /// Unsafe recovery is under way.
     RecoveryRuns(RecoveryStage),
     /// PD is at work on a region.
     OperatorUnderWay {
-        /// The region.
         region: RegionId,
         /// PD's description.
         name: OperatorName,
@@ -111,7 +84,6 @@ pub enum HealthIssue {
 }
 
 impl HealthIssue {
-    /// The region it is about.
     pub fn region(&self) -> Option<RegionId> {
         match self {
             HealthIssue::NoLeader { region, .. }
@@ -141,7 +113,6 @@ impl HealthIssue {
         *self == HealthIssue::PdSilent || self.store() == Some(store)
     }
 
-    /// The store it is about.
     pub fn store(&self) -> Option<StoreId> {
         match self {
             HealthIssue::StoreNotUp { peer, .. }

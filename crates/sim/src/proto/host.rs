@@ -43,7 +43,6 @@ impl HostAction {
 /// The subcommands of `systemctl` that change a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceVerb {
-    /// Starts the process.
     Start,
     /// Ends it. No leader is evicted first.
     Stop,
@@ -52,7 +51,6 @@ pub enum ServiceVerb {
 }
 
 impl ServiceVerb {
-    /// All of them.
     pub const ALL: [ServiceVerb; 3] = [Self::Start, Self::Stop, Self::Restart];
 
     /// The word of `systemctl`.
@@ -73,7 +71,6 @@ pub fn data_dir(store: StoreId) -> String {
 /// Why a shell command fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostFault {
-    /// No node of the topology is on this host.
     Unknown(String),
     /// SSH does not reach this host.
     Unreachable(String),

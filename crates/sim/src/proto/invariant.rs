@@ -34,7 +34,6 @@ macro_rules! invariants {
                 match self { $(Invariant::$invariant => $name,)+ }
             }
 
-            /// Safety or liveness.
             pub fn kind(self) -> Kind {
                 match self { $(Invariant::$invariant => Kind::$kind,)+ }
             }
@@ -94,14 +93,10 @@ invariants! {
     RecoveryEnds: "a recovery ends", Liveness, "pd: unsafe_recovery_controller.go:checkTimeout";
 }
 
-/// An invariant that was found broken, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
-    /// Which.
     pub invariant: Invariant,
-    /// The region in question, if it is about one.
     pub region: Option<RegionId>,
-    /// The store in question, if it is about one.
     pub store: Option<StoreId>,
     /// What was found, e.g. `region 10 has two leaders in term 7: 12, 13`.
     pub what: String,

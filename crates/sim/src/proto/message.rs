@@ -13,15 +13,12 @@ use crate::proto::replication::DrStatus;
 pub struct RegionHeartbeat {
     /// Range, epoch and members as the leader has applied them.
     pub region: Arc<Region>,
-    /// The leader itself.
     pub leader: Peer,
-    /// Its Raft term.
     pub term: u64,
     /// Members the leader has not heard from for ten minutes, and for how many seconds.
     pub down_peers: Vec<(Peer, u64)>,
     /// Members whose log is behind the leader's first entry: only a snapshot can help them.
     pub pending_peers: Vec<Peer>,
-    /// Approximate size of the region in MiB.
     pub approximate_size_mib: u64,
     /// Approximate number of keys: of rows that clients have inserted.
     pub approximate_keys: u64,
@@ -36,7 +33,6 @@ pub struct RegionHeartbeat {
 pub struct RegionReplication {
     /// Of which state of DR Auto-Sync the leader says so.
     pub state_id: u64,
-    /// Where it is.
     pub state: Integrity,
 }
 
@@ -63,13 +59,11 @@ impl Integrity {
 /// kvproto: `pdpb.RegionHeartbeatResponse`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Schedule {
-    /// The region.
     pub region: RegionId,
     /// The epoch PD knows; a leader of another epoch refuses.
     pub epoch: RegionEpoch,
     /// The leader PD believes in.
     pub target: Peer,
-    /// What to do.
     pub step: ScheduleStep,
     /// The event that created the operator.
     pub cause: EventId,
@@ -82,7 +76,6 @@ pub enum ScheduleStep {
     ChangePeer(PeerChange),
     /// Several changes in one joint configuration; an empty list leaves the joint state.
     ChangePeerV2(Vec<PeerChange>),
-    /// Hand leadership to this peer.
     TransferLeader(Peer),
     /// Split at these keys; without any, in the middle. kvproto: `pdpb.SplitRegion`.
     Split(Vec<Key>),
@@ -104,7 +97,6 @@ pub struct AskSplit {
 /// The ids of one region that a split makes. kvproto: `pdpb.SplitID`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SplitId {
-    /// The region's id.
     pub region: RegionId,
     /// Its peers' ids, in the order of the members of the region that is split.
     pub peers: Vec<PeerId>,
@@ -117,12 +109,10 @@ pub enum PeerChange {
     AddVoter(Peer),
     /// The peer becomes a learner (a new one, or a voter that is demoted).
     AddLearner(Peer),
-    /// The peer leaves.
     Remove(Peer),
 }
 
 impl PeerChange {
-    /// The peer that is changed.
     pub fn peer(self) -> Peer {
         match self {
             PeerChange::AddVoter(peer)
@@ -135,11 +125,8 @@ impl PeerChange {
 /// A store's report to PD every 10 s. kvproto: `pdpb.StoreHeartbeatRequest`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreHeartbeat {
-    /// Who reports.
     pub store: StoreId,
-    /// How many peers it holds.
     pub region_count: u64,
-    /// The space on its disk.
     pub space: DiskSpace,
     /// What unsafe recovery asked for. A heartbeat that carries one does not refresh PD's
     /// last-heartbeat time (PD: `grpc_service.go:StoreHeartbeat`).
@@ -163,17 +150,11 @@ pub struct StoreReport {
 pub struct PeerReport {
     /// Range, epoch and members as applied. An uninitialised peer has no members.
     pub region: Arc<Region>,
-    /// Raft term.
     pub term: u64,
-    /// Index of the last log entry.
     pub last_index: u64,
-    /// Commit index.
     pub commit: u64,
-    /// Applied index.
     pub applied: u64,
-    /// Whether it is in any sub-state of force leader.
     pub is_force_leader: bool,
-    /// Whether it holds an uncommitted CommitMerge entry.
     pub has_commit_merge: bool,
 }
 
@@ -219,7 +200,6 @@ pub struct ForceLeaderPlan {
 /// too, whatever the name says (kvproto#1331).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DemotePlan {
-    /// The region.
     pub region: RegionId,
     /// The peers, as the newest report has them.
     pub failed_voters: Vec<Peer>,
@@ -229,11 +209,9 @@ pub struct DemotePlan {
 /// for tikv#18440.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberQuestion {
-    /// The region.
     pub region: RegionId,
     /// Its epoch as the leader has it.
     pub epoch: RegionEpoch,
-    /// The member.
     pub member: Peer,
     /// The failed resolve that made the leader ask.
     pub cause: EventId,
@@ -244,7 +222,6 @@ pub struct MemberQuestion {
 pub enum GetStoreError {
     /// PD has no record: never registered, or erased. "invalid store ID N, not found".
     NotFound,
-    /// The record says Tombstone.
     Tombstone,
     /// PD could not be reached.
     Unreachable,

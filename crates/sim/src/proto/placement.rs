@@ -5,21 +5,17 @@ use crate::base::ids::{EventId, TableId};
 use crate::base::region::{Key, PeerRole};
 use crate::base::store::{Engine, StoreMeta};
 
-/// The role a rule asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RuleRole {
     /// A voter, leading or not.
     Voter,
-    /// The leader.
     Leader,
     /// A voter that does not lead.
     Follower,
-    /// A learner.
     Learner,
 }
 
 impl RuleRole {
-    /// All of them.
     pub const ALL: [RuleRole; 4] =
         [RuleRole::Voter, RuleRole::Leader, RuleRole::Follower, RuleRole::Learner];
 
@@ -59,21 +55,17 @@ impl RuleRole {
     }
 }
 
-/// What a constraint asks of a label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LabelOp {
     /// It has one of the values.
     In,
     /// It has none of them, or the store has no such label.
     NotIn,
-    /// The store has the label.
     Exists,
-    /// It has not.
     NotExists,
 }
 
 impl LabelOp {
-    /// All of them.
     pub const ALL: [LabelOp; 4] =
         [LabelOp::In, LabelOp::NotIn, LabelOp::Exists, LabelOp::NotExists];
 
@@ -88,14 +80,10 @@ impl LabelOp {
     }
 }
 
-/// A constraint on the label of a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LabelConstraint {
-    /// The label.
     pub key: String,
-    /// What is asked of it.
     pub op: LabelOp,
-    /// With which values.
     pub values: Vec<String>,
 }
 
@@ -118,7 +106,6 @@ impl LabelConstraint {
     }
 }
 
-/// A group of rules.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleGroup {
     /// `pd`, `tiflash`, or `TiDB_DDL_` and a table's id for a placement policy.
@@ -139,7 +126,6 @@ impl RuleGroup {
 /// A group with all of its rules. PD: `GroupBundle`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleBundle {
-    /// The group.
     pub group: RuleGroup,
     /// Its rules, whose group ID may be empty.
     pub rules: Vec<Rule>,
@@ -154,19 +140,13 @@ pub enum RuleChange {
     /// `placement-rules save`: writes each rule, or deletes it if its count is 0.
     Batch(Vec<Rule>),
     /// `DELETE config/rule/GROUP/ID`.
-    Delete {
-        /// The ID of the group.
-        group: String,
-        /// The ID of the rule.
-        id: String,
-    },
+    Delete { group: String, id: String },
     /// `rule-group set`.
     SetGroup(RuleGroup),
     /// `DELETE config/rule_group/ID`: resets the configuration of the group. Its rules stay.
     DeleteGroup(String),
     /// `rule-bundle set` and `rule-bundle save`: replaces whole groups.
     SetBundles {
-        /// The groups.
         bundles: Vec<RuleBundle>,
         /// Whether the other groups stay.
         partial: bool,
@@ -175,10 +155,8 @@ pub enum RuleChange {
     DeleteBundle(String),
 }
 
-/// A placement rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
-    /// The group it belongs to.
     pub group: RuleGroup,
     /// Its id within the group, e.g. `table-45-r`.
     pub id: String,
@@ -190,11 +168,8 @@ pub struct Rule {
     pub start: Key,
     /// First key after those; empty means unbounded.
     pub end: Key,
-    /// The role wanted.
     pub role: RuleRole,
-    /// How many peers.
     pub count: u64,
-    /// On which stores.
     pub constraints: Vec<LabelConstraint>,
     /// Labels by which its peers are to differ, the most important first.
     pub location_labels: Vec<String>,

@@ -7,7 +7,6 @@ use super::placement::{LabelConstraint, LabelOp, Rule, RuleGroup, RuleRole};
 use crate::base::ids::{EventId, TableId};
 use crate::base::region::Key;
 
-/// An option of a placement policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PolicyOption {
     /// The `region` label of the leader's store.
@@ -33,7 +32,6 @@ pub enum PolicyOption {
 }
 
 impl PolicyOption {
-    /// All of them.
     pub const ALL: [PolicyOption; 10] = [
         PolicyOption::PrimaryRegion,
         PolicyOption::Regions,

@@ -43,7 +43,6 @@ pub enum Refusal {
     LoadTooHigh {
         /// What was asked for: writes, reads or queries.
         what: &'static str,
-        /// How many a minute.
         per_minute: u64,
     },
     /// pd-ctl's answer where no store is named.
@@ -75,19 +74,9 @@ pub enum Refusal {
     /// PD: ErrStoreUnhealthy, a store that was not heard from for 10 minutes takes no peer.
     StoreUnhealthy(StoreId),
     /// PD's answer to `store delete`, as pd-ctl prints it.
-    StoreDelete {
-        /// The store that was to go.
-        store: StoreId,
-        /// Why it stays.
-        fault: StoreFault,
-    },
+    StoreDelete { store: StoreId, fault: StoreFault },
     /// PD's answer to `store cancel-delete`, as pd-ctl prints it.
-    StoreCancelDelete {
-        /// The store that was to come back.
-        store: StoreId,
-        /// Why it does not.
-        fault: StoreFault,
-    },
+    StoreCancelDelete { store: StoreId, fault: StoreFault },
     /// PD cannot tell roles where placement rules are on, which is always.
     TransferRegionWithoutRoles,
     /// PD has no such region in its cache.
@@ -95,19 +84,9 @@ pub enum Refusal {
     /// The same, as PD's HTTP interface says it to who wants the region deleted.
     NoRegionToDelete(RegionId),
     /// PD: the region has no peer on the store.
-    NoPeerOnStore {
-        /// The region.
-        region: RegionId,
-        /// The store.
-        store: StoreId,
-    },
+    NoPeerOnStore { region: RegionId, store: StoreId },
     /// PD: the store already has a peer of the region.
-    PeerOnStore {
-        /// The region.
-        region: RegionId,
-        /// The store.
-        store: StoreId,
-    },
+    PeerOnStore { region: RegionId, store: StoreId },
     /// PD: the region already has an operator of the same or a higher priority.
     OperatorExists(RegionId),
     /// PD: the region has no operator to cancel.
@@ -122,19 +101,9 @@ pub enum Refusal {
     /// PD: ErrRegionNotAdjacent.
     NotAdjacent,
     /// PD: the region has no voter on the store that is to lead it.
-    NoVoterOnStore {
-        /// The region.
-        region: RegionId,
-        /// The store.
-        store: StoreId,
-    },
+    NoVoterOnStore { region: RegionId, store: StoreId },
     /// PD can make no operator of what was asked.
-    CannotBuild {
-        /// The region.
-        region: RegionId,
-        /// Why.
-        fault: BuildFault,
-    },
+    CannotBuild { region: RegionId, fault: BuildFault },
     /// PD: ErrSchedulerExisted.
     SchedulerExists,
     /// PD: ErrSchedulerNotFound.
@@ -149,7 +118,6 @@ pub enum Refusal {
     IsolationLevel,
     /// TiDB: more replicas than TiFlash stores.
     TooManyTiflashReplicas {
-        /// What was asked for.
         wanted: u64,
         /// TiFlash stores PD knows that are not Tombstone.
         stores: u64,
@@ -157,12 +125,7 @@ pub enum Refusal {
     /// PD would try to make a voter on TiFlash, which is not modelled.
     VoterOnTiflash(StoreId),
     /// `tikv-ctl` cannot change a store's disk.
-    Disk {
-        /// The store.
-        store: StoreId,
-        /// Why.
-        fault: DiskFault,
-    },
+    Disk { store: StoreId, fault: DiskFault },
     /// An error of TiUP.
     Tiup(TiupFault),
     /// A shell command fails on a host.
@@ -186,7 +149,6 @@ pub enum DiskFault {
     NoData,
     /// It is itself among the failed ones.
     IsFailed,
-    /// It has no peer of this region.
     NoRegion(RegionId),
     /// `recreate-region`: PD does not know the Region.
     NothingToRecreate(RegionId),
@@ -198,7 +160,6 @@ pub enum DiskFault {
     NotInPd(RegionId),
     /// `tombstone`: the store has never had the Region.
     NoLocalState {
-        /// The Region.
         region: RegionId,
         /// With `--force`, the error has other words.
         force: bool,
@@ -254,7 +215,6 @@ pub enum BuildFault {
     NoLeader,
     /// The region is in the middle of a change of membership.
     InJointState,
-    /// No voter would be left.
     NoVoterLeft,
     /// The peer that is to lead is down, or lacks data.
     Unhealthy(StoreId),
@@ -496,9 +456,7 @@ pub enum PdFault {
     Stopped,
     /// Its processes run already: their ports and directories are taken.
     Running,
-    /// The member to be started runs already.
     MemberRunning(PdMemberId),
-    /// The member to be stopped does not run.
     MemberStopped(PdMemberId),
     /// `--force-new-cluster` has removed this member.
     NoSuchMember(PdMemberId),
@@ -553,31 +511,22 @@ const OTHER_CLUSTER: &str = "PD has another cluster's id, so that no store speak
 pub enum StartFault {
     /// Its disk has a Region whose voters were all removed.
     NoVoter {
-        /// The store.
         store: StoreId,
         /// The first such Region.
         region: RegionId,
     },
     /// PD: another store in service has registered the address; tikv-server ends with this.
     DuplicatedAddress {
-        /// The store that wants to register.
         store: StoreId,
-        /// Where it would listen.
         address: String,
         /// Who has the address.
         by: StoreId,
-        /// Whether that store is Offline.
         is_offline: bool,
     },
     /// PD: the labels do not pass `strictly-match-label`.
     Labels(ConfigFault),
     /// Another process listens there already.
-    AddressInUse {
-        /// Where.
-        address: String,
-        /// Who.
-        by: StoreId,
-    },
+    AddressInUse { address: String, by: StoreId },
     /// A store of this id is there already, or was.
     Exists(StoreId),
     /// PD is that of another cluster.
@@ -656,7 +605,6 @@ pub enum TableFault {
     SchemaExists(String),
     /// `BETWEEN` goes backwards, or nowhere.
     NotAscending {
-        /// The first row.
         lower: i64,
         /// The row after the last.
         upper: i64,

@@ -3,7 +3,6 @@
 
 use crate::base::ids::{EventId, StoreId};
 
-/// PD's `replication-mode`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ReplicationMode {
     /// A majority decides, wherever it is.
@@ -22,7 +21,6 @@ impl ReplicationMode {
     }
 }
 
-/// The states of DR Auto-Sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DrState {
     /// Both data centres have everything.
@@ -50,7 +48,6 @@ impl DrState {
 /// What PD tells every store with its heartbeat. kvproto: `replication_modepb.DRAutoSync`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrStatus {
-    /// The state.
     pub state: DrState,
     /// Tells this state from every earlier one.
     pub state_id: u64,
@@ -58,7 +55,6 @@ pub struct DrStatus {
     pub label_key: String,
     /// The stores that may be talked to; empty for all.
     pub available_stores: Vec<StoreId>,
-    /// The event of the switch.
     pub cause: EventId,
 }
 

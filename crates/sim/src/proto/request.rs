@@ -18,7 +18,6 @@ pub enum RequestKind {
 }
 
 impl RequestKind {
-    /// Both.
     pub const ALL: [RequestKind; 2] = [RequestKind::Write, RequestKind::Read];
 }
 
@@ -30,10 +29,8 @@ macro_rules! outcomes {
         pub enum RequestOutcome { $($(#[$doc])* $name),* }
 
         impl RequestOutcome {
-            /// All of them.
             pub const ALL: &[RequestOutcome] = &[$(RequestOutcome::$name),*];
 
-            /// Its name.
             pub fn name(self) -> &'static str {
                 match self { $(RequestOutcome::$name => stringify!($name)),* }
             }
@@ -42,7 +39,6 @@ macro_rules! outcomes {
 }
 
 outcomes! {
-    /// Served.
     Answered,
     /// The peer does not lead, and says who does.
     NotLeader,
@@ -83,7 +79,6 @@ pub(crate) enum RequestError {
     EpochNotMatch,
     /// The peer is on its way to force leader, or is one.
     RecoveryInProgress,
-    /// The region is being merged.
     Merging,
     /// The leader's disk is full, or the disks of too many followers are.
     DiskFull,
@@ -94,7 +89,6 @@ pub(crate) enum RequestError {
 }
 
 impl RequestError {
-    /// How it is counted.
     pub(crate) fn outcome(self) -> RequestOutcome {
         match self {
             RequestError::RegionNotFound => RequestOutcome::RegionNotFound,
@@ -126,7 +120,6 @@ impl RequestError {
     }
 }
 
-/// Where a query reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ReadFrom {
     /// The leaders of the table's regions.
@@ -151,7 +144,6 @@ pub enum SqlError {
     NoAccessPath,
     /// Too few voters of a region have disk space.
     DiskFull,
-    /// Unsafe recovery has the region.
     RecoveryInProgress,
 }
 

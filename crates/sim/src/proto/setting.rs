@@ -49,27 +49,19 @@ pub struct ScheduleConfig {
     pub max_store_down_ms: u64,
     /// `max-merge-region-size`.
     pub max_merge_region_mib: u64,
-    /// `max-merge-region-keys`.
     pub max_merge_region_keys: u64,
     /// `split-merge-interval`.
     pub split_merge_interval_ms: u64,
-    /// `merge-schedule-limit`.
     pub merge_schedule_limit: u64,
-    /// `leader-schedule-limit`.
     pub leader_schedule_limit: u64,
-    /// `region-schedule-limit`.
     pub region_schedule_limit: u64,
-    /// `replica-schedule-limit`.
     pub replica_schedule_limit: u64,
     /// `low-space-ratio`, in thousandths.
     pub low_space_ratio: u64,
     /// `high-space-ratio`, in thousandths.
     pub high_space_ratio: u64,
-    /// `hot-region-schedule-limit`.
     pub hot_region_schedule_limit: u64,
-    /// `max-pending-peer-count`.
     pub max_pending_peer_count: u64,
-    /// `max-snapshot-count`.
     pub max_snapshot_count: u64,
     /// `strictly-match-label`, which PD lists under replication.
     pub strictly_match_label: bool,
@@ -131,7 +123,6 @@ impl ScheduleConfig {
         }
     }
 
-    /// Changes a setting.
     pub(crate) fn set(&mut self, setting: Setting) {
         match setting {
             Setting::MaxStoreDownTime(ms) => self.max_store_down_ms = ms,
@@ -175,7 +166,6 @@ pub enum SchedulerKind {
 }
 
 impl SchedulerKind {
-    /// All of them.
     pub const ALL: [SchedulerKind; 3] =
         [SchedulerKind::BalanceLeader, SchedulerKind::BalanceRegion, SchedulerKind::EvictLeader];
 

@@ -8,14 +8,10 @@ use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
 use crate::base::region::{PeerRole, Region};
 use crate::base::store::{Engine, StoreMeta, StoreState};
 
-/// A cluster at the start of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Setup {
-    /// Its stores.
     pub stores: Vec<StoreSetup>,
-    /// Its regions.
     pub regions: Vec<RegionSetup>,
-    /// Its tables.
     pub tables: Vec<TableSetup>,
     /// PD's `max-replicas`: the count of the default placement rule.
     pub max_replicas: u64,
@@ -31,10 +27,8 @@ pub struct Setup {
     pub pd_zones: SortedMap<PdMemberId, String>,
 }
 
-/// A store at the start of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreSetup {
-    /// What it is.
     pub meta: StoreMeta,
     /// PD's record of it.
     pub state: StoreState,
@@ -60,11 +54,9 @@ pub struct RegionSetup {
     /// How many writes the peers on these stores have in their logs that the others lack. Those
     /// that a quorum has were committed, and their clients answered.
     pub ahead: SortedMap<StoreId, u64>,
-    /// Approximate size in MiB.
     pub size_mib: u64,
 }
 
-/// A TiDB table at the start of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableSetup {
     /// Its id, as in its keys.
@@ -80,29 +72,19 @@ pub struct TableSetup {
 /// Why a cluster cannot be built as asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetupError {
-    /// Two stores have the same id.
     DuplicateStore(StoreId),
-    /// Two stores in service have the same address.
     DuplicateAddress(StoreId, StoreId),
-    /// Two regions have the same id.
     DuplicateRegion(RegionId),
-    /// Two peers have the same id.
     DuplicatePeer(PeerId),
     /// Two tables have the same id or name.
     DuplicateTable(TableId),
-    /// A region's range is empty or runs backwards.
     EmptyRange(RegionId),
-    /// Two regions share keys.
     Overlap(RegionId, RegionId),
-    /// A region names a store twice.
     TwoPeersOnStore(RegionId, StoreId),
-    /// A voter on a TiFlash store.
     VoterOnTiFlash(RegionId, StoreId),
-    /// A region without a voter.
     NoVoter(RegionId),
     /// The leader named is not a voter with a peer on a running store.
     LeaderCannotLead(RegionId, StoreId),
-    /// No store is TiKV.
     NoTikvStore,
     /// `max_replicas` is 0.
     NoReplicas,

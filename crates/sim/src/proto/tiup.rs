@@ -12,9 +12,7 @@ use crate::proto::refusal::Refusal;
 /// `tiup cluster …`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TiupCommand {
-    /// The subcommand.
     pub action: TiupAction,
-    /// The nodes that it applies to.
     pub nodes: Nodes,
 }
 
@@ -30,7 +28,6 @@ impl Command {
         TiupAction::Upgrade(release, Rolling::default()).on(Nodes::All)
     }
 
-    /// The target release, if this is an upgrade.
     pub fn upgraded_to(&self) -> Option<Release> {
         let Command::Tiup(TiupCommand { action: TiupAction::Upgrade(release, _), .. }) = self
         else {
@@ -40,7 +37,6 @@ impl Command {
     }
 }
 
-/// A subcommand of `tiup cluster`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TiupAction {
     /// Stops TiFlash, TiKV and PD, in this order.
@@ -73,7 +69,6 @@ impl TiupAction {
         TiupCommand { action: self, nodes }.into()
     }
 
-    /// The name of the subcommand.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Stop => "stop",
@@ -87,7 +82,6 @@ impl TiupAction {
         }
     }
 
-    /// Whether `--force` was given.
     pub fn is_forced(&self) -> bool {
         match self {
             Self::Reload(rolling) | Self::Upgrade(_, rolling) => rolling.force,
@@ -117,7 +111,6 @@ impl Default for Rolling {
 /// An entry of a topology file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewNode {
-    /// TiKV or TiFlash.
     pub engine: Engine,
     /// The address that it registers with PD.
     pub address: String,
@@ -128,21 +121,15 @@ pub struct NewNode {
 /// A component that TiUP manages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// PD.
     Pd,
-    /// TiDB.
     Tidb,
-    /// TiFlash.
     Tiflash,
-    /// TiKV.
     Tikv,
 }
 
 impl Role {
-    /// All of them.
     pub const ALL: [Role; 4] = [Role::Pd, Role::Tidb, Role::Tiflash, Role::Tikv];
 
-    /// The role of a store.
     pub fn of(engine: Engine) -> Role {
         match engine {
             Engine::TiKv => Role::Tikv,
@@ -161,10 +148,8 @@ impl Role {
     }
 }
 
-/// A selection of nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Nodes {
-    /// The whole cluster.
     All,
     /// `-N 10.0.1.5:20160,…`.
     At(Vec<String>),
@@ -192,7 +177,6 @@ impl Nodes {
             && (ids.is_empty() || ids.iter().any(|id| has_id(id)))
     }
 
-    /// Whether any member of PD is selected.
     pub fn includes_pd(&self) -> bool {
         self.includes(Role::Pd, is_pd)
     }
@@ -222,7 +206,6 @@ pub fn is_whole_pd(id: &str) -> bool {
     is_pd(id) && !id.starts_with("pd-")
 }
 
-/// The host and the port of an address.
 pub fn host_and_port(address: &str) -> (&str, &str) {
     address.rsplit_once(':').unwrap_or((address, ""))
 }

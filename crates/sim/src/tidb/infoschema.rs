@@ -2,7 +2,6 @@
 //! and columns. What stands in them is the view's to fill.
 //! TiDB: `pkg/infoschema/tables.go`.
 
-/// One of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum InfoTable {
     /// The tables with TiFlash replicas.
@@ -19,7 +18,6 @@ pub enum InfoTable {
 pub type Column = (&'static str, bool);
 
 impl InfoTable {
-    /// All of them.
     pub const ALL: [InfoTable; 4] = [
         InfoTable::TiflashReplica,
         InfoTable::TikvRegionPeers,

@@ -56,7 +56,6 @@ pub struct Tidb {
 /// A table, as `information_schema.tiflash_replica` shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// TABLE_ID.
     pub id: TableId,
     /// TABLE_SCHEMA and TABLE_NAME: `db.name`.
     pub name: String,
@@ -70,7 +69,6 @@ pub struct Table {
     pub held: Option<u64>,
     /// The regions short of a replica at the last poll.
     pub missing: Vec<RegionId>,
-    /// Its placement policy.
     pub policy: Option<String>,
     backoff: Backoff,
 }
@@ -87,11 +85,9 @@ impl Table {
 /// A table that was dropped and not collected yet. TiDB: `mysql.gc_delete_range`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DroppedTable {
-    /// Its id.
     pub id: TableId,
     /// `db.name`.
     pub name: String,
-    /// When it was dropped.
     pub at: Millis,
     /// Replicas its rule wants; 0 where it has none.
     pub replica_count: u64,
@@ -121,7 +117,6 @@ impl Backoff {
 }
 
 impl Tidb {
-    /// TiDB with these tables.
     pub(crate) fn new(tables: &[TableSetup]) -> Tidb {
         let schema = |setup: &TableSetup| setup.name.split('.').next().map(str::to_owned);
         Tidb {
@@ -179,12 +174,10 @@ impl Tidb {
         &self.dropped
     }
 
-    /// All placement policies.
     pub fn policies(&self) -> &[PlacementPolicy] {
         &self.policies
     }
 
-    /// The placement policy of this name.
     pub fn policy(&self, name: &str) -> Option<&PlacementPolicy> {
         self.policies.iter().find(|policy| policy.name == name)
     }

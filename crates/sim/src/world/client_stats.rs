@@ -98,7 +98,6 @@ impl ClientStats {
         self.empty.iter().filter(has_keys).count()
     }
 
-    /// TiFlash queries that were answered.
     pub fn queries_answered(&self) -> u64 {
         self.queries.values().sum()
     }

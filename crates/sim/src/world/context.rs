@@ -23,7 +23,6 @@ use crate::world::traffic::TrafficLog;
 /// The default of `raft-log-gc-count-limit`, for regions of 256 MiB.
 const LOG_GC_LIMIT: u64 = 196_608;
 
-/// See the module.
 #[derive(Debug)]
 pub(crate) struct Context {
     pub(crate) now: Millis,
@@ -90,7 +89,6 @@ impl Context {
         self.events.emit(self.now, kind, causes)
     }
 
-    /// Schedules `item` in `ms` milliseconds.
     pub(crate) fn schedule(&mut self, ms: u64, item: Scheduled) {
         let at = self.now.after(ms);
         self.traffic.note_pd(self.now, at, &item);

@@ -6,7 +6,6 @@ use crate::base::sorted::SortedMap;
 use crate::proto::fault::Fault;
 use crate::proto::setup::Setup;
 
-/// See the module.
 #[derive(Debug)]
 pub(crate) struct Disks {
     default_mib: u64,

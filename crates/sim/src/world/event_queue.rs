@@ -12,7 +12,6 @@ use crate::proto::message::{
 use crate::proto::request::RequestKind;
 use crate::world::network::{Body, Envelope, Envelopes};
 
-/// One thing that is going to happen.
 #[derive(Debug)]
 pub(crate) enum Scheduled {
     /// A message from another store arrives.
@@ -135,7 +134,6 @@ pub(crate) struct Timer {
     pub(crate) serial: u64,
 }
 
-/// A timer of one connection task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ConnectionTimer {
     pub(crate) store: StoreId,
@@ -145,7 +143,6 @@ pub(crate) struct ConnectionTimer {
     pub(crate) serial: u64,
 }
 
-/// The queue of everything that is scheduled.
 #[derive(Debug, Default)]
 pub(crate) struct EventQueue {
     /// A list for each moment, never empty. Messages come in bursts, so most of them join a list
@@ -156,7 +153,6 @@ pub(crate) struct EventQueue {
 }
 
 impl EventQueue {
-    /// Schedules `item` at `at`.
     pub(crate) fn push(&mut self, at: Millis, item: Scheduled) {
         if let Scheduled::Raft(_) = item {
             self.in_flight += 1;
@@ -184,7 +180,6 @@ impl EventQueue {
         self.in_flight = self.items().filter(|item| matches!(item, Scheduled::Raft(_))).count();
     }
 
-    /// When the next thing happens.
     pub(crate) fn next_at(&self) -> Option<Millis> {
         self.scheduled.first_key_value().map(|(at, _)| *at)
     }
@@ -202,7 +197,6 @@ impl EventQueue {
         Some((at, item))
     }
 
-    /// Everything that is scheduled.
     pub(crate) fn items(&self) -> impl Iterator<Item = &Scheduled> {
         self.scheduled.values().flatten()
     }

@@ -8,7 +8,6 @@ use crate::base::ids::{Millis, StoreId};
 use crate::proto::fault::Fault;
 use crate::world::event_queue::Scheduled;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub(crate) struct Machines {
     stalls: SortedMap<StoreId, Stall>,
@@ -29,7 +28,6 @@ struct Stall {
 }
 
 impl Machines {
-    /// The store's process stalls from now on.
     pub(crate) fn stall(&mut self, store: StoreId, now: Millis) {
         self.stalls.entry(store).or_insert(Stall { since: now, held: Vec::new() });
     }
@@ -39,7 +37,6 @@ impl Machines {
         self.stalls.remove(&store).map(|stall| (stall.since, stall.held))
     }
 
-    /// Whether the store's process stalls.
     pub(crate) fn is_stalled(&self, store: StoreId) -> bool {
         !self.stalls.is_empty() && self.stalls.contains_key(&store)
     }
@@ -49,7 +46,6 @@ impl Machines {
         self.stalls.values().flat_map(|stall| &stall.held)
     }
 
-    /// Every stalled store.
     pub(crate) fn stalled(&self) -> Vec<StoreId> {
         self.stalls.keys().copied().collect()
     }

@@ -19,7 +19,6 @@ pub enum Timing {
     Apply(StoreId),
 }
 
-/// A counter with its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Counter {
     /// `tidb_tikvclient_region_err_total`, by type.
@@ -52,7 +51,6 @@ impl Meters {
         *self.durations.entry((timing, ms.next_multiple_of(step))).or_default() += 1;
     }
 
-    /// Counts one more.
     pub(crate) fn count(&mut self, counter: Counter) {
         *self.counters.entry(counter).or_default() += 1;
     }

@@ -48,10 +48,8 @@ pub(crate) struct Envelope {
     pub(crate) sender_incarnation: Option<u64>,
 }
 
-/// What a message says.
 #[derive(Clone, Debug)]
 pub(crate) enum Body {
-    /// A message of raft-rs.
     Raft(eraftpb::Message),
     /// A snapshot, with the region it stands for and its size in MiB.
     Snapshot(eraftpb::Message, Arc<Region>, u64),
@@ -153,7 +151,6 @@ impl Network {
         self.incarnations.get(&store).copied().unwrap_or(0)
     }
 
-    /// Whether the store's process runs.
     pub(crate) fn is_running(&self, store: StoreId) -> bool {
         self.listening.values().any(|(listener, _)| *listener == store)
     }
@@ -174,7 +171,6 @@ impl Network {
         self.is_open(a, b) && self.is_open(b, a)
     }
 
-    /// Whether a delay was put on the link.
     pub(crate) fn is_delayed(&self, from: StoreId, to: StoreId) -> bool {
         !self.delay.is_empty() && self.delay.contains_key(&(from.into(), to.into()))
     }

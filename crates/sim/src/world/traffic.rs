@@ -12,24 +12,17 @@ use crate::world::network::{Body, Envelope};
 /// The number of messages kept: a few seconds of a small, busy cluster.
 const KEPT: usize = 1024;
 
-/// A message that was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// The sender.
     pub from: Node,
-    /// The receiver.
     pub to: Node,
     /// The Region of a message between peers.
     pub region: Option<RegionId>,
-    /// What it says.
     pub content: Content,
-    /// When it left.
     pub sent_at: Millis,
-    /// When it is due.
     pub arrives_at: Millis,
 }
 
-/// What a message says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Content {
     /// Log entries up to this index.
@@ -38,21 +31,17 @@ pub enum Content {
     Commit(u64),
     /// The sender's log matches the leader's up to this index.
     Has(u64),
-    /// A request for a vote.
     RequestVote,
-    /// A request for a pre-vote, which raises no term.
     RequestPreVote,
     /// A vote or pre-vote.
     Granted,
     /// Entries or a vote were refused.
     Rejected,
-    /// A snapshot.
     Snapshot,
     /// The leader hands over to the receiver.
     TransferLeader,
     /// A Raft heartbeat, or a store's heartbeat to PD.
     Heartbeat,
-    /// The answer to a Raft heartbeat.
     HeartbeatResponse,
     /// A store asks PD for an address.
     Lookup,

@@ -151,7 +151,6 @@ pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)>
     holes
 }
 
-/// A stretch of keys in words.
 pub(super) fn in_words((start, end): &(Key, Key)) -> String {
     match end.is_empty() {
         true => format!("from {start} on"),

@@ -28,11 +28,9 @@ pub const RETENTION_MS: u64 = 6 * HOUR;
 /// A rule whose condition holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alert {
-    /// The rule.
     pub rule: AlertRule,
     /// TiUP's ID of the node, if the rule is evaluated for each.
     pub instance: Option<String>,
-    /// The value of the rule's expression.
     pub reading: Reading,
     /// The first of the evaluations at which the condition has held without a break.
     pub since: Millis,

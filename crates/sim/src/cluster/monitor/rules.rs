@@ -52,7 +52,6 @@ pub enum Reading {
 
 macro_rules! rules {
     ($($rule:ident: $level:ident, $name:literal;)*) => {
-        /// An alert rule.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum AlertRule { $(#[doc = concat!("`", $name, "`.")] $rule),* }
 
@@ -65,7 +64,6 @@ macro_rules! rules {
                 match self { $(AlertRule::$rule => $name),* }
             }
 
-            /// How grave its alert is.
             pub fn level(self) -> Level {
                 match self { $(AlertRule::$rule => Level::$level),* }
             }

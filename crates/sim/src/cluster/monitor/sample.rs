@@ -9,10 +9,8 @@ use crate::pd::region_check::RegionCounts;
 use crate::tikv::raft_client::FailureType;
 use crate::world::meters::Counter;
 
-/// The cluster's metrics at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sample {
-    /// The moment.
     pub at: Millis,
     /// The gauges of PD's leader. Without a leader, nobody exports them.
     pub pd: Option<PdSample>,
@@ -61,7 +59,6 @@ pub enum Abnormal {
 }
 
 impl Abnormal {
-    /// All of them.
     pub const ALL: [Abnormal; 7] = [
         Abnormal::Disconnected,
         Abnormal::Unhealthy,
@@ -74,7 +71,6 @@ impl Abnormal {
 }
 
 impl PdSample {
-    /// The number of such stores.
     pub fn stores(&self, kind: Abnormal) -> u64 {
         self.stores[kind as usize]
     }

@@ -25,7 +25,6 @@ use steps::{Progress, Step};
 /// How often a waiting job looks again. TiUP: `pkg/cluster/spec/tikv.go:PreRestart`.
 const POLL_MS: u64 = 2 * SECOND;
 
-/// What TiUP knows, and what it is doing.
 #[derive(Debug, Default)]
 pub struct Tiup {
     /// Stores that have left the topology. All others are in it.
@@ -36,10 +35,8 @@ pub struct Tiup {
     jobs: BTreeMap<EventId, TiupJob>,
 }
 
-/// One command of TiUP.
 #[derive(Debug)]
 pub struct TiupJob {
-    /// The command.
     pub action: TiupAction,
     /// What it has printed so far.
     pub output: Vec<String>,
@@ -58,7 +55,6 @@ pub struct TiupJob {
 }
 
 impl Tiup {
-    /// Whether a command is still running.
     pub fn is_busy(&self) -> bool {
         0 < self.running()
     }
@@ -67,7 +63,6 @@ impl Tiup {
         self.jobs.values().filter(|job| job.result.is_none()).count()
     }
 
-    /// The latest command that was accepted.
     pub fn latest(&self) -> Option<&TiupJob> {
         self.jobs.values().next_back()
     }
@@ -89,7 +84,6 @@ fn has_id(node: &StoreMeta, id: &str) -> bool {
 }
 
 impl Cluster {
-    /// TiUP.
     pub fn tiup(&self) -> &Tiup {
         &self.tiup
     }

@@ -86,7 +86,6 @@ pub struct UnsafeRecovery {
     /// Set on Finished, until PD has taken note.
     cache_reset_due: bool,
 
-    /// The event of the current stage.
     stage_event: Option<EventId>,
     /// The stages that destroyed the newest peer of a region, being on TiFlash.
     tombstoned: SortedMap<(RegionId, StoreId), EventId>,
@@ -96,14 +95,12 @@ pub struct UnsafeRecovery {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Sent {
     event: EventId,
-    /// After this it is sent again.
     expires: Millis,
 }
 
 /// What `unsafe remove-failed-stores` asks for.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecoveryRequest<'a> {
-    /// The stores given up.
     pub failed: &'a [StoreId],
     /// No store is marked as Tombstone, and `failed` is not looked at, as in PD: any peer on a
     /// store that is not alive counts as failed.
@@ -116,11 +113,9 @@ pub struct RecoveryRequest<'a> {
 
 /// What the controller may look at and use during a call.
 pub struct RecoveryEnv<'a> {
-    /// PD's records of stores.
     pub stores: &'a StoreTable,
     /// Ids for empty regions and their peers.
     pub ids: &'a mut IdAllocator,
-    /// Where events go.
     pub events: &'a mut EventLog,
 }
 
@@ -131,7 +126,6 @@ pub enum StoreProgress {
     NotDispatched,
     /// It has its plan and has not reported.
     Dispatched,
-    /// It has reported.
     Reported,
 }
 
@@ -142,7 +136,6 @@ struct Setback {
 }
 
 impl UnsafeRecovery {
-    /// A controller that has never run.
     pub fn new(knobs: Knobs) -> UnsafeRecovery {
         UnsafeRecovery {
             knobs,
@@ -170,7 +163,6 @@ impl UnsafeRecovery {
         self.knobs = knobs;
     }
 
-    /// Where the recovery is.
     pub fn stage(&self) -> RecoveryStage {
         self.stage
     }

@@ -44,9 +44,7 @@ pub(super) struct Planner<'a> {
 pub(super) struct Draft {
     /// Plans by store. A store without one gets an empty plan.
     pub(super) plans: SortedMap<StoreId, RecoveryPlan>,
-    /// What the plans touch.
     pub(super) affected: Affected,
-    /// Empty regions the plans create.
     pub(super) created: Vec<RegionId>,
     /// Orphaned learners that a release with [`OrphanedPeers::List`] would have listed.
     pub(super) ignored_orphans: Vec<(RegionId, Peer)>,
@@ -71,7 +69,6 @@ impl Affected {
         }
     }
 
-    /// Adds what `other` has.
     pub(super) fn extend(&mut self, other: Affected) {
         self.tables.extend(other.tables);
         self.meta_regions.extend(other.meta_regions);

@@ -2,7 +2,6 @@
 
 /// PD's own tests, under PD's names.
 mod originals;
-/// What differs between releases.
 mod releases;
 
 use std::sync::Arc;

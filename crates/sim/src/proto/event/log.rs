@@ -11,23 +11,17 @@ use crate::proto::event::{Event, EventKind};
 /// What an event is about, for those events that later ones name as their cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Subject {
-    /// A store's process.
     Process(StoreId),
-    /// PD's record of a store.
     Record(StoreId),
     /// One member of a region.
     Peer(RegionId, PeerId),
-    /// Who leads a region.
     Leader(RegionId),
     /// A region's members and range.
     Members(RegionId),
     /// What PD cannot repair of a region.
     Repair(RegionId),
-    /// A table's replicas.
     Table(TableId),
-    /// Who leads PD.
     PdLeader,
-    /// Unsafe recovery.
     Recovery,
 }
 

@@ -4,14 +4,10 @@ use std::fmt;
 
 use crate::base::ids::StoreId;
 
-/// The program in whose log a line is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LogFile {
-    /// A store's.
     Store(StoreId),
-    /// PD's.
     Pd,
-    /// TiDB's.
     TiDb,
 }
 

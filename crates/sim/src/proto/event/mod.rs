@@ -32,7 +32,6 @@ pub use repairs::{BlockedReason, OperatorEnd, OperatorName};
 /// five seconds, only the time is kept for each: they share their content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// When.
     pub at: Millis,
     content: Arc<Content>,
 }
@@ -40,7 +39,6 @@ pub struct Event {
 /// What an event is, but for its time.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Content {
-    /// What.
     pub kind: EventKind,
     /// The events it follows from, nearest first. Empty for what needs no reason: a person's
     /// command, or the start of the run.
@@ -48,7 +46,6 @@ pub struct Content {
 }
 
 impl Event {
-    /// What happened at `at` because of `causes`.
     pub fn new(at: Millis, kind: EventKind, causes: Vec<EventId>) -> Event {
         Event { at, content: Arc::new(Content { kind, causes }) }
     }
@@ -69,7 +66,6 @@ impl Deref for Event {
     }
 }
 
-/// What has happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EventKind {
     /// A person's command was accepted.
@@ -86,15 +82,9 @@ pub enum EventKind {
     /// A store's process was started and cannot reach a leader of PD. It keeps trying.
     StoreWaitsForPd(StoreId),
     /// A store's process ended before it served, mostly because PD refused it.
-    StoreStartFailed {
-        /// The store.
-        store: StoreId,
-        /// The reason.
-        error: Box<Refusal>,
-    },
+    StoreStartFailed { store: StoreId, error: Box<Refusal> },
     /// PD has refused the heartbeat of a store that runs on, which logs that each time.
     StoreHeartbeatRefused {
-        /// The store.
         store: StoreId,
         /// Whether it is a Tombstone. Otherwise PD has no record of it.
         is_tombstone: bool,
@@ -104,11 +94,9 @@ pub enum EventKind {
     /// A store's process panicked on a log that cannot be right, as TiKV does: a leader contradicts
     /// what this peer knows to be committed.
     StorePanicked {
-        /// The store.
         store: StoreId,
         /// The region whose log contradicts.
         region: RegionId,
-        /// What the panic says.
         message: String,
     },
     /// A store's process stalls.
@@ -119,31 +107,14 @@ pub enum EventKind {
     DiskLost(StoreId),
 
     /// A peer won an election.
-    BecameLeader {
-        /// The region.
-        region: RegionId,
-        /// The winner.
-        peer: Peer,
-        /// In this term.
-        term: u64,
-    },
+    BecameLeader { region: RegionId, peer: Peer, term: u64 },
     /// Two leaders serve the keys of a Region, each with its own majority, because replicas that
     /// an operator has given up are running. Emitted once for each Region.
-    SplitBrain {
-        /// The Region.
-        region: RegionId,
-        /// The store of one leader.
-        store: StoreId,
-        /// The store of the other.
-        other: StoreId,
-    },
+    SplitBrain { region: RegionId, store: StoreId, other: StoreId },
     /// A leader stepped down: it lost its quorum, or saw a higher term.
     SteppedDown {
-        /// The region.
         region: RegionId,
-        /// The peer that led.
         peer: PeerId,
-        /// Its store.
         store: StoreId,
         /// The term it is in afterwards.
         term: u64,
@@ -170,7 +141,6 @@ pub enum EventKind {
     MergePrepared {
         /// The source, as it is from now on.
         region: Arc<Region>,
-        /// What it is to go into.
         target: RegionId,
         /// The leader's store.
         store: StoreId,
@@ -179,7 +149,6 @@ pub enum EventKind {
     RegionsMerged {
         /// The target, afterwards.
         region: Arc<Region>,
-        /// The region that is no more.
         source: RegionId,
         /// The leader's store.
         store: StoreId,
@@ -193,23 +162,14 @@ pub enum EventKind {
     },
     /// PD gave a leader no ids for a split, since scheduling is halted while unsafe recovery runs.
     SplitRefused {
-        /// The region.
         region: RegionId,
         /// The leader's store.
         store: StoreId,
     },
     /// A store created a peer, from a leader's message or by order of unsafe recovery.
-    PeerCreated {
-        /// The region.
-        region: RegionId,
-        /// The new peer's id.
-        peer: PeerId,
-        /// Its store.
-        store: StoreId,
-    },
+    PeerCreated { region: RegionId, peer: PeerId, store: StoreId },
     /// A leader gave up the snapshot it was making for a member (tikv#18872).
     SnapshotCanceled {
-        /// The region.
         region: RegionId,
         /// The leader's store.
         store: StoreId,
@@ -218,39 +178,25 @@ pub enum EventKind {
     },
     /// A peer received its region's data as a snapshot.
     SnapshotApplied {
-        /// The region.
         region: RegionId,
-        /// The peer's store.
         store: StoreId,
         /// The log index the snapshot stands for.
         index: u64,
     },
     /// A peer was destroyed; a tombstone with its id stays on the store's disk.
-    PeerDestroyed {
-        /// The region.
-        region: RegionId,
-        /// The peer.
-        peer: PeerId,
-        /// Its store.
-        store: StoreId,
-        /// For what reason.
-        why: DestroyReason,
-    },
+    PeerDestroyed { region: RegionId, peer: PeerId, store: StoreId, why: DestroyReason },
     /// A leader's message reached a store that had destroyed this very peer, and was dropped for
     /// good: only a peer with a larger id can live here. Emitted once for each peer and term of the
     /// leader. TiKV: `fsm/store.rs:check_msg`.
     TombstoneRefused {
-        /// The region.
         region: RegionId,
         /// The peer that cannot be revived.
         peer: PeerId,
-        /// The store.
         store: StoreId,
     },
     /// Entries that had been committed are in no log that survives. Only an unsafe recovery may do
     /// this.
     EntriesLost {
-        /// The region.
         region: RegionId,
         /// First lost index.
         from: u64,
@@ -260,31 +206,23 @@ pub enum EventKind {
 
     /// A store learnt another's address.
     Resolved {
-        /// Who asked.
         store: StoreId,
-        /// For whom.
         target: StoreId,
-        /// The answer.
         address: String,
         /// Whether it came from the cache, without a question to PD.
         cached: bool,
     },
     /// A question to PD failed in gRPC; it is asked again, and others wait. TiKV: `sync_request`.
     PdRequestFailed {
-        /// Who asked.
         store: StoreId,
-        /// For whom.
         target: StoreId,
-        /// What failed.
         error: GetStoreError,
         /// Which try of ten.
         attempt: u64,
     },
     /// A store asked PD for another's address and got none.
     ResolveFailed {
-        /// Who asked.
         store: StoreId,
-        /// For whom.
         target: StoreId,
         /// On which of the connections between the two, from 0.
         conn: u8,
@@ -296,49 +234,20 @@ pub enum EventKind {
         attempt: u64,
     },
     /// A connection was made and Raft messages flow.
-    Connected {
-        /// From.
-        store: StoreId,
-        /// To.
-        target: StoreId,
-        /// Where.
-        address: String,
-    },
+    Connected { store: StoreId, target: StoreId, address: String },
     /// No process answered at the address within 5 s.
-    ConnectTimedOut {
-        /// From.
-        store: StoreId,
-        /// To.
-        target: StoreId,
-        /// Where.
-        address: String,
-    },
+    ConnectTimedOut { store: StoreId, target: StoreId, address: String },
     /// An established connection broke.
-    ConnectionAborted {
-        /// From.
-        store: StoreId,
-        /// To.
-        target: StoreId,
-        /// Where.
-        address: String,
-    },
+    ConnectionAborted { store: StoreId, target: StoreId, address: String },
     /// A store informed its peers that another store cannot be reached.
     UnreachableBroadcast {
         /// Whose peers were informed.
         store: StoreId,
-        /// Who cannot be reached.
         unreachable: StoreId,
     },
 
     /// The name PD shows for a store changed.
-    StoreStatusChanged {
-        /// The store.
-        store: StoreId,
-        /// Before.
-        from: StoreStatus,
-        /// After.
-        to: StoreStatus,
-    },
+    StoreStatusChanged { store: StoreId, from: StoreStatus, to: StoreStatus },
     /// PD has no leader any more.
     PdLeaderLost,
     /// PD has a leader again, which knows what is on disk and has heard nothing yet.
@@ -351,20 +260,13 @@ pub enum EventKind {
     StoreServing(StoreId),
     /// A TiKV store has found its disk full, or no longer full.
     DiskUsageChanged {
-        /// The store.
         store: StoreId,
         /// What it had found before.
         from: DiskUsage,
-        /// The space now.
         space: DiskSpace,
     },
     /// PD has created an operator and does not send it, because it has no record of a store in it.
-    OperatorNotSent {
-        /// The Region.
-        region: RegionId,
-        /// The store.
-        store: StoreId,
-    },
+    OperatorNotSent { region: RegionId, store: StoreId },
     /// A tombstone's record stays: PD's region cache shows regions there.
     TombstoneKept(StoreId),
     /// A store that had lost its disk started as a new one, at the same address.
@@ -378,14 +280,12 @@ pub enum EventKind {
     StoreErased(StoreId),
     /// DR Auto-Sync entered a state. PD: `drSwitchTo…`.
     DrStateSwitched {
-        /// The state.
         state: DrState,
         /// The stores that may be talked to; empty for all.
         available: Vec<StoreId>,
     },
     /// A store learnt of that, and sends to the available stores only.
     ReplicationUpdated {
-        /// The store.
         store: StoreId,
         /// The state; `None` in mode majority.
         state: Option<DrState>,
@@ -406,23 +306,15 @@ pub enum EventKind {
     },
     /// PD saw a new leader for a region.
     LeaderKnown {
-        /// The region.
         region: RegionId,
         /// The store that led before, as far as PD knew.
         from: Option<StoreId>,
-        /// Who leads.
         leader: Peer,
     },
     /// PD saw a member go down, that is, unheard of by its leader for ten minutes.
-    PeerDown {
-        /// The region.
-        region: RegionId,
-        /// The member.
-        peer: Peer,
-    },
+    PeerDown { region: RegionId, peer: Peer },
     /// PD created an operator for a region.
     OperatorCreated {
-        /// The region.
         region: RegionId,
         /// PD's description, e.g. `add-rule-peer`.
         name: OperatorName,
@@ -431,29 +323,19 @@ pub enum EventKind {
     },
     /// An operator ended.
     OperatorEnded {
-        /// The region.
         region: RegionId,
         /// PD's description.
         name: OperatorName,
-        /// How.
         status: OperatorEnd,
     },
     /// PD sees that a region does not fit its rules and finds nothing it may do about it. Emitted
     /// once for each reason, not at each check.
-    RepairBlocked {
-        /// The region.
-        region: RegionId,
-        /// The peer in question.
-        peer: Peer,
-        /// Why nothing happens.
-        why: BlockedReason,
-    },
+    RepairBlocked { region: RegionId, peer: Peer, why: BlockedReason },
     /// What blocked the repair of a region is no longer so.
     RepairUnblocked(RegionId),
 
     /// Unsafe recovery entered a stage.
     RecoveryStage {
-        /// The stage.
         stage: RecoveryStage,
         /// The round whose reports it waits for.
         step: u64,
@@ -462,102 +344,47 @@ pub enum EventKind {
     },
     /// PD sent a store its plan for the stage.
     PlanSent {
-        /// To whom.
         store: StoreId,
         /// Of which round.
         step: u64,
     },
     /// A store's report for the current round arrived at PD.
     StoreReported {
-        /// From whom.
         store: StoreId,
         /// For which round.
         step: u64,
     },
     /// A peer did not become force leader.
-    ForceLeaderRefused {
-        /// The region.
-        region: RegionId,
-        /// The peer.
-        peer: PeerId,
-        /// Its store.
-        store: StoreId,
-        /// Why not.
-        why: ForceLeaderRefusal,
-    },
+    ForceLeaderRefused { region: RegionId, peer: PeerId, store: StoreId, why: ForceLeaderRefusal },
     /// A peer leads its region without a quorum, by order of unsafe recovery.
     ForceLeaderEntered {
-        /// The region.
         region: RegionId,
-        /// The peer.
         peer: PeerId,
-        /// Its store.
         store: StoreId,
-        /// In this term.
         term: u64,
         /// A store with a voter that was declared failed and runs: then two leaders may exist.
         failed_store_runs: Option<StoreId>,
     },
     /// A force leader became an ordinary peer again.
-    ForceLeaderExited {
-        /// The region.
-        region: RegionId,
-        /// Its store.
-        store: StoreId,
-    },
+    ForceLeaderExited { region: RegionId, store: StoreId },
     /// A force leader proposed to demote failed members.
-    DemotionProposed {
-        /// The region.
-        region: RegionId,
-        /// Its store.
-        store: StoreId,
-        /// What was proposed.
-        changes: Vec<PeerChange>,
-    },
+    DemotionProposed { region: RegionId, store: StoreId, changes: Vec<PeerChange> },
     /// A learner in the demotion list was passed over and stays a member (tikv#18458).
-    LearnerSkipped {
-        /// The region.
-        region: RegionId,
-        /// The learner.
-        peer: Peer,
-    },
+    LearnerSkipped { region: RegionId, peer: Peer },
     /// A learner sits on a live store that no longer has it, and PD did not list it for the
     /// demotion (pd#9624).
-    OrphanIgnored {
-        /// The region.
-        region: RegionId,
-        /// The learner.
-        peer: Peer,
-    },
+    OrphanIgnored { region: RegionId, peer: Peer },
     /// Unsafe recovery or `tikv-ctl` created an empty Region: the data in its range is lost.
     EmptyRegionCreated(Arc<Region>),
 
     /// A change of a table's TiFlash replicas was put off until the table's health check passes.
-    ReplicaChangeHeld {
-        /// The table.
-        table: TableId,
-        /// Replicas wanted.
-        count: u64,
-        /// What the check found.
-        issues: Vec<HealthIssue>,
-    },
+    ReplicaChangeHeld { table: TableId, count: u64, issues: Vec<HealthIssue> },
     /// TiDB made a table.
-    TableCreated {
-        /// Its id.
-        table: TableId,
-        /// `db.name`.
-        name: String,
-    },
+    TableCreated { table: TableId, name: String },
     /// TiDB forgot a table. Its keys are still there, and so is its TiFlash rule.
-    TableDropped {
-        /// Its id.
-        table: TableId,
-        /// `db.name`.
-        name: String,
-    },
+    TableDropped { table: TableId, name: String },
     /// TiDB had a table's regions split: so many are to come, if PD gives ids for them.
     TableSplit {
-        /// The table.
         table: TableId,
         /// How many regions are split off.
         regions: u64,
@@ -565,23 +392,16 @@ pub enum EventKind {
     /// TiDB's garbage collection deleted a dropped table's keys on every store, and its TiFlash
     /// rule.
     TableDestroyed {
-        /// The table.
         table: TableId,
         /// How many replicas the rule asked for; 0 where there was none.
         replicas: u64,
     },
     /// A table's TiFlash rule was written (count above 0) or deleted (0).
-    ReplicaRuleSet {
-        /// The table.
-        table: TableId,
-        /// Replicas wanted.
-        count: u64,
-    },
+    ReplicaRuleSet { table: TableId, count: u64 },
     /// TiDB set a table's AVAILABLE to 1.
     TableAvailable(TableId),
     /// TiDB looked and found replicas missing. Emitted when what is missing has changed.
     TableNotReady {
-        /// The table.
         table: TableId,
         /// Whether AVAILABLE is 1 already: it stays so, and queries are answered.
         available: bool,
@@ -594,7 +414,6 @@ pub enum EventKind {
     InvariantBroken(Broken),
 }
 
-/// Why a peer was destroyed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum DestroyReason {
     /// It applied its own removal.

@@ -7,7 +7,6 @@ use crate::base::sorted::SortedMap;
 /// fields that are empty are left out of its JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StageOutput {
-    /// What happened.
     pub info: String,
     /// When. PD prints local time, `2025-05-06 10:00:00.000`. Absent while nothing ran.
     pub time: Option<Millis>,
@@ -36,9 +35,7 @@ pub enum RecoveryStage {
     CreateEmptyRegion,
     /// Force leaders become ordinary peers.
     ExitForceLeader,
-    /// Done.
     Finished,
-    /// Given up.
     Failed,
 }
 
@@ -73,7 +70,6 @@ impl RecoveryStage {
         }
     }
 
-    /// Whether stores change their peers in this stage.
     pub fn changes_peers(self) -> bool {
         match self {
             RecoveryStage::Idle
@@ -89,7 +85,6 @@ impl RecoveryStage {
         }
     }
 
-    /// Whether a recovery in this stage is under way.
     pub fn is_running(self) -> bool {
         match self {
             RecoveryStage::Idle | RecoveryStage::Finished | RecoveryStage::Failed => false,
@@ -109,7 +104,6 @@ impl RecoveryStage {
 pub enum ForceLeaderRefusal {
     /// It knows no members yet.
     NotInitialized,
-    /// It leads already.
     AlreadyLeader,
     /// It hears from a leader whose lease may still hold.
     LeaderLease,
@@ -121,7 +115,6 @@ pub enum ForceLeaderRefusal {
     VoteFailed {
         /// The voters that are alive, and have to vote for it.
         alive: Vec<PeerId>,
-        /// What was wrong.
         why: VoteFault,
     },
 }
@@ -134,10 +127,5 @@ pub enum VoteFault {
     /// This voter has a newer log, or has voted for another.
     Rejected(PeerId),
     /// An answer came from a peer on a store that was declared failed.
-    Unexpected {
-        /// The peer.
-        from: PeerId,
-        /// What it answered.
-        granted: bool,
-    },
+    Unexpected { from: PeerId, granted: bool },
 }

@@ -97,15 +97,12 @@ impl OperatorName {
 /// How an operator ended. PD: `operator/status.go`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OperatorEnd {
-    /// All steps are done.
     Success,
     /// It was cancelled: the region's epoch moved on, or a step can no longer succeed.
     Canceled,
-    /// Another operator took its place.
     Replaced,
     /// It was not started within 3 s.
     Expired,
-    /// It took too long.
     Timeout,
 }
 

@@ -31,7 +31,6 @@ use crate::world::meters::{Counter, Timing};
 /// How many leaders one after the other are believed before the client waits.
 const ATTEMPTS: usize = 3;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct Clients {
     /// Requests a minute and region.
@@ -52,7 +51,6 @@ struct ClientRegion {
     route: Option<Route>,
     /// The waits of the read and of the write under way.
     backoffs: [Backoff; 2],
-    /// Their waits for a timestamp.
     timestamp_backoffs: [Backoff; 2],
     /// When each of the two was first tried.
     began: [Option<Millis>; 2],

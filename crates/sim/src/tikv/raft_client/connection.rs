@@ -24,7 +24,6 @@ pub struct ConnectionId {
 }
 
 impl ConnectionTimer {
-    /// The task that it wakes.
     pub(super) fn id(self) -> ConnectionId {
         ConnectionId { target: self.target, conn: self.conn }
     }
@@ -83,22 +82,15 @@ pub enum Phase {
     /// Waiting for the resolver, which may wait for PD.
     Resolving,
     /// Asleep until the next try.
-    BackingOff {
-        /// When it ends.
-        until: Millis,
-    },
+    BackingOff { until: Millis },
     /// Waiting for an answer at the address.
     Connecting {
-        /// Where.
         address: String,
         /// When it gives up.
         until: Millis,
     },
     /// Messages flow.
-    Established {
-        /// Where to.
-        address: String,
-    },
+    Established { address: String },
 }
 
 impl Connection {
@@ -116,7 +108,6 @@ impl Connection {
         }
     }
 
-    /// How many messages wait for the connection.
     pub fn queued(&self) -> usize {
         self.queue.len()
     }

@@ -7,7 +7,6 @@ use crate::base::ids::StoreId;
 use crate::base::release::TombstoneAnswer;
 use crate::proto::message::GetStoreError;
 
-/// See the module.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientMetrics {
     /// `tikv_server_resolve_store_total`.
@@ -60,7 +59,6 @@ impl ClientMetrics {
         self.failures.iter().map(|((kind, store), count)| (*kind, *store, *count))
     }
 
-    /// Counts failures of a type.
     pub(super) fn count(&mut self, kind: FailureType, target: StoreId, by: u64) {
         if 0 < by {
             *self.failures.entry((kind, target)).or_default() += by;

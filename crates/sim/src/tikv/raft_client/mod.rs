@@ -71,7 +71,6 @@ impl RaftClient {
         self.connections.iter().map(|(id, connection)| (*id, connection))
     }
 
-    /// The connection tasks to one store.
     pub fn connections_to(&self, target: StoreId) -> impl Iterator<Item = &Connection> {
         let first = ConnectionId { target, conn: 0 };
         let last = ConnectionId { target, conn: u8::MAX };
@@ -94,7 +93,6 @@ impl RaftClient {
         &self.resolver
     }
 
-    /// What its process has counted.
     pub fn metrics(&self) -> &ClientMetrics {
         &self.metrics
     }
@@ -111,7 +109,6 @@ impl RaftClient {
 }
 
 impl RaftClient {
-    /// The client of a process that has just started.
     pub(crate) fn new(store: StoreId) -> RaftClient {
         RaftClient {
             store,

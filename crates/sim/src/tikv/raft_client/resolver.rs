@@ -48,7 +48,6 @@ pub(super) const REQUEST_INTERVAL_MS: u64 = SECOND;
 /// One cached address. TiKV: `StoreAddr`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// The address PD answered.
     pub address: String,
     /// When it answered. TiKV: `last_update`.
     pub resolved_at: Millis,

@@ -19,7 +19,6 @@ use crate::world::network::{Body, Envelope};
 const LEADER_MISSED: u64 = 10 * MINUTE;
 
 impl Store {
-    /// A message from another store has arrived.
     pub(crate) fn on_envelope(&mut self, envelope: Box<Envelope>, ctx: &mut Context) {
         self.received.insert(envelope.from.store, ctx.now);
         // The region was merged into another while the sender was away: it learns into which, and

@@ -65,7 +65,6 @@ const UNREACHABLE_BACKOFF: u64 = 10 * SECOND;
 /// How many votes are kept for peers that do not exist yet. TiKV: `StoreMeta::new`.
 const EARLY_VOTES: usize = 20;
 
-/// See the module.
 #[derive(Debug)]
 pub struct Store {
     meta: StoreMeta,
@@ -155,7 +154,6 @@ impl Store {
         }
     }
 
-    /// Its id.
     pub fn id(&self) -> StoreId {
         self.meta.id
     }
@@ -165,7 +163,6 @@ impl Store {
         &self.meta
     }
 
-    /// Whether its process runs.
     pub fn is_running(&self) -> bool {
         self.running
     }
@@ -190,7 +187,6 @@ impl Store {
         self.peers.values().map(|peer| &**peer)
     }
 
-    /// The peer it runs for this region.
     pub fn peer(&self, region: RegionId) -> Option<&PeerFsm> {
         self.peers.get(&region).map(|peer| &**peer)
     }
@@ -326,7 +322,6 @@ impl Store {
         }
     }
 
-    /// The disk of a stopped store is gone.
     pub(crate) fn lose_disk(&mut self) {
         assert!(!self.running, "store {} runs", self.id());
         self.disk.clear();
@@ -362,12 +357,10 @@ impl Store {
         self.disk_lost || self.unmounted
     }
 
-    /// The regions a stopped store has peers of.
     pub(crate) fn regions_on_disk(&self) -> Vec<RegionId> {
         self.disk.keys().copied().collect()
     }
 
-    /// The store heartbeat is due.
     pub(crate) fn on_store_tick(&mut self, incarnation: Incarnation, ctx: &mut Context) {
         if self.running && incarnation == self.incarnation() {
             self.heartbeat_pd(None, ctx);
@@ -419,17 +412,14 @@ impl Store {
         self.peers.values_mut().filter(|peer| peer.is_leader()).for_each(|p| p.arm_pd_tick(ctx));
     }
 
-    /// The raft-base-tick of a peer is due.
     pub(crate) fn on_peer_tick(&mut self, timer: Timer, ctx: &mut Context) {
         self.on_timer(timer, ctx, PeerFsm::on_tick);
     }
 
-    /// The pd-heartbeat-tick of a peer is due.
     pub(crate) fn on_pd_tick(&mut self, timer: Timer, ctx: &mut Context) {
         self.on_timer(timer, ctx, PeerFsm::on_pd_tick);
     }
 
-    /// The stale check of a peer is due.
     pub(crate) fn on_stale_tick(&mut self, timer: Timer, ctx: &mut Context) {
         self.on_timer(timer, ctx, |peer, ctx, out| {
             ctx.schedule(STALE_CHECK_MS, Scheduled::StaleTick(timer));
@@ -486,7 +476,6 @@ impl Store {
         });
     }
 
-    /// Something happened to a connection.
     pub(crate) fn on_connection(
         &mut self,
         ctx: &mut Context,

@@ -16,15 +16,11 @@ use crate::proto::refusal::{DiskFault, Refusal, StartFault};
 pub struct PeerOnDisk {
     /// The region as applied.
     pub region: Arc<Region>,
-    /// Raft's term.
     pub term: u64,
     /// The peer it voted for; 0 for none.
     pub vote: u64,
-    /// The commit index.
     pub commit: u64,
-    /// Index of the last log entry.
     pub last_index: u64,
-    /// Index of the last entry applied.
     pub applied: u64,
     /// Index and term of the last entry that was taken off the log.
     pub truncated: (u64, u64),
@@ -59,7 +55,6 @@ impl Store {
         running.chain(stopped).collect()
     }
 
-    /// The peer of one Region on its disk, whether the store runs or not.
     pub fn peer_on_disk(&self, region: RegionId) -> Option<PeerOnDisk> {
         let stopped = || Some(self.disk.get(&region)?.storage.peer_on_disk());
         self.peers.get(&region).map(|peer| peer.on_disk()).or_else(stopped)

@@ -8,7 +8,6 @@ use crate::proto::message::RegionHeartbeat;
 use crate::world::context::Context;
 
 impl PeerFsm {
-    /// The pd-heartbeat-tick.
     pub(super) fn on_pd_tick(&mut self, ctx: &mut Context, out: &mut Outbox) {
         self.pd_tick_armed = false;
         self.heartbeat(ctx, out);

@@ -50,7 +50,6 @@ const LOG_GC_TICKS: u64 = 3;
 /// Entries every member has, after which the log is cut. TiKV: `raft-log-gc-threshold`.
 const LOG_GC_THRESHOLD: u64 = 50;
 
-/// See the module.
 pub struct PeerFsm {
     pub(super) node: RawNode<PeerStorage>,
     pub(super) id: PeerId,

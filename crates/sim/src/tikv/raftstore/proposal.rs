@@ -75,7 +75,6 @@ pub(crate) fn is_write(entry: &raft::eraftpb::Entry) -> bool {
 }
 
 impl Proposal {
-    /// Its bytes in the log.
     pub(crate) fn encode(&self) -> Vec<u8> {
         match self {
             Proposal::Empty => Vec::new(),
@@ -108,17 +107,14 @@ impl Proposal {
         bytes.first().is_none_or(|kind| *kind == WRITE)
     }
 
-    /// Whether these are the bytes of a [`Split`].
     pub(crate) fn is_split(bytes: &[u8]) -> bool {
         bytes.first() == Some(&SPLIT)
     }
 
-    /// Whether these are the bytes of a [`CommitMerge`].
     pub(crate) fn is_commit_merge(bytes: &[u8]) -> bool {
         bytes.first() == Some(&COMMIT_MERGE)
     }
 
-    /// The entry these bytes stand for.
     pub(crate) fn decode(bytes: &[u8]) -> Proposal {
         match bytes {
             [] => Proposal::Empty,

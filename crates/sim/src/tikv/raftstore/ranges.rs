@@ -29,7 +29,6 @@ pub(super) fn split(region: &Region, split: &Split) -> Option<(Region, Vec<Regio
     Some((derived, new))
 }
 
-/// Whether a region could be split at these keys.
 pub(super) fn can_split_at(region: &Region, keys: &[Key]) -> bool {
     let mut after = &region.start;
     !keys.is_empty()

@@ -11,23 +11,19 @@ use super::storage::conf_state;
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
 use crate::base::region::Region;
 
-/// What a peer is to raft-rs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RaftRole {
     /// Follows a leader, or waits for one.
     Follower,
     /// Asks whether it could win an election, without raising its term.
     PreCandidate,
-    /// Stands for election.
     Candidate,
-    /// Leads.
     Leader,
 }
 
 /// What a leader knows of one member's log. raft-rs: `tracker::Progress`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PeerProgress {
-    /// The member.
     pub peer: PeerId,
     /// The last entry it is known to have.
     pub matched: u64,
@@ -59,22 +55,18 @@ impl PeerFsm {
         &self.node.store().region
     }
 
-    /// Its region's id.
     pub fn region_id(&self) -> RegionId {
         self.region().id
     }
 
-    /// Its own id.
     pub fn id(&self) -> PeerId {
         self.id
     }
 
-    /// The store it is on.
     pub fn store(&self) -> StoreId {
         self.store
     }
 
-    /// What it is to raft-rs.
     pub fn raft_role(&self) -> RaftRole {
         match self.node.raft.state {
             StateRole::Follower => RaftRole::Follower,
@@ -84,7 +76,6 @@ impl PeerFsm {
         }
     }
 
-    /// Whether it leads.
     pub fn is_leader(&self) -> bool {
         self.node.raft.state == StateRole::Leader
     }
@@ -106,7 +97,6 @@ impl PeerFsm {
             && log.entries_from(log.applied + 1).any(|entry| Proposal::changes_epoch(&entry.data))
     }
 
-    /// Raft term.
     pub fn term(&self) -> u64 {
         self.node.raft.term
     }
@@ -122,17 +112,14 @@ impl PeerFsm {
         entry.is_some_and(|entry| entry.index == index && super::proposal::is_write(entry))
     }
 
-    /// Index of the last log entry.
     pub fn last_index(&self) -> u64 {
         self.node.raft.raft_log.last_index()
     }
 
-    /// Commit index.
     pub fn commit_index(&self) -> u64 {
         self.node.raft.raft_log.committed
     }
 
-    /// Index of the last entry applied.
     pub fn applied_index(&self) -> u64 {
         self.applied_before_snapshot.unwrap_or(self.node.store().applied)
     }
@@ -182,7 +169,6 @@ impl PeerFsm {
         self.node.mut_store().region = region;
     }
 
-    /// Whether it sleeps.
     pub fn is_hibernated(&self) -> bool {
         self.hibernation.is_asleep()
     }

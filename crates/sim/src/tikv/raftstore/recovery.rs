@@ -208,7 +208,6 @@ impl Store {
         self.heartbeat_pd(Some(report), ctx);
     }
 
-    /// PD's answer to a store heartbeat has arrived.
     pub(crate) fn on_response(&mut self, response: StoreHeartbeatResponse, ctx: &mut Context) {
         self.on_replication(response.replication, ctx);
         if let Some(plan) = response.plan {

@@ -13,7 +13,6 @@ use crate::base::region::{Key, Region};
 pub(crate) struct Rows(Vec<(TableId, u64)>);
 
 impl Rows {
-    /// A write has inserted a row.
     pub(super) fn insert(&mut self, table: TableId) {
         self.add(table, 1);
     }
@@ -26,12 +25,10 @@ impl Rows {
         }
     }
 
-    /// Of all tables.
     pub(super) fn total(&self) -> u64 {
         self.0.iter().map(|(_, count)| count).sum()
     }
 
-    /// Of one table.
     pub(super) fn of(&self, table: TableId) -> u64 {
         let found = self.0.iter().find(|(known, _)| *known == table);
         found.map_or(0, |(_, count)| *count)

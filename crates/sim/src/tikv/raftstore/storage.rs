@@ -20,7 +20,6 @@ pub(crate) const INIT_LOG_INDEX: u64 = 5;
 /// Its term. TiKV: `RAFT_INIT_LOG_TERM`.
 pub(crate) const INIT_LOG_TERM: u64 = 5;
 
-/// See the module.
 #[derive(Debug)]
 pub(crate) struct PeerStorage {
     pub(crate) region: Arc<Region>,
@@ -108,7 +107,6 @@ impl PeerStorage {
         self.entries.get(position as usize).map(|entry| entry.term)
     }
 
-    /// Entries from `index` on.
     pub(crate) fn entries_from(&self, index: u64) -> impl Iterator<Item = &Entry> {
         let skip = index.saturating_sub(self.truncated_index + 1);
         self.entries.iter().skip(skip as usize)

@@ -16,7 +16,6 @@ pub(super) struct History {
     leaders: SortedMap<u64, PeerId>,
     /// The committed log, as runs of one term: (first index, term).
     runs: Vec<(u64, u64)>,
-    /// The last committed index.
     committed: u64,
     /// The last write that was acknowledged: index and term.
     acknowledged: Option<(u64, u64)>,

@@ -12,7 +12,6 @@ use crate::base::store::StoreStatus;
 use crate::proto::event::EventKind;
 use crate::proto::invariant::Broken;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub(crate) struct Checker {
     regions: SortedMap<RegionId, History>,
@@ -123,7 +122,6 @@ impl Checker {
         &self.replaced
     }
 
-    /// The invariants broken so far.
     pub(crate) fn broken(&self) -> &[Broken] {
         &self.broken
     }

@@ -4,7 +4,6 @@
 use super::*;
 use crate::base::release::{LeaderChoice, PlanResend, RecoveryAbort, ShowWords, TiflashReports};
 
-/// A controller with these knobs.
 fn pd_with(knobs: Knobs, tikv: &[u64], tiflash: &[u64]) -> TestPd {
     let mut pd = TestPd::new(Release::V8_5_8, tikv, tiflash);
     pd.recovery = UnsafeRecovery::new(knobs);
