@@ -31,11 +31,8 @@ const MOST_ROWS: usize = 60;
 /// Which things the inspectors are about.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
-    /// The region.
     pub region: Option<RegionId>,
-    /// The store.
     pub store: Option<StoreId>,
-    /// The table.
     pub table: Option<TableId>,
 }
 
@@ -46,7 +43,6 @@ pub struct Block {
     pub heading: String,
     /// What the columns after the label are; empty where each row is one fact.
     pub columns: Vec<String>,
-    /// The rows.
     pub rows: Vec<Row>,
     /// What is said where there are none, or beside them.
     pub note: Option<String>,
@@ -54,14 +50,12 @@ pub struct Block {
     pub code: Option<String>,
 }
 
-/// One row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
     /// What it is about; unlike any other row's of the block.
     pub label: String,
     /// The thing of the label, if it can be held.
     pub thing: Option<EntityRef>,
-    /// One value a column.
     pub cells: Vec<Value>,
     /// What can be asked about it.
     pub why: Option<Question>,
@@ -70,9 +64,7 @@ pub struct Row {
 /// What stands in one place of a row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Value {
-    /// The text.
     pub text: String,
-    /// How it is meant.
     pub tone: Tone,
 }
 
@@ -92,7 +84,6 @@ pub enum Tone {
 }
 
 impl Tone {
-    /// Its sign.
     pub fn sign(self) -> &'static str {
         match self {
             Tone::Plain => "",
@@ -113,12 +104,10 @@ impl Block {
         Block { columns, ..Block::new(heading) }
     }
 
-    /// Adds a fact.
     fn fact(&mut self, label: impl Into<String>, value: Value) -> &mut Row {
         self.row(label, vec![value])
     }
 
-    /// Adds a row.
     fn row(&mut self, label: impl Into<String>, cells: Vec<Value>) -> &mut Row {
         self.rows.push(Row { label: label.into(), cells, ..Row::default() });
         self.rows.last_mut().expect("it was just added")

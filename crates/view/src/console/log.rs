@@ -18,7 +18,6 @@ pub use sim::event::LogFile;
 
 use crate::words::clock::WallClock;
 
-/// The level of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// Normal operation.
@@ -32,7 +31,6 @@ pub enum Level {
 }
 
 impl Level {
-    /// The level as it is printed.
     pub fn name(self) -> &'static str {
         match self {
             Level::Info => "INFO",
@@ -43,18 +41,13 @@ impl Level {
     }
 }
 
-/// One line of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// When it is printed.
     pub at: Millis,
-    /// The log that it is in.
     pub file: LogFile,
-    /// Its level.
     pub level: Level,
     /// File and line of the code that prints it.
     pub source: &'static str,
-    /// Its message.
     pub message: String,
     /// Its fields in order.
     pub fields: Vec<(&'static str, String)>,

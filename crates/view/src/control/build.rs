@@ -11,44 +11,35 @@ use crate::Lang;
 use crate::control::actions::facts;
 use crate::state::cluster_view::ClusterView;
 
-/// A form.
 #[derive(Debug)]
 pub struct Form {
     /// Its name in the page.
     pub id: &'static str,
     /// The key of what it does.
     title: &'static str,
-    /// What it asks for.
     pub fields: &'static [Field],
-    /// Makes the command.
     make: fn(&Given<'_>) -> Result<Command, ParseError>,
 }
 
-/// Something that a form asks for.
 #[derive(Debug)]
 pub struct Field {
     /// Its name in the page.
     pub id: &'static str,
     /// The key of its name.
     label: &'static str,
-    /// What can be given.
     pub kind: Kind,
 }
 
-/// What can be given in a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The id of a store that does not exist yet.
     NewStore,
-    /// One of these words.
     OneOf(&'static [&'static str]),
     /// A zone; none need be given.
     Zone,
     /// Where a new store listens; one is found where none is given.
     Address,
-    /// A region.
     Region,
-    /// A table.
     Table,
     /// The name of a table that does not exist yet.
     NewTable,
@@ -184,7 +175,6 @@ const fn field(id: &'static str, label: &'static str, kind: Kind) -> Field {
 }
 
 impl Form {
-    /// What it does.
     pub fn title(&self, lang: Lang) -> &'static str {
         lang.text(self.title)
     }
@@ -204,7 +194,6 @@ impl Form {
 }
 
 impl Field {
-    /// What it asks for.
     pub fn label(&self, lang: Lang) -> &'static str {
         lang.text(self.label)
     }

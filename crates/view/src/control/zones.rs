@@ -10,7 +10,6 @@ use text::text;
 use crate::guide::{Choice, Kind};
 use crate::{ClusterView, Lang};
 
-/// Whether a request names a zone.
 pub fn names_zone(request: &Request) -> bool {
     in_zone(request, "").is_some()
 }

@@ -6,16 +6,12 @@ use std::fmt;
 use sim::region::Peer;
 use sim::{Event, EventKind as E, RegionId, StoreId};
 
-/// A participant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Participant {
     /// The user who gives commands.
     Operator,
-    /// PD.
     Pd,
-    /// TiDB.
     TiDb,
-    /// A store.
     Store(StoreId),
 }
 
@@ -33,7 +29,6 @@ impl fmt::Display for Participant {
 /// Who takes part in an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interaction {
-    /// Who acts.
     pub from: Participant,
     /// Who receives the message, if there is one.
     pub to: Option<Participant>,

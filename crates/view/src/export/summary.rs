@@ -15,7 +15,6 @@ use crate::words::clock::WallClock;
 use crate::words::knob::{self, Knob};
 use crate::words::phrases;
 
-/// How a world stands.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct WorldSummary {
     /// The release whose knobs it has; `None` for a mixture.
@@ -34,9 +33,7 @@ pub struct WorldSummary {
     pub unwritable: Vec<String>,
     /// The Regions whose keys have had two leaders, after an operator gave up replicas that run.
     pub split_brain: Vec<u64>,
-    /// PD itself.
     pub pd: PdSummary,
-    /// Unsafe recovery.
     pub recovery: RecoverySummary,
     /// The tables with a TiFlash replica.
     pub tables: Vec<TableSummary>,
@@ -52,9 +49,7 @@ pub struct WorldSummary {
     pub resolves: BTreeMap<u64, ResolveSummary>,
     /// What clients feel, in a line; empty where nobody has asked for anything.
     pub clients: String,
-    /// How many lines the log has.
     pub log_lines: u64,
-    /// Invariants.
     pub invariants: InvariantSummary,
 }
 
@@ -86,7 +81,6 @@ pub struct ResolveSummary {
     needless_loops: Vec<u64>,
 }
 
-/// How one knob is set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct KnobSummary {
     /// Its value, in words.
@@ -95,7 +89,6 @@ pub struct KnobSummary {
     pub source: &'static str,
 }
 
-/// Unsafe recovery.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct RecoverySummary {
     /// PD's name of the stage.
@@ -107,25 +100,20 @@ pub struct RecoverySummary {
 /// One entry of what `unsafe remove-failed-stores show` prints.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct StageSummary {
-    /// What happened.
     pub info: String,
-    /// When.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time: Option<String>,
     /// What each store was told to do, by `store N`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub actions: BTreeMap<String, Vec<String>>,
-    /// More.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub details: Vec<String>,
 }
 
-/// One table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TableSummary {
     /// `db.name`.
     pub name: String,
-    /// TiFlash replicas wanted.
     pub replica_count: u64,
     /// The count that a change which is held back asks for.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -141,27 +129,20 @@ pub struct TableSummary {
 /// One member that will never answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DeadPeerSummary {
-    /// The region.
     pub region: u64,
-    /// The peer.
     pub peer: u64,
-    /// Its store.
     pub store: u64,
     /// PD's `role_name`.
     pub role: &'static str,
 }
 
-/// Whether the invariants hold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantSummary {
-    /// Whether all hold.
     pub held: bool,
-    /// Those that do not.
     pub broken: Vec<String>,
 }
 
 impl WorldSummary {
-    /// How `cluster` stands now.
     pub fn of(cluster: &Cluster, release: Option<Release>) -> WorldSummary {
         let knobs = cluster.knobs();
         let broken =

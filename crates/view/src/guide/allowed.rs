@@ -7,7 +7,6 @@ use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::{Command, PdCommand};
 
-/// A kind of action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Stop, start or restart a store.
@@ -54,7 +53,6 @@ impl Kind {
         }
     }
 
-    /// The kind of this name.
     pub fn from_name(name: &str) -> Option<Kind> {
         Kind::ALL.into_iter().find(|kind| kind.name() == name)
     }
@@ -113,7 +111,6 @@ impl Default for Allowed {
 }
 
 impl Allowed {
-    /// Every kind.
     pub const ALL: Allowed = Allowed(u8::MAX);
 
     /// Reads a list such as `switch,write`. An unknown name allows nothing.
@@ -127,7 +124,6 @@ impl Allowed {
         Allowed(kinds.iter().fold(0, |bits, kind| bits | 1 << *kind as u8))
     }
 
-    /// Whether this kind is allowed.
     pub fn has(self, kind: Kind) -> bool {
         self.0 >> kind as u8 & 1 == 1
     }

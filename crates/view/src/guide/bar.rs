@@ -11,12 +11,9 @@ use crate::{ClusterView, Lang};
 /// The most zones, and the most TiFlash replicas, that a menu of the bar lists.
 const MOST_LISTED: usize = 3;
 
-/// The action bar.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bar {
-    /// The first button.
     pub suggestion: Option<Suggestion>,
-    /// The other buttons.
     pub buttons: Vec<Button>,
 }
 
@@ -60,7 +57,6 @@ impl Button {
         }
     }
 
-    /// The words on it.
     pub fn label(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Button::Fail => "bar-fail",

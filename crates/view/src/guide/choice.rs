@@ -18,9 +18,7 @@ use crate::{ClusterView, Lang};
 /// An action that takes one click.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// What it is called.
     pub label: String,
-    /// The kind that has to be allowed for it.
     pub kind: Kind,
     /// Its commands and waits, in order.
     pub requests: Vec<Request>,

@@ -16,9 +16,7 @@ use crate::{ClusterView, Lang};
 /// A cluster that the narrator may speak of.
 #[derive(Clone, Copy, Debug)]
 pub struct Narrated<'a> {
-    /// Its state.
     pub view: &'a ClusterView,
-    /// The verdict on that state.
     pub verdict: &'a Verdict,
     /// Its events. Those after the view's moment are ignored.
     pub events: &'a [Event],
@@ -26,12 +24,10 @@ pub struct Narrated<'a> {
     pub release: &'a str,
 }
 
-/// The visitor's last action.
 #[derive(Clone, Copy, Debug)]
 pub struct Action<'a> {
     /// Its name, such as `TiKV 1 stopped`.
     pub label: &'a str,
-    /// The moment of its first command.
     pub at: Millis,
     /// The number of commands of earlier actions at that same moment, in each cluster.
     pub commands_before: &'a [usize],
@@ -42,7 +38,6 @@ pub struct Action<'a> {
 pub struct Narration {
     /// The state, in a short sentence.
     pub headline: String,
-    /// The explanation.
     pub sentence: Sentence,
     /// The place of the cluster that both are about.
     pub cluster: usize,

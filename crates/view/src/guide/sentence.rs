@@ -18,13 +18,10 @@ use crate::{ClusterView, Lang};
 
 /// How long an event counts as recent. A failed address lookup repeats within this time.
 const RECENT_MS: u64 = 6 * SECOND;
-/// The most events that are searched for a sentence.
 const MOST_SEARCHED: usize = 500;
 
-/// A sentence about a cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// Its words.
     pub text: String,
     /// What "Why?" asks.
     pub why: Option<Question>,

@@ -13,10 +13,8 @@ use super::verdict::Verdict;
 use crate::state::cluster_view::Lane;
 use crate::{ClusterView, Lang};
 
-/// What to do next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Suggestion {
-    /// This action.
     Do(Choice),
     /// Nothing yet: the last action is still taking effect.
     Watch,

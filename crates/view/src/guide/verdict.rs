@@ -25,10 +25,8 @@ pub fn health_text(health: Health, lang: Lang) -> &'static str {
     })
 }
 
-/// The verdict on a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// How the cluster is doing.
     pub health: Health,
     /// Acknowledged writes that are lost. No repair restores them, so they do not affect `health`.
     pub lost_writes: u64,
@@ -75,7 +73,6 @@ pub(super) enum Shortage {
 }
 
 impl Verdict {
-    /// The verdict on a view.
     pub fn of(view: &ClusterView) -> Verdict {
         let findings = &view.findings;
         let last_replica =

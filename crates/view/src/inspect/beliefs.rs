@@ -12,13 +12,11 @@ use crate::state::cluster_view::{Cell, Disk, Lane, Matrix, RegionRow, Standing};
 /// What everybody believes of one region on one store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Belief {
-    /// The store.
     pub store: StoreId,
     /// The leader's configuration: its role.
     pub leader: &'static str,
     /// PD's region cache: its role, and whether the leader has reported it as down or pending.
     pub pd: String,
-    /// The store's disk.
     pub disk: &'static str,
     /// PD's store list.
     pub standing: &'static str,

@@ -2,10 +2,8 @@
 
 use super::{Block, Row};
 
-/// A block of all worlds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedBlock {
-    /// What it is about.
     pub heading: String,
     /// The columns after the label; empty where each row is one fact.
     pub columns: Vec<String>,
@@ -17,13 +15,11 @@ pub struct SharedBlock {
     pub codes: Vec<(Vec<usize>, String)>,
 }
 
-/// A row of all worlds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedRow {
     /// Each form that it has, and the worlds in which it has that; more than one where they differ,
     /// or where some world has no such row.
     pub forms: Vec<(Vec<usize>, Row)>,
-    /// Whether the worlds differ in it.
     pub differs: bool,
 }
 

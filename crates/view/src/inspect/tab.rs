@@ -8,21 +8,14 @@ pub enum Tab {
     /// What just happened, and where the clusters diverge.
     #[default]
     Story,
-    /// One region.
     Region,
-    /// One store.
     Store,
-    /// PD.
     Pd,
-    /// Unsafe recovery.
     Recovery,
-    /// Tables and their TiFlash replicas.
     Tables,
     /// Alerts, charts, and what clients feel.
     Metrics,
-    /// Invariants.
     Invariants,
-    /// The log.
     Log,
 }
 
@@ -40,7 +33,6 @@ impl Tab {
         Tab::Log,
     ];
 
-    /// The key of its name.
     pub fn key(self) -> &'static str {
         match self {
             Tab::Story => "tab-story",

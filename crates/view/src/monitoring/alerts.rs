@@ -9,10 +9,8 @@ use super::with_unit;
 use crate::Lang;
 use crate::words::clock::WallClock;
 
-/// The most nodes that one rule lists.
 const MOST_NODES: usize = 6;
 
-/// The alerts of one evaluation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alerts {
     /// The rules that fire, gravest first.
@@ -24,7 +22,6 @@ pub struct Alerts {
 /// The alerts of one rule, as Alertmanager groups them into one message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AlertGroup {
-    /// The rule.
     pub rule: AlertRule,
     /// Its nodes and values, and since when.
     pub facts: String,

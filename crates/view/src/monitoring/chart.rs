@@ -16,7 +16,6 @@ pub const HEIGHT: u64 = 100;
 /// The number of line styles. A chart has no more lines, so that each can be told from the others.
 const STYLES: usize = 8;
 
-/// A chart, ready to be drawn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chart {
     /// The title of the panel in Grafana, which is not translated.
@@ -33,10 +32,8 @@ pub struct Chart {
     pub alternative: String,
 }
 
-/// One line of a chart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its name in the legend.
     pub label: String,
     /// Its last value; a dash if the last sample has none.
     pub now: String,

@@ -122,13 +122,11 @@ fn state(owner: StoreId, line: &ResolverLine, view: &ClusterView) -> CacheState 
 /// A store's request for an address, with PD's answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lookup {
-    /// The column of the store that asks.
     pub column: usize,
     /// The store that it asks for.
     pub target: StoreId,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
-    /// How often the lookup has failed.
     pub failures: u64,
     /// Whether the store asks no more.
     pub is_given_up: bool,

@@ -18,7 +18,6 @@ const MOST_CARDS: usize = 16;
 /// report with their heartbeats, every ten seconds.
 const REPORT_OVERDUE_MS: u64 = 30_000;
 
-/// One card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
     /// Its stores; several if it is a fold.
@@ -52,9 +51,7 @@ pub struct Column {
     pub is_dimmed: bool,
     /// Whether a close view has neither a replica nor an interest here.
     pub is_bystander: bool,
-    /// The number of members on these stores.
     pub replicas: usize,
-    /// The number of Regions that they lead.
     pub leaders: usize,
 }
 

@@ -22,13 +22,11 @@ const GUTTER: f64 = 7.0;
 /// A card: one store of the files, or several that are alike.
 #[derive(Clone, Debug)]
 pub struct FileStores {
-    /// Their IDs.
     pub stores: Vec<StoreId>,
     /// Their engine, if the files tell it.
     pub engine: Option<Engine>,
     /// Their zone; may be empty.
     pub zone: String,
-    /// Whether they count as failed.
     pub is_failed: bool,
     /// Their state in PD, if the files tell it and they agree.
     pub standing: Option<Standing>,

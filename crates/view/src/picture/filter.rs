@@ -36,12 +36,9 @@ enum What {
     Differs,
 }
 
-/// Why a text is no filter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FilterError {
-    /// The word that cannot be read.
     pub word: String,
-    /// What would be right.
     pub wanted: WantedWord,
 }
 
@@ -207,7 +204,6 @@ pub fn toggled(text: &str, word: &str) -> String {
     words.join(" ")
 }
 
-/// Whether the text has the word.
 pub fn has_word(text: &str, word: &str) -> bool {
     text.split_whitespace().any(|other| other == word)
 }

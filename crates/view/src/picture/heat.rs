@@ -21,7 +21,6 @@ const SIZE: (f64, f64) = (9.0, 92.0);
 pub struct HeatCell {
     /// The place of the first among the rows.
     pub first: usize,
-    /// How many there are.
     pub count: usize,
     /// The table's position, for its colour.
     pub hue: usize,
@@ -113,7 +112,6 @@ pub struct HeatLayout {
     pub side: f64,
     /// How many stand in a row.
     pub columns: usize,
-    /// How many there are.
     pub cells: usize,
 }
 
@@ -130,12 +128,10 @@ impl HeatLayout {
         HeatLayout { side, columns: columns(side), cells }
     }
 
-    /// The top left corner of a cell.
     pub fn corner(&self, cell: usize) -> (f64, f64) {
         ((cell % self.columns) as f64 * self.side, (cell / self.columns) as f64 * self.side)
     }
 
-    /// The cell at a point.
     pub fn cell_at(&self, x: f64, y: f64) -> Option<usize> {
         let (column, row) = ((x / self.side).floor(), (y / self.side).floor());
         if x < 0.0 || y < 0.0 || self.columns as f64 <= column {

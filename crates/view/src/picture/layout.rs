@@ -7,9 +7,7 @@ use crate::scene::{Layer, Scene, Subject};
 /// The room for a picture, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Size {
-    /// The width.
     pub width: u32,
-    /// The height.
     pub height: u32,
     /// No text is smaller than this.
     pub font: u32,
@@ -37,9 +35,7 @@ const ROOMY_PANEL: (f64, f64) = (22.0, 27.0);
 /// The panels of a picture, and the size of its text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grid {
-    /// The width of the picture.
     pub width: f64,
-    /// Its height.
     pub height: f64,
     /// The size of ordinary text.
     pub em: f64,
@@ -117,19 +113,16 @@ impl Grid {
 /// A horizontal stripe.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Band {
-    /// Its upper edge.
     pub top: f64,
     /// Its height; 0 for a part that is left out.
     pub height: f64,
 }
 
 impl Band {
-    /// Its lower edge.
     pub fn bottom(self) -> f64 {
         self.top + self.height
     }
 
-    /// Halfway between its edges.
     pub fn middle(self) -> f64 {
         self.top + self.height / 2.0
     }
@@ -148,19 +141,15 @@ impl Band {
 /// A vertical stripe.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Span {
-    /// Its left edge.
     pub left: f64,
-    /// Its width.
     pub width: f64,
 }
 
 impl Span {
-    /// Its right edge.
     pub fn right(self) -> f64 {
         self.left + self.width
     }
 
-    /// Halfway between its edges.
     pub fn middle(self) -> f64 {
         self.left + self.width / 2.0
     }

@@ -16,7 +16,6 @@ pub enum Mark {
     ForceLeader,
     /// A voter that does not lead.
     Follower,
-    /// A member without a vote.
     Learner,
     /// A voter in only one half of a joint configuration.
     Joint,
@@ -109,7 +108,6 @@ pub enum Condition {
     Broken,
 }
 
-/// The health of a Region.
 pub fn condition(row: &RegionRow, matrix: &Matrix) -> Condition {
     if !matrix.accepts_writes(row) {
         return Condition::Broken;

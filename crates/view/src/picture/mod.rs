@@ -55,19 +55,16 @@ const SPARE_LAYERS: [Layer; 4] = [Layer::Counts, Layer::Caches, Layer::Disks, La
 /// A scene at one moment, laid out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// The scene that it shows.
     pub scene: Scene,
     /// The size of the text, and the place of each panel.
     pub grid: Grid,
     /// One cluster, or the sides of a contrast.
     pub panels: Vec<Panel>,
-    /// The part that the visitor has selected.
     pub selected: Option<EntityRef>,
     /// Whether it shows the files of a real cluster, which tell neither leaders nor single Regions.
     pub is_of_files: bool,
 }
 
-/// One cluster in a picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panel {
     /// The cluster's place among those of the run.
@@ -109,12 +106,10 @@ pub struct Heading {
     pub role: String,
 }
 
-/// A cluster to be drawn.
 #[derive(Clone, Debug)]
 pub struct Side<'a> {
     /// Its place among the clusters of the run.
     pub cluster: usize,
-    /// Its state.
     pub view: &'a ClusterView,
     /// Its Raft logs and messages.
     pub detail: &'a Detail,

@@ -14,7 +14,6 @@ use crate::state::cluster_view::{Cell, Condition, Lane};
 /// The Region of a close view.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Opened {
-    /// Its members.
     pub row: Row,
     /// The status of its table, without rows.
     pub table: Block,
@@ -31,9 +30,7 @@ pub struct Opened {
 pub struct Listed {
     /// The card below it.
     pub column: usize,
-    /// The member's store.
     pub store: StoreId,
-    /// The engine of that store.
     pub engine: Engine,
     /// How the entry relates to the replica.
     pub listing: Listing,
@@ -52,14 +49,10 @@ pub enum Listing {
     StruckOut,
 }
 
-/// The Raft state of one replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplicaLog {
-    /// Its store.
     pub store: StoreId,
-    /// Its term.
     pub term: u64,
-    /// The index of its last entry.
     pub last: u64,
     /// The last index whose block has arrived in the picture; at most `last`.
     pub landed: u64,
@@ -67,7 +60,6 @@ pub struct ReplicaLog {
     pub committed: u64,
     /// How many entries at the end of the log are clients' writes, counted up to a dozen.
     pub writes: u64,
-    /// Whether it asks for votes or pre-votes.
     pub is_candidate: bool,
     /// Whether it hibernates, which stops its timers.
     pub is_asleep: bool,

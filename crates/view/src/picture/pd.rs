@@ -14,7 +14,6 @@ use crate::state::cluster_view::RegionRow;
 pub enum PdActivity {
     /// It does not answer.
     Silent,
-    /// Unsafe recovery is in this stage.
     Recovery(RecoveryStage),
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,

@@ -29,11 +29,9 @@ pub struct Block {
     pub tiflash: Option<(u64, bool)>,
     /// Whether a Region has TiFlash learners, none of which answers. The progress can stay at 100%.
     pub is_tiflash_silent: bool,
-    /// Acknowledged writes that are lost.
     pub lost_writes: u64,
     /// For a real cluster, the words in place of all the above.
     pub caption: Option<Caption>,
-    /// Its rows.
     pub rows: Vec<Row>,
 }
 
@@ -49,7 +47,6 @@ pub struct Row {
     pub is_index: bool,
     /// Their health on this side.
     pub condition: Condition,
-    /// Whether they accept writes.
     pub accepts_writes: bool,
     /// Whether they are neither broken on any side nor differ between the sides.
     pub is_quiet: bool,
@@ -60,17 +57,13 @@ pub struct Row {
 /// A mark in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its column.
     pub column: usize,
     /// Its store, in the row's first Region.
     pub store: StoreId,
-    /// The engine of that store.
     pub engine: Engine,
     /// The mark. In a group it is a leader only if it leads all Regions.
     pub mark: Mark,
-    /// Whether it has no vote.
     pub is_learner: bool,
-    /// Whether its store has destroyed it.
     pub is_destroyed: bool,
     /// How many of the row's Regions are led from here.
     pub leads: usize,

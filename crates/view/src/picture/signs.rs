@@ -16,7 +16,6 @@ use crate::state::marks::StoreMark;
 /// A fault of a store, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sign {
-    /// Its data is gone.
     DiskLost,
     /// It is on the smaller side of a partition.
     CutOff,

@@ -7,7 +7,6 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::EntityRef;
 
-/// What a click means.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// The switch of a store, or of all stores of a fold.
@@ -25,7 +24,6 @@ pub enum Target {
 }
 
 impl Target {
-    /// Reads what `Display` wrote.
     pub fn parse(text: &str) -> Option<Target> {
         let store = |id: &str| id.parse().ok().map(StoreId);
         let stores = |ids: &str| ids.split(',').map(store).collect::<Option<_>>();

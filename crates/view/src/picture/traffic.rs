@@ -27,16 +27,13 @@ const RECENT_MS: u64 = 1_000;
 /// A message that takes this long moves with the simulated clock.
 const SLOW_MS: u64 = 100;
 
-/// The most dots at once.
 const MOST_DOTS: usize = 36;
 
 /// The most messages on one edge of a close view: an election has four.
 const LONGEST_EXCHANGE: usize = 4;
 
-/// A message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Its way.
     pub route: Route,
     /// Its kind, and the index that it is about.
     pub content: Content,

@@ -23,7 +23,6 @@ pub struct Scene {
     pub subject: Subject,
     /// The stores that the scene is about. Without any, all stores count alike.
     pub stores: Vec<StoreId>,
-    /// One Region or the whole cluster.
     pub distance: Distance,
     /// The instruments that are added.
     pub layers: Layers,

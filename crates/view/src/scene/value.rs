@@ -13,9 +13,7 @@ use crate::state::cluster_view::{AskState, FailedResolves, Lane, RegionRow, Stan
 /// A measure of one cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Value {
-    /// The quantity.
     pub measure: Measure,
-    /// Its reading.
     pub amount: Amount,
     /// The colour of the reading, and of its side.
     pub grade: Grade,
@@ -24,19 +22,15 @@ pub struct Value {
 /// The reading of a measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Amount {
-    /// A number of things.
     Count(u64),
     /// A share, from 0 to 100.
     Percent(u64),
     /// A number, and the number that is wanted.
     OutOf(u64, u64),
-    /// The stage of unsafe recovery.
     Stage(RecoveryStage),
-    /// PD's state of a store.
     State(StoreId, Standing),
     /// Whether a replica change is held back.
     Held(bool),
-    /// The verdict.
     Health(Health),
 }
 
@@ -82,7 +76,6 @@ pub fn differing_measure(views: &[&ClusterView], scene: &Scene) -> Option<Measur
 }
 
 impl Value {
-    /// The value of each cluster.
     pub fn of_all(measure: Measure, views: &[&ClusterView], scene: &Scene) -> Vec<Value> {
         let store = compared_store(views, scene);
         let value = |view: &&ClusterView| {

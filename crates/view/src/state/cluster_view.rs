@@ -28,13 +28,11 @@ use crate::state::marks::{States, StoreMark};
 /// One world at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterView {
-    /// When.
     pub at: Millis,
     /// The digest of all that has happened.
     pub fingerprint: u64,
     /// How many events had happened; the log and the sentences are theirs.
     pub events: usize,
-    /// How many lines the log had.
     pub log_lines: u64,
     /// The tables that have lost something, or wait for TiFlash.
     pub affected: Rc<[AffectedTable]>,
@@ -73,7 +71,6 @@ pub struct Headline {
     pub leaderless: usize,
     /// Tries of writes that came to nothing, since the beginning.
     pub refused: u64,
-    /// Acknowledged writes that are lost.
     pub lost: u64,
 }
 
@@ -97,22 +94,15 @@ pub struct Matrix {
     pub max_replicas: u64,
 }
 
-/// One store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
-    /// Its id.
     pub store: StoreId,
-    /// What it is.
     pub engine: Engine,
     /// Its label `zone`, as PD has it; empty without one.
     pub zone: String,
-    /// Its address.
     pub address: String,
-    /// Whether its process runs.
     pub process: Process,
-    /// Whether its disk is lost.
     pub has_lost_disk: bool,
-    /// Whether its disk has room.
     pub space: Space,
     /// Whether `fill disk` has put other files there.
     pub has_other_files: bool,
@@ -136,7 +126,6 @@ impl Lane {
         matches!(self.standing, Standing::Unknown | Standing::Known(StoreStatus::Tombstone))
     }
 
-    /// Whether its process is stopped.
     pub fn is_stopped(&self) -> bool {
         self.process == Process::Stopped
     }
@@ -152,12 +141,9 @@ impl Lane {
     }
 }
 
-/// A store's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Process {
-    /// It runs.
     Running,
-    /// It does not.
     Stopped,
 }
 
@@ -180,10 +166,8 @@ impl Standing {
     }
 }
 
-/// One region.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RegionRow {
-    /// Its id.
     pub region: RegionId,
     /// The table its first key belongs to.
     pub table: Option<Rc<str>>,
@@ -212,7 +196,6 @@ pub struct RegionRow {
     pub short: bool,
     /// How many members will never answer.
     pub dead: usize,
-    /// The region that it is being merged into.
     pub merging_into: Option<RegionId>,
     /// All that may be said of it.
     pub states: States,
@@ -227,9 +210,7 @@ pub struct Cell {
     pub pd: Option<PdBelief>,
     /// What the store's disk holds.
     pub disk: Disk,
-    /// What to draw.
     pub shape: Shape,
-    /// In which condition.
     pub condition: Condition,
 }
 
@@ -253,9 +234,7 @@ impl Cell {
 /// What PD's region cache says of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PdBelief {
-    /// The member's id.
     pub id: PeerId,
-    /// Its role.
     pub role: PeerRole,
     /// Whether the leader has not heard of it for ten minutes.
     pub down: bool,
@@ -266,32 +245,26 @@ pub struct PdBelief {
 /// What a store's disk holds of a region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Disk {
-    /// Nothing.
     #[default]
     Nothing,
     /// A peer with data.
     Peer(PeerId),
     /// A peer that has received nothing yet.
     Uninitialised(PeerId),
-    /// The id of a peer that was destroyed.
     Tombstone(PeerId),
     /// A peer, on a stopped store; its id is not to be read.
     Unread,
 }
 
-/// The shape of a peer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shape {
     /// No peer and no memory of one.
     #[default]
     Empty,
-    /// The leader.
     Leader,
     /// A leader without a quorum, by order of unsafe recovery.
     ForceLeader,
-    /// A voter.
     Voter,
-    /// A learner.
     Learner,
     /// A voter of the incoming half of a joint configuration.
     Incoming,
@@ -303,7 +276,6 @@ pub enum Shape {
     Tombstone,
 }
 
-/// The condition of a member.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Condition {
     /// As it should be.
@@ -315,9 +287,7 @@ pub enum Condition {
     Down,
     /// It has received nothing yet.
     Uninitialised,
-    /// Its store is stopped.
     OnStoppedStore,
-    /// Its store is a Tombstone.
     OnTombstone,
     /// PD no longer knows its store.
     OnErasedStore,
@@ -343,15 +313,11 @@ impl Condition {
 /// One store's vain questions for another's address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailedResolves {
-    /// Who asks.
     pub from: StoreId,
-    /// For whom.
     pub to: StoreId,
-    /// How often it failed.
     pub count: u64,
     /// How many log lines the failures have caused.
     pub logged: u64,
-    /// Whether it still asks.
     pub state: AskState,
 }
 
@@ -366,30 +332,24 @@ pub enum AskState {
     Over,
 }
 
-/// What PD is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdPanel {
-    /// Whether PD has a leader and answers.
     pub is_serving: bool,
     /// Whether TiDB gets timestamps, without which no client reads or writes.
     pub gives_timestamps: bool,
     /// Its own members, by ascending ID.
     pub members: Rc<[PdMember]>,
-    /// Unsafe recovery.
     pub recovery: Recovery,
-    /// Operators under way.
     pub operators: Rc<[OperatorView]>,
     /// Regions that do not fit their rules, and for which PD finds nothing it may do.
     pub blocked: Rc<[BlockedRepair]>,
 }
 
 impl PdPanel {
-    /// The members whose processes run.
     pub fn running(&self) -> impl Iterator<Item = &PdMember> {
         self.members.iter().filter(|member| member.role != MemberRole::Stopped)
     }
 
-    /// Whether every member runs.
     pub fn is_complete(&self) -> bool {
         self.running().count() == self.members.len()
     }
@@ -400,18 +360,14 @@ impl PdPanel {
     }
 }
 
-/// One of PD's own members.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PdMember {
-    /// Which one.
     pub id: PdMemberId,
-    /// Its part among the members.
     pub role: MemberRole,
     /// The zone that it fails with; empty if it is outside every zone.
     pub zone: Rc<str>,
 }
 
-/// The state of a member of PD.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberRole {
     /// It answers for PD.
@@ -427,7 +383,6 @@ pub enum MemberRole {
 /// Unsafe recovery, as PD sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recovery {
-    /// The stage.
     pub stage: RecoveryStage,
     /// When it was entered.
     pub since: Millis,
@@ -440,40 +395,31 @@ pub struct Recovery {
 /// One store in one stage of unsafe recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StoreProgress {
-    /// The store.
     pub store: StoreId,
-    /// How far it is.
     pub progress: PlanProgress,
 }
 
-/// An operator under way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OperatorView {
-    /// The region.
     pub region: RegionId,
     /// PD's description.
     pub name: OperatorName,
     /// Its steps in PD's words.
     pub steps: Rc<[String]>,
-    /// When it was created.
     pub since: Millis,
 }
 
 /// A repair that PD does not find.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BlockedRepair {
-    /// The region.
     pub region: RegionId,
-    /// The peer in question.
     pub peer: Peer,
-    /// Why nothing happens.
     pub why: BlockedReason,
 }
 
 /// What one running store knows of the addresses of others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolverPanel {
-    /// The store.
     pub store: StoreId,
     /// One line a store it has dealt with.
     pub lines: Rc<[ResolverLine]>,
@@ -482,11 +428,9 @@ pub struct ResolverPanel {
 /// What one store knows of another's address, and how its connection is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResolverLine {
-    /// The other store.
     pub target: StoreId,
     /// The cached address and when it was learnt.
     pub entry: Option<(String, Millis)>,
-    /// The connection.
     pub link: Link,
 }
 
@@ -499,14 +443,12 @@ pub enum Link {
     Resolving,
     /// Waiting to try again.
     BackingOff {
-        /// Until when.
         until: Millis,
         /// Failed resolves in a row.
         failures: u64,
         /// Why the last one failed; `None` if it was not the resolve that failed.
         error: Option<GetStoreError>,
     },
-    /// Dialling.
     Connecting,
     /// Messages flow.
     Established,
@@ -514,18 +456,14 @@ pub enum Link {
     Blacklisted,
 }
 
-/// One table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableRow {
-    /// Its id.
     pub id: TableId,
     /// `db.name`.
     pub name: Rc<str>,
-    /// TiFlash replicas wanted.
     pub replica_count: u64,
     /// The count that a change which is held back asks for.
     pub held: Option<u64>,
-    /// AVAILABLE.
     pub available: bool,
     /// PROGRESS in 1/10000.
     pub progress_bp: u64,
@@ -546,23 +484,19 @@ impl TableRow {
 }
 
 impl Matrix {
-    /// The lane of a store.
     pub fn lane(&self, store: StoreId) -> Option<&Lane> {
         self.lanes.iter().find(|lane| lane.store == store)
     }
 
-    /// The cells of a Region's members, each with its lane.
     pub fn members<'a>(&'a self, row: &'a RegionRow) -> impl Iterator<Item = (&'a Cell, &'a Lane)> {
         let places = row.occupied.iter().map(|at| (&row.cells[*at], &self.lanes[*at]));
         places.filter(|(cell, _)| cell.member.is_some())
     }
 
-    /// The row of a region.
     pub fn row(&self, region: RegionId) -> Option<&Rc<RegionRow>> {
         self.rows.iter().find(|row| row.region == region)
     }
 
-    /// Whether a Region lists a member on a store.
     pub fn has_member(&self, region: RegionId, store: StoreId) -> bool {
         self.row(region).is_some_and(|row| self.members(row).any(|(_, lane)| lane.store == store))
     }

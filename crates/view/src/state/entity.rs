@@ -5,20 +5,15 @@ use sim::{RegionId, StoreId, TableId};
 /// A part of the cluster, the same in every world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EntityRef {
-    /// A region.
     Region(RegionId),
-    /// A store.
     Store(StoreId),
     /// Where a region and a store cross, whether or not a peer is there.
     Peer(RegionId, StoreId),
-    /// A table.
     Table(TableId),
-    /// PD.
     Pd,
 }
 
 impl EntityRef {
-    /// The region that it is, or is of.
     pub fn region(self) -> Option<RegionId> {
         match self {
             EntityRef::Region(region) | EntityRef::Peer(region, _) => Some(region),
@@ -26,7 +21,6 @@ impl EntityRef {
         }
     }
 
-    /// The store that it is, or is on.
     pub fn store(self) -> Option<StoreId> {
         match self {
             EntityRef::Store(store) | EntityRef::Peer(_, store) => Some(store),

@@ -5,27 +5,19 @@ use sim::health::{Code, Diagnosis, Health, Severity};
 use sim::sorted::SortedMap;
 use sim::{RegionId, StoreId, TableId};
 
-/// The verdict and the faults.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Findings {
-    /// The verdict.
     pub health: Health,
     /// The findings that are more than notes, the most important first.
     pub faults: Vec<FindingRow>,
 }
 
-/// One finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindingRow {
-    /// Its kind.
     pub code: Code,
-    /// Its stores.
     pub stores: Vec<StoreId>,
-    /// Its first Region.
     pub region: Option<RegionId>,
-    /// How many Regions it has.
     pub regions: usize,
-    /// Its tables.
     pub tables: Vec<TableId>,
     /// The working and the wanted voters of its worst Region.
     pub voters: Option<(u64, u64)>,
@@ -46,7 +38,6 @@ impl Findings {
         Findings { health: diagnosis.health, faults: rows.collect() }
     }
 
-    /// The finding with this code.
     pub fn get(&self, code: Code) -> Option<&FindingRow> {
         self.faults.iter().find(|finding| finding.code == code)
     }

@@ -81,7 +81,6 @@ pub enum State {
 }
 
 impl State {
-    /// All of them.
     pub const ALL: [State; 10] = [
         State::Leaderless,
         State::Dead,
@@ -112,7 +111,6 @@ impl State {
     }
 }
 
-/// A set of [`State`]s.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct States(u16);
 
@@ -123,7 +121,6 @@ impl States {
         States(self.0 | u16::from(holds) << state as u16)
     }
 
-    /// Whether it is one of them.
     pub fn has(self, state: State) -> bool {
         self.0 >> state as u16 & 1 == 1
     }

@@ -12,7 +12,6 @@ use crate::state::cluster_view::{
 };
 use crate::state::marks::State;
 
-/// The replicas of all tables.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replicas {
     /// The stores from left to right.
@@ -21,14 +20,10 @@ pub struct Replicas {
     pub tables: Vec<TableReplicas>,
 }
 
-/// A store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoreColumn {
-    /// Its ID.
     pub store: StoreId,
-    /// Whether it is one of TiFlash.
     pub is_tiflash: bool,
-    /// Whether its process is stopped.
     pub is_stopped: bool,
     /// What PD's record says of it.
     pub standing: Standing,
@@ -38,7 +33,6 @@ pub struct StoreColumn {
     pub blacklist: Vec<StoreId>,
 }
 
-/// A table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableReplicas {
     /// `db.name`.
@@ -54,7 +48,6 @@ pub struct TableReplicas {
 pub enum Mark {
     /// Nothing, and nothing is missing.
     Nothing,
-    /// A replica.
     Replica,
     /// A replica that waits for a snapshot.
     Behind,
@@ -106,7 +99,6 @@ impl Mark {
 }
 
 impl Replicas {
-    /// Those of a cluster at one moment.
     pub fn of(view: &ClusterView) -> Replicas {
         let matrix = &*view.matrix;
         let empty = |table: &TableRow| TableReplicas {
@@ -127,7 +119,6 @@ impl Replicas {
         Replicas { stores, tables }
     }
 
-    /// A table by its name.
     fn table(&self, name: &str) -> Option<&TableReplicas> {
         self.tables.iter().find(|table| *table.name == *name)
     }
@@ -240,7 +231,6 @@ impl StoreColumn {
 }
 
 impl TableReplicas {
-    /// Whether a Region is one of its own.
     fn has(&self, region: RegionId) -> bool {
         self.regions.iter().any(|(id, _)| *id == region)
     }
@@ -250,7 +240,6 @@ fn marks(row: &RegionRow, lanes: &[Lane]) -> Vec<Mark> {
     row.cells.iter().zip(lanes).map(|(cell, lane)| mark(row, cell, lane)).collect()
 }
 
-/// What a Region has on a store.
 fn mark(row: &RegionRow, cell: &Cell, lane: &Lane) -> Mark {
     let is_tiflash = lane.engine == Engine::TiFlash;
     if cell.member.is_none() {

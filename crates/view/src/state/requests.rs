@@ -6,14 +6,11 @@ use sim::clients::{RequestKind, RequestOutcome};
 /// The tries of reads, writes and TiFlash queries since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RequestCounts {
-    /// Those that were served.
     pub answered: u64,
-    /// Those that were not.
     pub refused: u64,
 }
 
 impl RequestCounts {
-    /// The totals now.
     pub fn of(stats: &ClientStats) -> RequestCounts {
         let mut counts = RequestCounts {
             answered: stats.queries_answered(),

@@ -39,7 +39,6 @@ pub struct Timeline {
 /// All worlds at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
-    /// When.
     pub at: Millis,
     /// How far along the time line: like `at`, but a quiet stretch counts for little.
     pub place: u64,
@@ -50,18 +49,13 @@ pub struct Frame {
 /// A long stretch in which nothing happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// Its first moment.
     pub from: Millis,
-    /// Its last one.
     pub to: Millis,
 }
 
-/// A marked moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// When.
     pub at: Millis,
-    /// What is marked.
     pub kind: MarkKind,
     /// A few words on it; empty where they follow from the event or the kind.
     pub label: String,
@@ -69,16 +63,12 @@ pub struct Mark {
     pub event: Option<(usize, usize)>,
 }
 
-/// What a mark stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
-    /// A command was carried out.
     Command,
     /// A world refused a command.
     Refusal,
-    /// Something failed.
     Failure,
-    /// The worlds diverge.
     Divergence,
 }
 
@@ -153,19 +143,16 @@ impl Timeline {
         from.checked_sub(1).map(|index| self.stops[index])
     }
 
-    /// The first mark after `moment` of a kind that is wanted.
     pub fn next_mark(&self, moment: Millis, wanted: fn(MarkKind) -> bool) -> Option<Millis> {
         let from = self.marks.partition_point(|mark| mark.at <= moment);
         self.marks[from..].iter().find(|mark| wanted(mark.kind)).map(|mark| mark.at)
     }
 
-    /// The last mark before `moment` of a kind that is wanted.
     pub fn last_mark(&self, moment: Millis, wanted: fn(MarkKind) -> bool) -> Option<Millis> {
         let upto = self.marks.partition_point(|mark| mark.at < moment);
         self.marks[..upto].iter().rev().find(|mark| wanted(mark.kind)).map(|mark| mark.at)
     }
 
-    /// The first recorded moment after `moment`.
     pub fn next_after(&self, moment: Millis) -> Option<Millis> {
         let after = self.frames.partition_point(|frame| frame.at <= moment);
         self.frames.get(after).map(|frame| frame.at)
@@ -195,7 +182,6 @@ impl Timeline {
         &self.frames
     }
 
-    /// The newest recorded views.
     pub fn newest(&self) -> Option<&Rc<Frame>> {
         self.frames.last()
     }
@@ -205,7 +191,6 @@ impl Timeline {
         &self.marks
     }
 
-    /// The marks of this very moment.
     pub fn marks_at(&self, moment: Millis) -> impl Iterator<Item = &Mark> {
         let from = self.marks.partition_point(|mark| mark.at < moment);
         self.marks[from..].iter().take_while(move |mark| mark.at == moment)
@@ -216,7 +201,6 @@ impl Timeline {
         self.frames.len()
     }
 
-    /// Whether nothing was recorded.
     pub fn is_empty(&self) -> bool {
         self.frames.is_empty()
     }

@@ -25,17 +25,12 @@ pub struct Path {
 /// One event of the chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// The event.
     pub event: EventId,
-    /// When it happened.
     pub at: Millis,
-    /// What happened.
     pub text: String,
-    /// How much it matters.
     pub importance: Importance,
     /// The behaviour that decided it, as this cluster has it.
     pub decided_by: Option<DecidedBy>,
-    /// What it is about.
     pub about: Option<EntityRef>,
     /// Its causes outside of the chain, without causes of their own.
     pub others: Vec<Cause>,
@@ -51,7 +46,6 @@ pub struct DecidedBy {
 }
 
 impl Path {
-    /// The path to an event of a cluster with these knobs.
     pub fn to(events: &[Event], event: EventId, knobs: &Knobs, names: &Names, lang: Lang) -> Path {
         let cause = |id: EventId, others| {
             let event = &events[index(id)];

@@ -2,7 +2,6 @@
 
 use crate::Lang;
 
-/// A term and what it means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// How elements of the page refer to it.
@@ -13,13 +12,11 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// What it means.
     pub fn meaning(&self, lang: Lang) -> &'static str {
         lang.text(self.key)
     }
 }
 
-/// The entry of an id.
 pub fn find(id: &str) -> Option<&'static Entry> {
     GLOSSARY.iter().find(|entry| entry.id == id)
 }

@@ -6,7 +6,6 @@ use sim::{Knobs, Release};
 
 use crate::Lang;
 
-/// One value of a knob, in words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KnobValue {
     /// A few words.
@@ -343,7 +342,6 @@ const WORDS: [Words; Knob::ALL.len()] = [
     },
 ];
 
-/// What the knob decides.
 pub fn question(knob: Knob, lang: Lang) -> &'static str {
     lang.text(words(knob).question)
 }

@@ -19,12 +19,9 @@ use crate::state::cluster_view::TableRow;
 
 pub use significance::{Failure, Importance, Significance, significance};
 
-/// An event in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// The sentence.
     pub text: String,
-    /// How much it matters.
     pub importance: Importance,
 }
 
@@ -35,14 +32,12 @@ pub struct Names {
 }
 
 impl Names {
-    /// The names of these tables.
     pub fn of(tables: &[TableRow]) -> Names {
         let mut names = Names::default();
         names.tables.extend(tables.iter().map(|table| (table.id, table.name.clone())));
         names
     }
 
-    /// The names of a cluster's tables.
     pub fn of_cluster(cluster: &Cluster) -> Names {
         let tables = cluster.tidb().tables();
         let tables = tables.map(|table| (table.id, table.name.as_str().into()));
@@ -56,7 +51,6 @@ impl Names {
     }
 }
 
-/// The event in a sentence.
 pub fn describe(event: &Event, names: &Names, lang: Lang) -> Sentence {
     let text = sentence(&event.kind, names, lang);
     Sentence { text, importance: significance(&event.kind).importance }

@@ -22,7 +22,6 @@ pub struct AdviceText {
 }
 
 impl AdviceText {
-    /// The words for it.
     pub fn of(advice: &Advice) -> AdviceText {
         AdviceText {
             lines: advice.steps.iter().map(ToString::to_string).collect(),

@@ -17,7 +17,6 @@ const SLICE_ITEMS: usize = 10_000;
 /// What the health check of a table found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Precheck {
-    /// The table.
     pub table: String,
     /// Whether nothing speaks against changing its replicas now.
     pub healthy: bool,
@@ -31,18 +30,14 @@ pub struct Precheck {
     pub withheld: Vec<String>,
 }
 
-/// An issue, in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct IssueText {
     /// Which kind of issue, e.g. `store_not_up`.
     pub kind: &'static str,
-    /// The region it is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<u64>,
-    /// The store it is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub store: Option<u64>,
-    /// What is wrong.
     pub what: String,
     /// Deprecated: the table's advice as text. See docs/compatibility.md.
     pub mend: String,

@@ -20,12 +20,10 @@ use super::store::{Figures, bytes, labels, scores};
 use crate::Lang;
 use crate::words::clock::WallClock;
 
-/// A row of cells, as text.
 type SqlRow = Vec<String>;
 
 const NULL: &str = "NULL";
 
-/// The columns of `SHOW TABLE … REGIONS`.
 const TABLE_REGIONS: [Column; 13] = [
     ("REGION_ID", true),
     ("START_KEY", false),

@@ -16,7 +16,6 @@ pub(super) fn level(knobs: &Knobs) -> Level {
     }
 }
 
-/// The lines of a resolve that failed.
 pub(super) fn failed_resolve(
     printer: Printer,
     target: StoreId,

@@ -15,15 +15,11 @@ pub struct Repeats {
     pub first: usize,
     /// The newest event.
     pub last: usize,
-    /// How many events.
     pub count: u64,
-    /// When the first line was printed.
     pub first_at: Millis,
     /// When the newest line was printed.
     pub last_at: Millis,
-    /// The log that it is in.
     pub file: LogFile,
-    /// The line's level.
     pub level: Level,
 }
 
@@ -47,7 +43,6 @@ pub struct FoldedLog {
     read: usize,
 }
 
-/// An entry with all its repeats.
 #[derive(Clone, Debug)]
 struct Entry {
     first: (usize, Millis),

@@ -7,7 +7,6 @@ use sim::{EventKind as E, RegionId, StoreId};
 
 use crate::words::knob::Knob;
 
-/// How much an event matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Importance {
     /// The ordinary work of a cluster.
@@ -27,7 +26,6 @@ pub enum Failure {
     Unresolved(StoreId),
     /// PD cannot repair a region for this reason.
     RepairBlocked(BlockedReason),
-    /// A demotion skipped a learner.
     LearnerSkipped,
     /// PD left an orphaned learner out of the demotion list.
     OrphanIgnored,
@@ -38,9 +36,7 @@ pub enum Failure {
 /// What an event means to someone who watches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Significance {
-    /// How much it matters.
     pub importance: Importance,
-    /// The failure that it is, if it is one.
     pub failure: Option<Failure>,
     /// The behaviour that decided it, if releases differ in it.
     pub knob: Option<Knob>,
