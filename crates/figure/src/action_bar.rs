@@ -16,7 +16,6 @@ pub const DISTANCES: [&str; 2] = ["distance:region", "distance:cluster"];
 /// The filled button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suggested {
-    /// Its words.
     pub label: String,
     /// Whether it does nothing now. It stays, because a disabled button would lose the focus.
     pub is_waiting: bool,

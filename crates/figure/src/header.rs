@@ -3,7 +3,6 @@
 use text::Lang;
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
-/// The header's style sheet.
 pub const HEADER_CSS: &str = include_str!("../assets/header.css");
 
 /// A part of the site. Every site has all of them, including one made for a single scenario.
@@ -19,7 +18,6 @@ pub enum Section {
     Plan,
     /// The playground with its instruments open.
     Lab,
-    /// The documentation.
     Manual,
 }
 
@@ -40,7 +38,6 @@ impl Section {
         format!("{}{page}", folder(lang))
     }
 
-    /// Its name in the navigation.
     pub fn name(self, lang: Lang) -> &'static str {
         lang.text(match self {
             Self::Playground => "header-playground",
@@ -69,14 +66,11 @@ pub fn other_language(lang: Lang) -> Lang {
     }
 }
 
-/// The properties of [`SiteHeader`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The page's language.
     pub lang: Lang,
     /// The path to the site's root. A single file has none, and so no links.
     pub root: Option<AttrValue>,
-    /// The section that the page belongs to.
     pub current: Section,
     /// The address of this page in the other language.
     #[prop_or_default]

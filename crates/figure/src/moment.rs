@@ -25,10 +25,8 @@ pub enum Format {
 }
 
 impl Format {
-    /// All formats.
     pub const ALL: [Format; 4] = [Format::Wide, Format::Medium, Format::Low, Format::Narrow];
 
-    /// The size of its scenes.
     pub fn size(self) -> Size {
         match self {
             Format::Wide => Size { width: 1140, height: 500, font: 18 },
@@ -77,7 +75,6 @@ pub fn thumbnail(moment: &Moment, lang: Lang) -> Drawing {
     first.drawing(Size::new(350, 240), lang)
 }
 
-/// A moment as an SVG file.
 pub fn svg_file(moment: &Moment, lang: Lang) -> String {
     let drawing = moment.drawing(Format::Wide.size(), lang);
     drawing::svg_file(moment.title.get(lang), &moment.sentence(lang), &drawing)

@@ -6,25 +6,18 @@ use yew::{Html, html};
 /// The parts of the screen, from top to bottom. An empty part keeps its room.
 #[derive(Default)]
 pub struct Screen {
-    /// The narrator's headline.
     pub headline: Html,
-    /// The narrator's sentence.
     pub sentence: Html,
     /// The choice of distance and layers.
     pub view: Html,
     /// Notices, which push the scene down instead of covering it.
     pub notices: Html,
-    /// The scene.
     pub scene: Html,
     /// The progress of the tour, or the way back to it.
     pub tour: Html,
-    /// The offered actions.
     pub actions: Html,
-    /// The links beside them.
     pub links: Html,
-    /// The time bar.
     pub time: Html,
-    /// The choice of releases.
     pub releases: Html,
 }
 

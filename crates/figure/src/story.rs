@@ -21,11 +21,8 @@ use crate::{goals, typed};
 /// What happened, step by step, why, and what helps.
 #[derive(Clone)]
 pub struct Story {
-    /// The scenario that it tells.
     pub scenario: Scenario,
-    /// The scenario's ID.
     pub id: String,
-    /// Its name.
     pub title: Text,
     /// What came of it, in one sentence.
     pub opening: Text,
@@ -57,7 +54,6 @@ pub struct Task {
 /// What there is to see after a step.
 #[derive(Clone)]
 pub struct Moment {
-    /// When the step was done.
     pub at: Millis,
     /// What has happened.
     pub title: Text,
@@ -79,11 +75,9 @@ pub struct Moment {
 /// The side of one release, or of several that are the same.
 #[derive(Clone)]
 pub struct Half {
-    /// The releases.
     pub releases: Vec<Release>,
     /// What there is on each store.
     pub replicas: Rc<Replicas>,
-    /// The state of the cluster.
     pub view: ClusterView,
     /// The health of the whole cluster.
     pub verdict: Verdict,
@@ -95,7 +89,6 @@ pub struct Half {
     detail: Rc<Detail>,
     /// The replicas that an exercise asks for.
     wanted: Vec<(RegionId, StoreId)>,
-    /// What to look at.
     pub look: Option<Look>,
     /// How that came about, from the first cause on.
     pub why: Vec<Text>,
@@ -104,13 +97,10 @@ pub struct Half {
 /// A cure, and how the faulty release stood after it.
 #[derive(Clone)]
 pub struct Cure {
-    /// Its name.
     pub title: Text,
-    /// What it does.
     pub text: Text,
     /// Its commands, as one types them for a real cluster.
     pub commands: Text,
-    /// How long it took.
     pub took: Millis,
     /// Whether a command was refused, or a wait ended without what it waited for.
     pub has_failed: bool,

@@ -6,7 +6,6 @@ use sim::ids::{MINUTE, SECOND};
 use text::{Lang, text};
 use view::words::phrases;
 
-/// All lines of a cure.
 pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
         let lines = step.lines.iter().map(|line| of_request(&line.request, scenario, lang));

@@ -50,16 +50,13 @@ const OWN: &[(&str, &str)] = &[
     ("unpack-lab.js", include_str!("../assets/unpack-lab.js")),
 ];
 
-/// The name of the lab's page in the bundle.
 pub(crate) const LAB_PAGE: &str = "index.html";
 
-/// The example of the plan's page.
 pub(crate) const PLAN_EXAMPLE: &str = "plan-example.txt";
 
 /// The endings of the files that get a hash. The others, such as icons, keep their names in `lab/`.
 const HASHED: [&str; 4] = [".css", ".js", ".txt", ".wasm"];
 
-/// The number of hexadecimal digits of the hash in a name.
 const HASH_DIGITS: usize = 12;
 
 /// A file with its references rewritten.

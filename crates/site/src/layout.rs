@@ -6,7 +6,6 @@ use yew::{Html, html};
 
 use crate::pages::Place;
 
-/// The header of the page of this name.
 pub(crate) fn header(current: Section, name: &str, place: Place<'_>) -> Html {
     let Place { lang, root, .. } = place;
     let translation = place.to(other_language(lang), name);

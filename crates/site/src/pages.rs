@@ -350,7 +350,6 @@ pub(crate) fn alternates(name: &str, place: Place<'_>) -> Html {
     Lang::ALL.into_iter().filter_map(link).collect()
 }
 
-/// The HTML as text.
 pub fn rendered(html: Html) -> String {
     block_on(figure::render(html))
 }

@@ -5,14 +5,12 @@ use yew::{Html, html};
 
 use figure::terms;
 
-/// A question, its answer, and where the answer is from.
 struct Question {
     asked: &'static str,
     answer: &'static str,
     source: Source,
 }
 
-/// Where an answer is from.
 enum Source {
     /// A page of TiDB's documentation, which is there in both languages.
     Docs(&'static str),

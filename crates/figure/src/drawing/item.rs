@@ -6,12 +6,9 @@ use view::scene::Grade;
 /// A point, from the left and from the top.
 pub(super) type Point = (f64, f64);
 
-/// A rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Area {
-    /// Its left and right edges.
     pub span: Span,
-    /// Its upper and lower edges.
     pub band: Band,
 }
 
@@ -38,12 +35,10 @@ impl Area {
     }
 }
 
-/// One shape with its paint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     /// The same thing has the same key in every scene, so that it can move from one to the next.
     pub(super) key: Key,
-    /// Its geometry.
     pub shape: Shape,
     pub(super) paint: Paint,
     pub(super) depth: Depth,
@@ -89,7 +84,6 @@ pub(super) enum Exit {
     Break,
 }
 
-/// The geometry of an item.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     /// A rectangle, and the radius of its corners.
@@ -100,7 +94,6 @@ pub enum Shape {
     Curve([Point; 3]),
     /// A vertical zigzag that fills an area.
     Tear(Area),
-    /// One line of text.
     Text(Text),
 }
 
@@ -108,11 +101,9 @@ pub enum Shape {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Glyph {
     Circle,
-    /// The left half of a circle.
     HalfCircle,
     Diamond,
     Square,
-    /// A diagonal stroke.
     Slash,
     /// A share of a circle's outline, clockwise from the top.
     Timer(f64),
@@ -120,7 +111,6 @@ pub enum Glyph {
     Shard(usize),
 }
 
-/// A line of text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
     pub words: String,
@@ -262,7 +252,6 @@ impl Paint {
 }
 
 impl Item {
-    /// The colours that the item is painted with.
     pub fn colors(&self) -> impl Iterator<Item = Color> {
         self.paint.fill.into_iter().chain(self.paint.stroke.map(|(color, _)| color))
     }
@@ -273,24 +262,19 @@ impl Item {
     }
 }
 
-/// A part that can be clicked.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Control {
     /// The cluster that a click acts on.
     pub cluster: usize,
-    /// The meaning of a click.
     pub target: Target,
     /// Its kind for the keyboard and for screen readers.
     pub role: Role,
     /// Its name and tooltip.
     pub label: String,
-    /// Its place.
     pub area: Area,
-    /// Whether it is outlined.
     pub is_selected: bool,
 }
 
-/// The kinds of controls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// A button in the order of the Tab key.

@@ -35,23 +35,18 @@ pub use svg::SceneView;
 /// The colours and fonts of all pages.
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");
 
-/// The style of a drawing.
 pub const PICTURE_CSS: &str = include_str!("../../assets/picture.css");
 
 /// The shapes of a scene at one instant, in the order in which they are painted.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
-    /// The width.
     pub width: f64,
-    /// The height.
     pub height: f64,
     /// The size of ordinary text. Line widths are relative to it.
     pub em: f64,
     /// The picture in a sentence, for screen readers.
     pub summary: String,
-    /// The shapes.
     pub items: Vec<Item>,
-    /// The parts that can be clicked.
     pub controls: Vec<Control>,
     /// The ways that messages take in each panel.
     ways: Vec<messages::Ways>,

@@ -9,7 +9,6 @@ use super::Drawing;
 use super::item::{Area, Color, Exit, Glyph, Item, Key, Paint, Point, Shape, Stroke, Text};
 use super::pen::straight;
 
-/// The duration of a movement, in milliseconds.
 pub const MOVEMENT_MS: f64 = 450.0;
 
 impl Drawing {

@@ -210,7 +210,6 @@ impl<'a> Pen<'a> {
         fits.then_some(lines)
     }
 
-    /// Makes an area a control.
     pub(super) fn control(&mut self, role: Role, target: Target, label: String, area: Area) {
         let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(&target);
         let (cluster, area) = (self.panel.cluster, area.moved(self.corner));

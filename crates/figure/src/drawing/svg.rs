@@ -9,10 +9,8 @@ use yew::{Component, Context, Html, Properties, classes, html};
 use super::Drawing;
 use super::item::{Anchor, Area, Control, Glyph, Item, Point, Role, Shape, Stroke};
 
-/// The properties of [`SceneView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The shapes and controls.
     pub drawing: Rc<Drawing>,
     /// Messages that move over the drawing.
     #[prop_or_default]

@@ -12,7 +12,6 @@ pub(super) struct Group {
     pub(super) entries: Vec<Entry>,
 }
 
-/// A page in the table of contents.
 pub(super) struct Entry {
     pub(super) title: String,
     /// Its path in the folder of its language.

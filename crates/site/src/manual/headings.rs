@@ -5,7 +5,6 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::sources::parse;
 
-/// A heading of a page.
 pub struct Heading {
     /// 1 for the page's title, 2 for a section, and so on.
     pub level: usize,
