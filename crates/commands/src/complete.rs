@@ -15,13 +15,10 @@ use crate::{all_syntaxes, syntaxes_for};
 /// What there is at the moment to be named in a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// The stores.
     pub stores: Vec<StoreId>,
-    /// The regions.
     pub regions: Vec<RegionId>,
     /// The tables, `db.name`.
     pub tables: Vec<String>,
-    /// The zones of stores.
     pub zones: Vec<String>,
 }
 
@@ -89,7 +86,6 @@ const SLOTS: [&str; 35] = [
     "NAME",
 ];
 
-/// A part of a sketch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Part {
     /// One of a syntax's fixed words.

@@ -36,39 +36,27 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| look(Query::Config(ConfigQuery::Labels))),
 ];
 
-/// A query of PD's configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConfigQuery {
     /// The settings for replication and scheduling.
     All,
-    /// Those for scheduling.
     Schedule,
     /// Those of DR Auto-Sync.
     ReplicationMode,
-    /// The cluster's version.
     ClusterVersion,
-    /// The cluster's ID.
     Cluster,
-    /// The labels of all stores.
     Labels,
     /// The stores whose leaders are evicted.
     EvictLeader,
-    /// The schedulers that are paused.
     PausedSchedulers,
     /// Enables placement rules. It changes nothing, since they are always on here.
     EnableRules,
-    /// One placement rule.
     Rule {
-        /// Its group.
         group: String,
-        /// Its ID.
         id: String,
     },
-    /// One rule group.
     RuleGroup(String),
-    /// One group with its rules.
     Bundle(String),
-    /// All groups with their rules.
     Bundles,
 }
 

@@ -17,31 +17,22 @@ pub struct ParseError {
     pub line: usize,
     /// The first character of what is wrong, from 1; one past the end where something is missing.
     pub column: usize,
-    /// What is wrong.
     pub problem: Problem,
 }
 
-/// What is wrong with a line.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Problem {
     /// Nothing was typed.
     Empty,
     /// No such command at this place. pd-ctl's text, with its suggestion.
     UnknownCommand {
-        /// The word as it was typed.
         word: String,
         /// The command it was typed to, e.g. `pd-ctl operator`.
         of: String,
-        /// Commands that look like it.
         near: Vec<String>,
     },
     /// The first word of a line is no command of any tool here.
-    NoCommand {
-        /// The word as it was typed.
-        word: String,
-        /// Commands that look like it.
-        near: Vec<String>,
-    },
+    NoCommand { word: String, near: Vec<String> },
     /// pd-ctl got the wrong arguments; it prints a message if it has one, and its usage.
     Usage {
         /// e.g. `Failed store ids are not specified`.
@@ -55,7 +46,6 @@ pub enum Problem {
     PdAnswer(String),
     /// pd-ctl could not read a number; the text is Go's.
     GoNumber {
-        /// The word as it was typed.
         word: String,
         /// Whether it is a number, but too large.
         out_of_range: bool,
@@ -93,7 +83,6 @@ pub enum Problem {
     NotModelled(String),
     /// A number, but too large to count with.
     TooLarge {
-        /// The number as it was typed.
         number: String,
         /// The largest one that is read, with its unit.
         most: String,
@@ -108,7 +97,6 @@ pub enum Problem {
     Limit {
         /// Of what: the key of its plural.
         what: &'static str,
-        /// How many there can be.
         most: usize,
     },
     /// A scenario file lacks a part: how it is written, or the key of a text.

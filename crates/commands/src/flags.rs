@@ -72,7 +72,6 @@ impl Flags {
             .collect()
     }
 
-    /// Whether a switch is on.
     pub(crate) fn has(&self, name: &str) -> bool {
         let is_on = |value: Word<'_>| ["true", "t", "1"].contains(&&*value.text.to_lowercase());
         self.value(name).is_some_and(is_on)

@@ -69,7 +69,6 @@ impl Layer {
     }
 }
 
-/// A set of layers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Layers(u8);
 
@@ -81,7 +80,6 @@ impl Layers {
         Layers(if is_on { self.0 | bit } else { self.0 & !bit })
     }
 
-    /// Whether the layer is in the set.
     pub fn has(self, layer: Layer) -> bool {
         self.0 & 1 << layer as u8 != 0
     }

@@ -26,7 +26,6 @@ pub enum Measure {
     FailedWrites,
     /// Reads and writes that TiDB has ended with the error of this code.
     Errors(u64),
-    /// The members of PD that run.
     PdMembers,
     /// Writes that were acknowledged and then lost.
     LostWrites,
@@ -54,7 +53,6 @@ pub enum Bound {
 }
 
 impl Bound {
-    /// Whether it accepts this value.
     pub fn contains(self, value: u64) -> bool {
         match self {
             Bound::AtLeast(least) => least <= value,

@@ -15,11 +15,8 @@ use crate::{Condition, DEFAULT_LIMIT_MS, OFFERS};
 /// Something that can be done, or looked at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Action {
-    /// Where in a menu it stands.
     pub group: Group,
-    /// What it is called.
     pub label: String,
-    /// What it does.
     pub request: Request,
     /// Which word of its text, from 0, people change before it is carried out.
     pub edit: Option<usize>,
@@ -32,7 +29,6 @@ pub struct Action {
 /// Whether an action destroys what cannot be restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Care {
-    /// It does not.
     Ordinary,
     /// It does: data, or PD's record of a store.
     Dangerous,
@@ -45,9 +41,7 @@ pub enum Group {
     Process,
     /// Replicas of a Region or a table.
     Replicas,
-    /// Ranges of a region.
     Ranges,
-    /// Links.
     Network,
     /// PD's schedulers, settings and store records.
     Pd,
@@ -75,16 +69,11 @@ impl Group {
     }
 }
 
-/// Whose menu an action is in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Menu {
-    /// The whole cluster's.
     Cluster,
-    /// PD's.
     Pd,
-    /// A store's.
     Store,
-    /// A region's.
     Region,
     /// A region's, once for each neighbour.
     Neighbour,
@@ -92,7 +81,6 @@ pub enum Menu {
     Replica,
     /// The one of a region on a store.
     Peer,
-    /// A table's.
     Table,
 }
 
@@ -109,7 +97,6 @@ pub(crate) struct Offer {
     care: Care,
 }
 
-/// An action in these menus.
 pub(crate) const fn offer(
     menus: &'static [Menu],
     group: Group,
@@ -145,7 +132,6 @@ impl Offer {
     }
 }
 
-/// The actions of a menu, family by family.
 pub fn actions(menu: Menu, ctx: &MenuContext<'_>, lang: Lang) -> Vec<Action> {
     let offers = OFFERS.iter().flat_map(|family| family.iter());
     let of_menu = offers.filter(|offer| offer.menus.contains(&menu));
@@ -166,51 +152,37 @@ impl Action {
     }
 }
 
-/// What menus know of the cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Facts<'a> {
     /// Its stores, those that PD has forgotten included.
     pub stores: Vec<StoreFacts<'a>>,
     /// The names of its tables, `db.name`.
     pub tables: Vec<&'a str>,
-    /// Whether unsafe recovery is in progress.
     pub is_recovering: bool,
 }
 
-/// What menus know of a store.
 #[derive(Clone, Copy, Debug)]
 pub struct StoreFacts<'a> {
-    /// Its id.
     pub id: StoreId,
-    /// What it is.
     pub engine: Engine,
     /// Its label `zone`; empty without one.
     pub zone: &'a str,
-    /// Its address.
     pub address: &'a str,
-    /// Whether its process runs.
     pub is_running: bool,
     /// What PD calls it; `None` where PD has no record of it.
     pub status: Option<StoreStatus>,
 }
 
-/// What menus know of a region.
 #[derive(Clone, Debug)]
 pub struct RegionFacts {
-    /// Its id.
     pub id: RegionId,
-    /// The store of its leader.
     pub leader: Option<StoreId>,
-    /// Its members.
     pub peers: Vec<Peer>,
-    /// Whether PD has an operator for it.
     pub has_operator: bool,
 }
 
-/// What menus know of a table.
 #[derive(Clone, Copy, Debug)]
 pub struct TableFacts<'a> {
-    /// Its id.
     pub id: TableId,
     /// `db.name`.
     pub name: &'a str,
@@ -221,15 +193,10 @@ pub struct TableFacts<'a> {
 /// The part of the cluster that a menu is for.
 #[derive(Clone, Copy, Debug)]
 pub struct MenuContext<'a> {
-    /// The cluster.
     pub cluster: &'a Facts<'a>,
-    /// The store.
     pub store: Option<&'a StoreFacts<'a>>,
-    /// The region.
     pub region: Option<&'a RegionFacts>,
-    /// A neighbour of the region.
     pub neighbour: Option<RegionId>,
-    /// The table.
     pub table: Option<TableFacts<'a>>,
 }
 
@@ -302,7 +269,6 @@ impl MenuContext<'_> {
         some(others.map(|store| Node::Store(store.id)))
     }
 
-    /// One of the other stores.
     pub(crate) fn other(&self) -> Option<StoreId> {
         self.cluster.stores.iter().map(|store| store.id).find(|id| Some(*id) != self.store())
     }
@@ -330,7 +296,6 @@ fn some<T>(items: impl Iterator<Item = T>) -> Option<Vec<T>> {
     (!items.is_empty()).then_some(items)
 }
 
-/// Offers a command.
 pub(crate) fn ask(command: impl Into<Command>) -> Option<Request> {
     Some(Request::Command(command.into()))
 }

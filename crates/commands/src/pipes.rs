@@ -8,7 +8,6 @@ use crate::request::{Query, Request};
 use crate::words::Words;
 use crate::{jq, shell};
 
-/// The most filters in a line.
 const MOST_FILTERS: usize = 8;
 
 /// A program that reads lines and prints lines.

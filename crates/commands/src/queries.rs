@@ -209,7 +209,6 @@ pub enum Query {
     Select(Select),
     /// `SHOW TABLE tpcc.stock REGIONS`: the regions of a table.
     TableRegions {
-        /// The table.
         table: String,
         /// `\G`: a line a column.
         vertical: bool,
@@ -230,14 +229,12 @@ pub enum Query {
     Piped(Box<Query>, Vec<LineFilter>),
     /// `tikv-ctl … raft region …`: what lies on a store's disk.
     RaftRegion {
-        /// Whose.
         at: Place,
         /// The region; all where none is named.
         region: Option<RegionId>,
     },
     /// `SELECT COUNT(*) FROM tpcc.stock`: the rows that clients have inserted.
     CountRows {
-        /// The table.
         table: String,
         /// `/*+ READ_FROM_STORAGE(TIFLASH[stock]) */`, or none.
         from: ReadFrom,
@@ -393,7 +390,6 @@ pub(crate) fn line(query: &Query) -> String {
 pub enum Top {
     /// Mebibytes.
     Size,
-    /// Keys.
     Keys,
     /// Changes of its members.
     ConfVer,

@@ -59,7 +59,6 @@ pub(crate) fn read_bundle(field: Field<'_>) -> Result<RuleBundle, ParseError> {
     Ok(RuleBundle { rules: field.get("rules").list(|rule| read_rule(rule, &group.id))?, group })
 }
 
-/// A group with its rules, as PD prints it.
 pub fn bundle_json(RuleBundle { group, rules }: &RuleBundle) -> Value {
     json!({
         "group_id": group.id,

@@ -55,7 +55,6 @@ fn rows(table: InfoTable, column: &str, value: impl ToString) -> Option<Request>
 /// What is selected of one table. Columns are named by their position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Select {
-    /// The table.
     pub table: InfoTable,
     /// The columns; none for `*`.
     pub columns: Vec<usize>,
@@ -67,7 +66,6 @@ pub struct Select {
     pub conditions: Vec<(usize, Comparison, String)>,
     /// `ORDER BY`: a column, and whether the largest comes first.
     pub order: Option<(usize, bool)>,
-    /// `LIMIT`.
     pub limit: Option<u64>,
     /// `\\G`: a line a column.
     pub vertical: bool,
@@ -110,7 +108,6 @@ impl Comparison {
 }
 
 impl Select {
-    /// The whole table.
     pub fn all(table: InfoTable) -> Select {
         Select {
             table,

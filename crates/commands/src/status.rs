@@ -13,10 +13,8 @@ use sim::{Event, EventKind};
 
 use crate::{Condition, Measure, Wait};
 
-/// How it stands with a wait in one cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConditionStatus {
-    /// It holds.
     Holds,
     /// It does not hold, but may come to.
     NotYet,
@@ -94,7 +92,6 @@ fn judge(condition: &Condition, cluster: &Cluster) -> ConditionStatus {
     }
 }
 
-/// Whether `condition` holds in `cluster` now.
 pub fn holds(condition: &Condition, cluster: &Cluster) -> bool {
     judge(condition, cluster) == ConditionStatus::Holds
 }

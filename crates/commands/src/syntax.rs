@@ -6,14 +6,10 @@ use crate::pd_config::wrong_option;
 use crate::request::Request;
 use crate::words::{Word, Words};
 
-/// Which tool a command belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
-    /// PD's command line, pd-ctl.
     PdCtl,
-    /// A SQL client.
     Sql,
-    /// TiUP.
     Tiup,
     /// Another real program: a host's shell, curl, tikv-ctl or PD's recovery tools.
     Shell,
@@ -83,7 +79,6 @@ impl PartialEq for Syntax {
 
 impl Eq for Syntax {}
 
-/// A command of pd-ctl.
 pub(crate) const fn pd_ctl(
     words: &'static str,
     arguments: &'static str,
@@ -93,7 +88,6 @@ pub(crate) const fn pd_ctl(
     Syntax { tool: Some(Tool::PdCtl), words, arguments, help, reply: "Success!", read }
 }
 
-/// A SQL statement.
 pub(crate) const fn sql(
     words: &'static str,
     arguments: &'static str,
@@ -113,7 +107,6 @@ pub(crate) const fn other(
 }
 
 impl Syntax {
-    /// Whose command it is.
     pub fn tool(&self) -> Tool {
         self.tool.unwrap_or_else(|| Tool::of(self.words))
     }

@@ -170,7 +170,6 @@ fn remove_fail_stores(at: Place, words: &mut Words<'_>) -> Result<Request, Parse
     edit(at, MachineCommand::RemoveFailStores(asked))
 }
 
-/// The request for a change of the disk at a place.
 fn edit(at: Place, change: MachineCommand) -> Result<Request, ParseError> {
     match at {
         Place::Directory(hosts, path) => {

@@ -100,7 +100,6 @@ pub enum Wait {
     For(u64),
     /// `wait until …`: until it holds in every world, or the limit has passed.
     Until {
-        /// What to wait for.
         condition: Condition,
         /// Milliseconds after which the wait is given up and the script goes on.
         at_most_ms: u64,
@@ -110,7 +109,6 @@ pub enum Wait {
 /// How long `wait until …` waits where it names no limit.
 pub const DEFAULT_LIMIT_MS: u64 = 30 * MINUTE;
 
-/// What a script can wait for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// Unsafe recovery has reached its stage Finished. One that failed, or was never started,
@@ -128,28 +126,16 @@ pub enum Condition {
     AllLed,
     /// PD's record of the store says so.
     StoreIs {
-        /// The store.
         store: StoreId,
         /// What the record says; `None` for no record.
         state: Option<StoreState>,
     },
     /// The store has the other one on its blacklist.
-    Blacklisted {
-        /// Who refuses to dial.
-        by: StoreId,
-        /// Whom.
-        store: StoreId,
-    },
+    Blacklisted { by: StoreId, store: StoreId },
     /// So many members, or more, will never answer.
-    DeadPeers {
-        /// How many.
-        at_least: u64,
-    },
+    DeadPeers { at_least: u64 },
     /// So many resolves, or more, gave no address.
-    FailedResolves {
-        /// How many.
-        at_least: u64,
-    },
+    FailedResolves { at_least: u64 },
     /// The health check of the table finds nothing, see [`Cluster::health`](sim::Cluster::health).
     Healthy(String),
     /// So many stores, or more, go on asking for one that none of their regions has a member on.

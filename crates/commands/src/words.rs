@@ -28,7 +28,6 @@ pub fn is_invisible(c: char) -> bool {
 /// A word of a line, or of a definition that goes on over several lines.
 #[derive(Clone, Copy, Debug)]
 pub struct Word<'a> {
-    /// What it says.
     pub text: &'a str,
     /// From 1.
     /// The line it stands in.
@@ -38,7 +37,6 @@ pub struct Word<'a> {
 }
 
 impl Word<'_> {
-    /// The error that `problem` is here.
     pub fn error(&self, problem: Problem) -> ParseError {
         ParseError { line: self.line, column: self.column, problem }
     }
@@ -176,7 +174,6 @@ impl<'a> Words<'a> {
         self.words.get(self.next).copied()
     }
 
-    /// The next word.
     #[expect(clippy::should_implement_trait, reason = "an iterator's `skip` would hide ours")]
     pub fn next(&mut self) -> Option<Word<'a>> {
         let word = self.peek()?;
@@ -184,12 +181,10 @@ impl<'a> Words<'a> {
         Some(word)
     }
 
-    /// The words that are left.
     pub fn rest(&self) -> impl Iterator<Item = Word<'a>> {
         self.words[self.next..].iter().copied()
     }
 
-    /// Whether no word is left.
     pub fn is_empty(&self) -> bool {
         self.peek().is_none()
     }
