@@ -5,7 +5,6 @@ use scenario::{Request, Scenario, Text, is_real};
 /// The real commands of a lesson, each kind once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
-    /// The lesson's name.
     pub title: Text,
     /// Each command as the lesson first uses it, and what it does.
     pub commands: Vec<(String, Text)>,

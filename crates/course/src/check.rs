@@ -15,14 +15,12 @@ const IDLE_MS: u64 = 40 * MINUTE;
 /// The number of other variants whose solutions are tried. A single one can fit by chance.
 const OTHER_VARIANTS: usize = 3;
 
-/// A flaw of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flaw {
     /// The line of the file that it is about, from 1.
     pub line: usize,
     /// The first variant that has it.
     pub variant: u32,
-    /// The flaw, in a sentence.
     pub message: Text,
 }
 

@@ -116,7 +116,6 @@ impl Course {
         carried
     }
 
-    /// The course as the overview lists it.
     pub fn part(&self) -> Part {
         let title = Text::of(|lang| match self.title.trim() {
             "" => text!(lang, "course-untitled"),
@@ -153,7 +152,6 @@ impl fmt::Display for Course {
 /// The material that a trainer hands out as one link or file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Handout {
-    /// A single lesson.
     Lesson(Lesson),
     /// Several lessons in order.
     Course(Course),
@@ -182,7 +180,6 @@ impl Handout {
         }
     }
 
-    /// The text of its file.
     pub fn file(&self) -> String {
         match self {
             Handout::Lesson(lesson) => lesson.source().to_owned(),

@@ -58,7 +58,6 @@ impl Lesson {
         if self.is_built_in() { format!("scenario {}\n", self.id) } else { self.source.clone() }
     }
 
-    /// Whether the library has it, word for word.
     pub fn is_built_in(&self) -> bool {
         library::text(&self.id) == Some(&self.source)
     }
@@ -82,7 +81,6 @@ impl Lesson {
         Some(Lesson { id: self.id.clone(), source: with_former_releases(&self.source)? })
     }
 
-    /// The ID of its scenario.
     pub fn id(&self) -> &str {
         &self.id
     }
@@ -92,7 +90,6 @@ impl Lesson {
         &self.source
     }
 
-    /// Whether it has variants.
     pub fn varies(&self) -> bool {
         varies(&self.source)
     }
@@ -143,7 +140,6 @@ pub fn answer_link(saved: &Saved, hand_in: &HandIn) -> Result<String, Text> {
     hand_in.link(saved).map_err(|error| error.text())
 }
 
-/// The file that a learner hands in.
 pub fn answer_file(saved: &Saved, hand_in: &HandIn) -> String {
     hand_in.file(saved)
 }

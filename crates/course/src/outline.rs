@@ -4,21 +4,17 @@ use scenario::{Text, library};
 
 use crate::Lesson;
 
-/// A group of lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Part {
-    /// Its heading.
     pub title: Text,
     /// Its lessons, in order.
     pub lessons: Vec<Entry>,
 }
 
-/// A lesson in the overview.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// Its [`Lesson::key`]: for a built-in lesson, the ID of its scenario.
     pub id: String,
-    /// Its name.
     pub title: Text,
     /// One sentence on its subject.
     pub opening: Text,

@@ -31,7 +31,6 @@ pub struct Progress {
     drills: BTreeMap<Number, Status>,
 }
 
-/// How far a learner is in one lesson.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     /// The step to continue with, from 0.
@@ -43,7 +42,6 @@ pub struct LessonProgress {
 /// The result of a lesson or drill, from the worst to the best.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Status {
-    /// Not opened yet.
     #[default]
     New,
     /// Opened, and its task is not solved.
@@ -150,7 +148,6 @@ impl Progress {
         Some(())
     }
 
-    /// How far the learner is in a lesson.
     pub fn lesson(&self, id: &str) -> LessonProgress {
         self.lessons.get(id).copied().unwrap_or_default()
     }

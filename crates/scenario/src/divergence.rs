@@ -16,9 +16,7 @@ use sim::{Event, EventId, Millis, StoreId};
 /// The first difference between two worlds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// When.
     pub at: Millis,
-    /// In what.
     pub topic: Topic,
     /// The first world's event, if it did something then.
     pub left: Option<EventId>,
@@ -31,7 +29,6 @@ pub struct Divergence {
 pub enum Topic {
     /// A region's members, or the peers on a store.
     Membership,
-    /// How PD sees a store.
     StoreState,
     /// A stage of unsafe recovery, a plan, or how it is carried out.
     Recovery,
@@ -39,7 +36,6 @@ pub enum Topic {
     Resolve,
     /// What PD schedules.
     Operator,
-    /// A table's TiFlash replicas.
     TableReplica,
 }
 

@@ -92,12 +92,10 @@ pub fn tour() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
     TOUR.iter().map(|part| part.id)
 }
 
-/// The scenario of this ID.
 pub fn load(id: &str) -> Option<Scenario> {
     Some(Scenario::parse(id, text(id)?).expect("the tests parse every file of the library"))
 }
 
-/// The scenario of this ID in one of its variants.
 pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
     Scenario::parse(id, &with_variant(text(id)?, variant)).ok()
 }

@@ -39,7 +39,6 @@ pub fn load(id: &str, revision: u64) -> Option<Scenario> {
     load_variant(id, revision, 0)
 }
 
-/// The same in one of its variants.
 pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
     if !(1..=current(id)).contains(&revision) {
         return None;

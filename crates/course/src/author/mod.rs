@@ -18,11 +18,8 @@ use crate::check::play;
 pub struct Draft {
     /// The ID of the scenario. Characters that an ID cannot have are replaced.
     pub id: String,
-    /// The name of the lesson.
     pub title: String,
-    /// The language of the texts.
     pub lang: Lang,
-    /// The release that the lesson runs in.
     pub release: Release,
     /// The commands with which the playground had prepared the cluster. They are lines of the
     /// first step.
@@ -31,7 +28,6 @@ pub struct Draft {
     pub steps: Vec<DraftStep>,
     /// The steps from this one on are the solution, and are not shown.
     pub task_from: usize,
-    /// The task.
     pub task: String,
     /// Hints, one a line.
     pub hint: String,
@@ -48,13 +44,11 @@ pub struct Draft {
 /// A command that the author did not give.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SetUp {
-    /// The command.
     pub line: String,
     /// Whether the author wants it in the lesson.
     pub is_kept: bool,
 }
 
-/// A step of a [`Draft`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DraftStep {
     /// Its name; if empty, the step is named after its first line.

@@ -30,7 +30,6 @@ impl Row {
         if self.is_assisted { lang.text("class-assisted") } else { self.result.text(lang) }
     }
 
-    /// The row as text.
     pub fn cells(&self, lang: Lang) -> [String; COLUMNS] {
         let is_read = self.result != Assessment::Unreadable;
         let is_checked = self.result != Assessment::NotChecked;

@@ -45,14 +45,12 @@ impl Submission {
     }
 }
 
-/// The result of an answer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Assessment {
     /// The learner's commands solve the exercise.
     Solved,
     /// The exercise is solved by its own solution, which was played.
     Played,
-    /// The exercise is not solved.
     #[default]
     NotSolved,
     /// There is no verdict: the lesson is missing, or the replay did not end.
@@ -85,7 +83,6 @@ pub struct Row {
     pub name: String,
     /// The title of the scenario.
     pub exercise: Text,
-    /// The result.
     pub result: Assessment,
     /// Whether it was solved after the solution had been shown.
     pub is_assisted: bool,
@@ -95,7 +92,6 @@ pub struct Row {
     pub commands: Vec<String>,
     /// The damage beyond what the exercise allows.
     pub harms: Vec<Text>,
-    /// The number of hints that the learner asked for.
     pub hints: usize,
     /// The number of the first row with the same commands at the same times.
     pub duplicate_of: Option<usize>,

@@ -13,7 +13,6 @@ pub use review::{Mark, Review, Reviewed};
 /// A cluster with a hidden fault. The scenario's ID, title and steps give the fault away.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drill {
-    /// The number that selects it.
     pub number: Number,
     /// The scenario; its exercise is the ticket.
     pub scenario: Scenario,
@@ -26,11 +25,9 @@ pub struct Debrief {
     pub flaw_of_cause: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub flaw_of_repair: Option<Text>,
-    /// The name of the true cause.
     pub cause: Text,
     /// The true cause in this cluster.
     pub explanation: Text,
-    /// The learner's result.
     pub own: Score,
     /// The result of the first known solution.
     pub known: Score,
@@ -52,7 +49,6 @@ pub struct Score {
     pub commands: usize,
     /// The time in which some table was not writable.
     pub downtime_ms: u64,
-    /// The number of acknowledged writes that were lost.
     pub lost_writes: u64,
     /// The time until the goals were reached.
     pub elapsed_ms: u64,
@@ -71,13 +67,11 @@ pub fn causes() -> Vec<(&'static str, Text)> {
     library::DRILLS.iter().filter_map(cause).collect()
 }
 
-/// Whether an ID is that of a drill of the library.
 pub fn is_drill(id: &str) -> bool {
     library::DRILLS.iter().any(|(known, _)| *known == id)
 }
 
 impl Drill {
-    /// The drill of a number.
     pub fn new(number: Number) -> Option<Drill> {
         Some(Drill { number, scenario: library::load_variant(number.kind(), number.seed())? })
     }

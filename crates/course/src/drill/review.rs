@@ -31,13 +31,11 @@ pub enum Mark {
 /// One of the learner's commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reviewed {
-    /// When it was given.
     pub at: Millis,
     /// The command, as it is printed.
     pub command: String,
     /// Its contribution to the repair.
     pub mark: Mark,
-    /// The harms that it caused.
     pub harms: Vec<Text>,
     /// Its place among the inputs of the record.
     input: usize,

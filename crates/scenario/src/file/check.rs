@@ -17,7 +17,6 @@ use sim::event::LogFile;
 use super::Step;
 use super::releases::RELEASE;
 
-/// One `check` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineCheck {
     /// Its number in the file, from 1.
@@ -26,14 +25,12 @@ pub struct LineCheck {
     pub releases: Vec<Release>,
     /// Whether the claim should be true.
     pub holds: bool,
-    /// What is checked.
     pub claim: Claim,
 }
 
 /// What a `check` line is about. In texts, each run of white space is one space.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
-    /// The state of the cluster.
     Condition(Condition),
     /// The command was refused, with this text in its answer.
     Refused(String),

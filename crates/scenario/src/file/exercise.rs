@@ -28,7 +28,6 @@ use super::{Check, Text};
 pub struct Exercise {
     /// The step before which it begins, from 0; `None` where the story ends.
     pub before: Option<usize>,
-    /// The task.
     pub title: Text,
     /// A longer statement of the task.
     pub text: Text,
@@ -54,7 +53,6 @@ pub struct Exercise {
 pub struct Response {
     /// All of these have to hold.
     pub criteria: Vec<Criterion>,
-    /// The hint.
     pub text: Text,
 }
 

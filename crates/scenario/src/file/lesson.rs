@@ -50,16 +50,12 @@ pub enum Role {
 pub struct Prediction {
     /// The number of its first line in the file, from 1.
     pub number: usize,
-    /// The question.
     pub question: Text,
-    /// The answers to choose from.
     pub choices: Vec<Choice>,
 }
 
-/// One answer of a prediction.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choice {
-    /// The answer.
     pub text: Text,
     /// It is right if it has criteria, and all of them hold at the end of the step.
     pub criteria: Vec<Criterion>,
@@ -81,7 +77,6 @@ pub enum Criterion {
     Tried {
         /// Whether it should have been.
         holds: bool,
-        /// The words.
         words: String,
     },
 }

@@ -79,7 +79,6 @@ pub use story::{Cause, Health, Look, Subject};
 pub struct Scenario {
     /// What it is called in links and on the command line, e.g. `tikv-18440`.
     pub id: String,
-    /// Its name.
     pub title: Text,
     /// One sentence that says what one is about to see.
     pub opening: Text,
@@ -97,7 +96,6 @@ pub struct Scenario {
     pub unknown_releases: Vec<(usize, String)>,
     /// The cluster at the start.
     pub setup: Setup,
-    /// What is done, in order.
     pub steps: Vec<Step>,
     /// Why it came to what is to be seen in the end.
     pub causes: Vec<Cause>,
@@ -188,9 +186,7 @@ impl Scenario {
 /// How a scenario ends under one release.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectation {
-    /// The release.
     pub release: Release,
-    /// What is to be seen.
     pub text: Text,
     /// What holds when every step that is not optional is done and the run has come to its end.
     pub checks: Vec<Check>,
@@ -203,7 +199,6 @@ pub struct Check {
     pub number: usize,
     /// Whether the condition holds.
     pub holds: bool,
-    /// The condition.
     pub condition: Condition,
 }
 
@@ -217,13 +212,11 @@ impl fmt::Display for Check {
 /// A part of a scenario that is run at one press of a button.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
-    /// Its name.
     pub title: Text,
     /// What happens, and what to look at.
     pub text: Text,
     /// Whether it is only offered (a cure to try), not part of the run.
     pub optional: bool,
-    /// What it does.
     pub lines: Vec<Line>,
     /// The commands that its story shows and nobody simulates, each with the number of `lines`
     /// before it.
@@ -252,14 +245,12 @@ impl Step {
 /// The name of a step that has neither a title nor a command.
 const NO_TITLE: &str = "…";
 
-/// One line of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     /// Its number in the file, from 1.
     pub number: usize,
     /// Its text in the file, with the flags and names that the request leaves out.
     pub written: String,
-    /// What it asks for.
     pub request: Request,
     /// What has to be true when it is done.
     pub checks: Vec<LineCheck>,
@@ -268,9 +259,7 @@ pub struct Line {
 /// The same words in both languages, or in one of them for both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Text {
-    /// English.
     pub en: String,
-    /// 简体中文.
     pub zh: String,
 }
 
@@ -289,7 +278,6 @@ impl Text {
         if own.is_empty() { other } else { own }
     }
 
-    /// Whether it has no text in any language.
     pub fn is_empty(&self) -> bool {
         self.en.is_empty() && self.zh.is_empty()
     }
@@ -320,9 +308,7 @@ impl Text {
 /// A scenario file that could not be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileError {
-    /// The file's name, as it was given.
     pub file: String,
-    /// Where in it and what.
     pub error: ParseError,
 }
 

@@ -15,7 +15,6 @@ pub(super) const RELEASE: &str = "expect-listed-release";
 pub struct Releases([Release; 2]);
 
 impl Releases {
-    /// A single release.
     pub fn one(release: Release) -> Releases {
         Releases([release; 2])
     }
@@ -37,7 +36,6 @@ impl Releases {
         self.pair().unwrap_or([own, if own == newer { older } else { newer }])
     }
 
-    /// The name of each release.
     pub fn names(self) -> Vec<&'static str> {
         self.into_iter().map(Release::name).collect()
     }

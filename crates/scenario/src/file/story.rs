@@ -38,7 +38,6 @@ pub struct Look {
     pub release: Option<Release>,
     /// Whether the picture leaves the other release out, so that a later step can reveal it.
     pub is_only: bool,
-    /// What it points at.
     pub subject: Subject,
     /// The stores on which that is meant.
     pub stores: Vec<StoreId>,
@@ -59,9 +58,7 @@ pub struct Look {
 /// How a release stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
-    /// Something is broken.
     Broken,
-    /// All is as it should be.
     Whole,
 }
 

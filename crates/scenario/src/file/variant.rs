@@ -74,7 +74,6 @@ fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
 }
 
-/// Reads the number of a variant.
 pub(crate) fn read_number(words: &mut Words<'_>) -> Result<u32, ParseError> {
     let what = "expect-variant";
     let word = words.word(what)?;

@@ -23,9 +23,7 @@ const LONGEST_NAME: usize = 80;
 pub struct HandIn {
     /// The learner's name; may be empty.
     pub learner: String,
-    /// The number of hints that were requested.
     pub hints: usize,
-    /// Whether the solution was shown.
     pub saw_solution: bool,
 }
 

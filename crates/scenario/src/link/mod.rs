@@ -32,7 +32,6 @@ pub use query::QueryError;
 
 /// The version of the links to runs that are written.
 const VERSION: u64 = 2;
-/// The version of the links to courses.
 const COURSE_VERSION: u64 = 3;
 /// The version of the links to runs that name a cause, so that a program which cannot read that
 /// input asks for a newer one. The next format of any kind is 5.
@@ -43,15 +42,12 @@ pub const MAX_LINK_CHARS: usize = 131_072;
 pub const MAX_LINK_TEXT_BYTES: usize = 1 << 20;
 /// The level of compression, of 10.
 const LEVEL: u8 = 9;
-/// The most worlds there are side by side.
 pub const MOST_WORLDS: usize = 4;
 
 /// A run as it is kept and shared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Saved {
-    /// Its scenario.
     pub scenario: Scenario,
-    /// What was done.
     pub record: Record,
     /// The moment that was looked at; `None` for the newest.
     pub looked_at: Option<Millis>,
@@ -109,7 +105,6 @@ impl Saved {
 /// A run that was read from a link, an address or a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opened {
-    /// The run.
     pub saved: Saved,
     /// Sentences to show to the user: an old format, a replaced release, an earlier revision.
     pub notices: Vec<Text>,
@@ -126,7 +121,6 @@ impl From<Saved> for Opened {
 }
 
 impl Opened {
-    /// The link, if it opens.
     fn checked(link: String) -> Result<String, LinkError> {
         match Opened::from_link(&link) {
             Ok(_) => Ok(link),

@@ -28,17 +28,14 @@ const WORLDS: [&str; MOST_WORLDS] = ["a", "b", "c", "d"];
 pub enum QueryError {
     /// This version does not have that revision of the incident.
     NoRevision(u64),
-    /// It names the same thing twice.
     Twice(String),
     /// It does not say which incident.
     NoneNamed,
-    /// No incident has this id.
     NoIncident(String),
     /// There is no such release.
     NoRelease {
         /// Which world's.
         world: &'static str,
-        /// What stands there.
         found: String,
     },
     /// A world is named, but not the one before it.
@@ -47,7 +44,6 @@ pub enum QueryError {
     NoNumber {
         /// What it is of.
         name: &'static str,
-        /// What stands there.
         found: String,
         /// What there may be.
         most: u64,
@@ -55,7 +51,6 @@ pub enum QueryError {
 }
 
 impl QueryError {
-    /// What is wrong.
     pub fn text(&self) -> Text {
         let incidents = || library::ids().collect::<Vec<_>>().join(", ");
         let releases = || Release::ALL.map(Release::name).join(", ");

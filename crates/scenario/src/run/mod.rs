@@ -69,20 +69,15 @@ pub type Observer = Box<dyn FnMut(&Issued, &[World])>;
 pub struct World {
     /// The release whose knobs it was given; `None` for a mixture of a person's making.
     pub release: Option<Release>,
-    /// The cluster.
     pub cluster: Cluster,
 }
 
-/// Which worlds a request is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// Every world.
     All,
-    /// The world at this position.
     One(usize),
 }
 
-/// Who asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// A line of the scenario.
@@ -109,11 +104,8 @@ impl Origin {
 /// What was asked of the worlds, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Issued {
-    /// When.
     pub at: Millis,
-    /// By whom.
     pub origin: Origin,
-    /// What.
     pub request: Request,
     /// By world; `None` for a world it was not for, and while a wait goes on.
     pub outcomes: Vec<Option<Outcome>>,
@@ -132,7 +124,6 @@ impl Issued {
 /// What became of a request in one world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The command was carried out.
     Done,
     /// The command was refused; nothing has changed in this world.
     Refused(Refusal),
@@ -147,9 +138,7 @@ pub enum Outcome {
 /// A wait that has begun and not yet ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// What for.
     pub wait: Wait,
-    /// When it began.
     pub since: Millis,
     /// When it ends at the latest.
     pub deadline: Millis,
@@ -169,7 +158,6 @@ impl Waiting {
         }
     }
 
-    /// Whether `now` is a moment to look at.
     fn is_look(&self, now: Millis) -> bool {
         let on_grid = now.since(self.since).is_multiple_of(LOOK_EVERY_MS);
         match self.wait {
@@ -269,7 +257,6 @@ impl Run {
         self.observer = Some(observer);
     }
 
-    /// The scenario.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -330,7 +317,6 @@ impl Run {
         &self.worlds
     }
 
-    /// The moment all worlds are at.
     pub fn now(&self) -> Millis {
         self.record.until
     }
@@ -341,7 +327,6 @@ impl Run {
         self.work
     }
 
-    /// The seed.
     pub fn seed(&self) -> u64 {
         self.record.seed
     }
@@ -351,7 +336,6 @@ impl Run {
         &self.issued
     }
 
-    /// What the script waits for, if it waits.
     pub fn waiting(&self) -> Option<&Waiting> {
         self.waiting.as_ref()
     }
@@ -361,7 +345,6 @@ impl Run {
         self.waiting.is_none() && self.queue.is_empty()
     }
 
-    /// Whether this step has been started.
     pub fn is_started(&self, step: usize) -> bool {
         self.started.contains(&step)
     }
@@ -546,7 +529,6 @@ impl Run {
         self.run_due();
     }
 
-    /// Whether a moment is under way.
     pub fn is_under_way(&self) -> bool {
         self.under_way.is_some()
     }

@@ -14,7 +14,6 @@ use commands::{Problem, Request};
 pub struct Record {
     /// The scenario's id.
     pub scenario: String,
-    /// The seed.
     pub seed: u64,
     /// The knobs each world began with, and the release they are of.
     pub worlds: Vec<(Option<Release>, Knobs)>,
@@ -27,33 +26,24 @@ pub struct Record {
 /// Something a person did.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// When.
     pub at: Millis,
-    /// What.
     pub action: RunInput,
 }
 
-/// What a person can do to a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RunInput {
-    /// Started a step of the scenario.
     StartStep(usize),
     /// Asked for something beside the scenario.
     Issue {
-        /// What.
         request: Request,
-        /// Of which worlds.
         target: Target,
     },
     /// Named the cause of a drill's fault, by the ID of the drill that has it.
     NameCause(String),
-    /// Changed a world's knobs.
     SetKnobs {
-        /// Which world.
         world: usize,
         /// The release the knobs are of.
         release: Option<Release>,
-        /// The knobs.
         knobs: Knobs,
     },
 }
@@ -175,7 +165,6 @@ impl Run {
     }
 }
 
-/// Whether a record fits a scenario.
 pub(crate) fn check(scenario: &Scenario, record: &Record) -> Result<(), Problem> {
     if scenario.id != record.scenario {
         let (recorded, given) = (record.scenario.clone(), scenario.id.clone());

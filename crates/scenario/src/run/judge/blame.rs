@@ -10,7 +10,6 @@ use super::{Harm, begins_with};
 use crate::file::Ban;
 use crate::run::{Outcome, Run};
 
-/// The command that caused a harm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Blame {
     /// Its place in [`Run::issued`].

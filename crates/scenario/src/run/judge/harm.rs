@@ -11,7 +11,6 @@ use crate::file::{Ban, Text};
 pub enum Harm {
     /// A table of the start was dropped. A new one of the same name does not have its rows.
     DroppedTable(String),
-    /// Acknowledged writes were lost.
     LostWrites,
     /// A `forbid` or `never` rule was broken; with the author's reason, which may be empty.
     Banned(Ban, Text),
@@ -61,7 +60,6 @@ impl Harm {
 pub enum Foul {
     /// It did not start in this release, or its behavior was changed without an upgrade.
     OtherRelease(Release),
-    /// It has another seed.
     OtherSeed,
     /// This command was carried out before the exercise began.
     EarlyCommand(String),

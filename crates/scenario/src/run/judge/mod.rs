@@ -44,7 +44,6 @@ pub struct Attempt {
     pub hold_left_ms: u64,
     /// The total time in which some table was not writable.
     pub downtime_ms: u64,
-    /// The number of acknowledged writes that were lost.
     pub lost_writes: u64,
     /// The time from the start until the goals were reached, or until now.
     pub elapsed_ms: u64,

@@ -47,7 +47,6 @@ enum Victim {
     Region(Arc<Region>),
 }
 
-/// The outages of one world.
 pub(super) struct Outages {
     /// The Regions that have taken no writes since the start, each with its best service so far.
     impaired: SortedMap<RegionId, Service>,
