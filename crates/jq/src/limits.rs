@@ -10,10 +10,8 @@ pub const MAX_SECONDS: u32 = 5;
 pub const MAX_STACK_MIB: usize = 16;
 /// The memory for a filter, its input and its output.
 pub const MAX_MEMORY_MIB: usize = 512;
-/// The longest output.
 pub const MAX_OUTPUT_MIB: usize = 32;
 
-/// A limit that a filter has exceeded.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Limit {

@@ -25,23 +25,18 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 pub struct Request {
     /// The path with its query.
     pub target: String,
-    /// Whether the client accepts gzip.
     pub accepts_gzip: bool,
 }
 
-/// A response.
 #[derive(Debug)]
 pub struct Response {
-    /// The HTTP status code.
     pub status: u16,
     /// The headers, including `Content-Length`.
     pub headers: BTreeMap<&'static str, String>,
-    /// The content.
     pub body: Vec<u8>,
 }
 
 impl Response {
-    /// Creates a response with this content.
     pub fn new(status: u16, media_type: &str, body: Vec<u8>) -> Response {
         let length = body.len().to_string();
         Response { status, headers: BTreeMap::new(), body }
@@ -51,12 +46,10 @@ impl Response {
             .with("X-Content-Type-Options", "nosniff")
     }
 
-    /// Creates a response with one line of text.
     pub fn text(status: u16, line: &str) -> Response {
         Response::new(status, "text/plain; charset=utf-8", format!("{line}\n").into_bytes())
     }
 
-    /// Sets a header.
     #[must_use]
     pub fn with(mut self, header: &'static str, value: &str) -> Response {
         self.headers.insert(header, value.to_owned());

@@ -5,7 +5,6 @@ use scenario::library;
 use sim::ids::MINUTE;
 use sim::{Cluster, Command, Millis, Release};
 
-/// Runs the ten minutes.
 pub fn ten_minutes() -> Cluster {
     let setup = library::load("tikv-18440").expect("the incident is in the library").setup;
     let knobs = Release::V8_5_2.knobs();

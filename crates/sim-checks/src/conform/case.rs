@@ -22,19 +22,15 @@ use super::format;
 /// The labels of a store as a file has them.
 pub(super) type Labels = BTreeMap<String, String>;
 
-/// A file of cases.
 #[derive(Debug, Deserialize)]
 pub struct CaseFile {
-    /// The cases.
     pub cases: Vec<Case>,
 }
 
-/// One case.
 #[derive(Debug, Deserialize)]
 pub struct Case {
     /// The name of the test in PD.
     pub name: String,
-    /// How it is told.
     pub kind: Kind,
     /// The release of PD that did so; master where none is named.
     #[serde(default)]
@@ -59,7 +55,6 @@ pub struct Case {
     pub variants_derived_not_in_test: Vec<Variant>,
 }
 
-/// A release, by its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
 pub struct CaseRelease(pub Release);
@@ -79,7 +74,6 @@ impl TryFrom<String> for CaseRelease {
     }
 }
 
-/// How a case is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
@@ -105,9 +99,7 @@ impl fmt::Display for Kind {
 /// A store that PD knows. If nothing else is said it was never heard from.
 #[derive(Debug, Deserialize)]
 pub struct CaseStore {
-    /// Its id.
     pub id: u64,
-    /// What it is.
     engine: CaseEngine,
     #[serde(default)]
     node_state: NodeState,
@@ -136,7 +128,6 @@ enum CaseEngine {
 }
 
 impl CaseStore {
-    /// What it is.
     pub fn engine(&self) -> Engine {
         match self.engine {
             CaseEngine::Tikv => Engine::TiKv,
@@ -144,7 +135,6 @@ impl CaseStore {
         }
     }
 
-    /// Its state in PD's record.
     pub fn state(&self) -> StoreState {
         match self.node_state {
             NodeState::Preparing | NodeState::Serving => StoreState::Up,
@@ -168,7 +158,6 @@ pub struct CaseCommand {
     pub failed_stores: Vec<u64>,
     /// Seconds.
     pub timeout_s: Option<u64>,
-    /// `--auto-detect`.
     #[serde(default)]
     pub auto_detect: bool,
 }
@@ -309,7 +298,6 @@ impl TryFrom<AnyVariant> for Variant {
     }
 }
 
-/// A member.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CasePeer {
@@ -420,7 +408,6 @@ impl TryFrom<String> for CaseKey {
     }
 }
 
-/// One peer's report.
 #[derive(Debug, Deserialize)]
 pub struct CaseReport {
     #[serde(flatten)]
@@ -443,7 +430,6 @@ struct CaseRaft {
 }
 
 impl CaseReport {
-    /// The report.
     pub fn report(&self) -> PeerReport {
         PeerReport {
             region: Arc::new(self.region.region()),
@@ -457,7 +443,6 @@ impl CaseReport {
     }
 }
 
-/// One store's plan.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CasePlan {

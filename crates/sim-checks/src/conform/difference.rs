@@ -9,7 +9,6 @@ use sim::{RegionId, StoreId};
 
 use super::format;
 
-/// The plans of one stage by store.
 pub(super) type Plans = SortedMap<StoreId, RecoveryPlan>;
 
 /// One thing that was to be otherwise: a stage's plan for a store, a store's report.
@@ -17,9 +16,7 @@ pub(super) type Plans = SortedMap<StoreId, RecoveryPlan>;
 pub struct Difference {
     /// Where, e.g. `DemoteFailedVoter, plan for store 5`.
     pub place: String,
-    /// What was expected there and did not come.
     pub expected: Vec<String>,
-    /// What came and was not expected.
     pub got: Vec<String>,
 }
 

@@ -32,7 +32,6 @@ impl FakeStores {
         self.reports.keys().copied().collect()
     }
 
-    /// What a store would report now.
     pub fn report(&self, store: StoreId) -> Option<&StoreReport> {
         self.reports.get(&store)
     }

@@ -42,7 +42,6 @@ pub(super) fn peers(peers: &[Peer]) -> String {
     }
 }
 
-/// One peer's report.
 pub(super) fn report(report: &PeerReport) -> String {
     let PeerReport { region: of, term, last_index, commit, applied, .. } = report;
     let log = format!("term {term}, last index {last_index}, commit {commit}, applied {applied}");

@@ -23,7 +23,6 @@ use placement::PlacementFile;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-/// What came of one case.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CaseResult {
     /// The case's name, and after a slash its variant if it is one.
@@ -35,9 +34,7 @@ pub struct CaseResult {
 /// Whether the model does what PD does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CaseStatus {
-    /// It does.
     Passed,
-    /// It does not.
     Failed(Vec<Difference>),
     /// It cannot be re-enacted from its data; why, or where it is tested instead.
     Skipped(String),
@@ -91,7 +88,6 @@ fn outcomes(case: &Case) -> Vec<CaseResult> {
     runs.into_iter().map(|(name, status)| CaseResult { name, status }).collect()
 }
 
-/// A case that is a test of its own.
 fn ported_test(name: &str, kind: impl Display) -> CaseResult {
     let why = ported::NOT_EXPRESSED.iter().find(|(left_out, _)| *left_out == name);
     let skipped = match (ported::place_of(name), why) {

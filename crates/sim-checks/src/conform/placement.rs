@@ -19,7 +19,6 @@ use super::{CaseResult, CaseStatus, difference};
 /// The moment of every decision: late enough for a store to have been silent for two hours.
 const NOW: Millis = Millis(3 * HOUR);
 
-/// A file of such cases.
 #[derive(Debug, Deserialize)]
 pub(super) struct PlacementFile {
     cases: Vec<Case>,

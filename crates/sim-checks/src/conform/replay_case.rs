@@ -26,7 +26,6 @@ enum Fault {
     NoForceLeaderAtFirst(StoreId),
 }
 
-/// What happened.
 struct Run {
     stages: Vec<RecoveryStage>,
     /// The plans of each stage, by store.

@@ -79,7 +79,6 @@ pub enum Anomaly {
     KeysWithoutLeader,
     /// A store that PD knows is resolved again and again without success.
     KnownStoreUnresolved,
-    /// An operator outlived its time.
     OperatorStuck,
     /// A region sleeps without a leader.
     RegionAsleep,
@@ -128,7 +127,6 @@ impl Anomaly {
 /// A finding and where it was made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// What it is.
     pub finding: Anomaly,
     /// The witness, e.g. `region 10 keeps 13 on store 4, which is a Tombstone`.
     pub what: String,

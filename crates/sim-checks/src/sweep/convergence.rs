@@ -51,7 +51,6 @@ pub struct SweepRun {
 }
 
 impl SweepRun {
-    /// Runs the plan and what follows.
     pub fn of(plan: &Plan) -> SweepRun {
         let mut convergence = Convergence {
             cluster: plan.play_through(SECOND),

@@ -19,7 +19,6 @@ pub struct KnownLimit {
     pub evidence: Evidence,
     /// Where it is reported, described, or in the code.
     pub source: &'static str,
-    /// What it is.
     pub sentence: &'static str,
 }
 

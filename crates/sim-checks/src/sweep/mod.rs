@@ -36,7 +36,6 @@ pub struct RunResult {
     pub fingerprint: u64,
     /// The invariants it broke: none, unless the simulation has a defect.
     pub broken: Vec<Broken>,
-    /// How many events it had.
     pub events: usize,
 }
 
@@ -57,7 +56,6 @@ pub fn digest(seeds: std::ops::Range<u64>) -> u64 {
 pub struct Plan {
     /// The seed it was drawn from, and that the cluster is given.
     pub seed: u64,
-    /// The cluster.
     pub setup: Setup,
     /// The release it begins with.
     pub release: Release,
@@ -74,7 +72,6 @@ impl fmt::Display for Plan {
 }
 
 impl Plan {
-    /// The plan that this seed stands for.
     pub fn of(seed: u64) -> Plan {
         let mut prng = Prng::new(seed);
         let release = prng.one_of(&Release::ALL);

@@ -18,7 +18,6 @@ pub(super) enum Beginning {
     Whole,
 }
 
-/// See the module.
 pub(super) struct SetupGenerator<'a> {
     pub(super) prng: &'a mut Prng,
     pub(super) beginning: Beginning,

@@ -20,7 +20,6 @@ pub struct Summary {
 /// One finding over all runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindingCount {
-    /// How many runs came to it.
     pub runs: u64,
     /// The first seed that did.
     pub first: u64,
@@ -29,7 +28,6 @@ pub struct FindingCount {
 }
 
 impl Summary {
-    /// No run yet.
     pub fn new(release: Release) -> Summary {
         Summary { release, runs: 0, whole: 0, counts: SortedMap::new() }
     }
