@@ -15,6 +15,6 @@ pub mod config_fault;
 pub(crate) mod request;
 pub mod file;
 pub mod host;
-pub mod health;
+pub(crate) mod health;
 pub(crate) mod invariant;
 pub mod tiup;
