@@ -25,10 +25,8 @@ pub fn health_text(health: Health, lang: Lang) -> &'static str {
     })
 }
 
-/// The verdict on a cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// How the cluster is doing.
     pub health: Health,
     /// Acknowledged writes that are lost. No repair restores them, so they do not affect `health`.
     pub lost_writes: u64,
@@ -75,7 +73,6 @@ pub(super) enum Shortage {
 }
 
 impl Verdict {
-    /// The verdict on a view.
     pub fn of(view: &ClusterView) -> Verdict {
         let findings = &view.findings;
         let last_replica =
@@ -242,29 +239,24 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
             .matrix
             .failing_lookup()
             .map(|arc| Trouble::Lookups { from: arc.from, to: arc.to })?,
-        Code::RegionRefused
+        _ => return None,
+    })
+}
+
+/// Whether a finding matters more than a Region that is down to its last replica. Of those that
+/// leave a cluster available, only the ones about unsafe recovery, PD and TiFlash do.
+fn outranks_last_replica(code: Code) -> bool {
+    match code {
+        Code::RecoveryHangs
+        | Code::RecoveryRunning
         | Code::RecoveryFailed
-        | Code::DeadPeer
-        | Code::RuleUnmet
-        | Code::StoreSlow
-        | Code::StartRefused
-        | Code::StorePanic
-        | Code::SchedulingHalted
-        | Code::LimitZero
-        | Code::EvictLeader
-        | Code::OperatorRunning
-        | Code::OperatorTimeout
-        | Code::TombstoneKept
-        | Code::PdNoMajority
         | Code::PdMemberDown
         | Code::AddressUnusable
-        | Code::PdLeaderNew
-        | Code::StoreRestarted
-        | Code::MixedReleases
-        | Code::SharedMachine
-        | Code::RecoveryDamage
-        | Code::PastErrors => return None,
-    })
+        | Code::StoreUnregistered
+        | Code::DeadLearner
+        | Code::TiflashMissing => true,
+        _ => code.severity() == Severity::Unavailable,
+    }
 }
 
 /// Learners that a Region lists on a running TiFlash store, although that store has destroyed them.

@@ -27,16 +27,13 @@ const RECENT_MS: u64 = 1_000;
 /// A message that takes this long moves with the simulated clock.
 const SLOW_MS: u64 = 100;
 
-/// The most dots at once.
 const MOST_DOTS: usize = 36;
 
 /// The most messages on one edge of a close view: an election has four.
 const LONGEST_EXCHANGE: usize = 4;
 
-/// A message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Its way.
     pub route: Route,
     /// Its kind, and the index that it is about.
     pub content: Content,
@@ -224,17 +221,8 @@ fn importance(content: Content) -> u8 {
     match content {
         Content::Heartbeat | Content::HeartbeatResponse | Content::Commit(_) => 0,
         Content::Entries(_) | Content::Has(_) => 1,
-        Content::RequestVote
-        | Content::RequestPreVote
-        | Content::Granted
-        | Content::Rejected
-        | Content::TransferLeader
-        | Content::Lookup
-        | Content::Address
-        | Content::NoAddress
-        | Content::Order
-        | Content::Report => 2,
         Content::Snapshot => 3,
+        _ => 2,
     }
 }
 
