@@ -240,7 +240,3 @@ impl From<PaletteMsg> for Msg {
         Msg::Overlays(OverlayMsg::Palette(msg))
     }
 }
-
-#[cfg(test)]
-#[path = "overlays_tests.rs"]
-mod tests;

@@ -425,7 +425,3 @@ pub(super) fn both(error: &scenario::FileError) -> Text {
 pub(super) fn word(word: &'static str) -> Text {
     Text::of(|lang| lang.text(word).to_owned())
 }
-
-#[cfg(test)]
-#[path = "share_tests.rs"]
-mod tests;

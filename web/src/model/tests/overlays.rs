@@ -1,13 +1,12 @@
 //! Menus, the palette, the console and the walk, by their messages.
 
-use scenario::library;
 use sim::StoreId;
 use view::control::actions::Care;
-use view::{EntityRef, Lang};
 
-use super::super::{Preference, Seek, Unit, Way};
 use super::*;
-use crate::model::menu::Item;
+use crate::model::menu::{Item, MenuMsg};
+use crate::model::overlays::Go;
+use crate::model::palette::PaletteMsg;
 
 fn model() -> Model {
     let scenario = library::load("tikv-18440").expect("it is in the library");
@@ -211,7 +210,7 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     let effects = send(&mut model, PaletteMsg::Choose(Some(1)));
     let chosen = model.overlays.recent[0].clone();
     assert!(effects.contains(&Effect::Remember("recent", chosen.clone())));
-    let mut later = super::tests::model();
+    let mut later = self::model();
     later.remember_overlays("stop store 5\nheal", &chosen);
     send(&mut later, PaletteMsg::Toggle);
     let palette = later.overlays.palette.clone().expect("it is open");

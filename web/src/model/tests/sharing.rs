@@ -1,15 +1,7 @@
 //! Sharing, without a browser.
 
-use scenario::library;
-use sim::{Millis, Release};
-
 use super::*;
-use crate::model::{Msg, Seek};
-
-fn page() -> Model {
-    let scenario = library::load("tikv-18440").expect("the incident is part of the program");
-    Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8])
-}
+use crate::model::share::{Export, SHARE};
 
 fn address(query: &str, fragment: &str) -> Msg {
     let (query, fragment) = (query.to_owned(), fragment.to_owned());
