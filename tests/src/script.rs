@@ -21,9 +21,9 @@ use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::release::Knob;
 use sim::{Command, Knobs, Millis, Release};
-use view::Lang;
-use view::console::answer;
+use view::console::{Answer, Status};
 
+use crate::console::last_answer;
 use crate::facts::{facts, terse};
 use crate::golden;
 use crate::project::{self, File};
@@ -199,22 +199,19 @@ impl<'a> Script<'a> {
         let request = parse(line).unwrap_or_else(|error| panic!("{}: {error}", self.path));
         run.issue(request.clone(), Target::All);
         run.finish_script();
-        let cluster = &run.worlds()[0].cluster;
-        let answer = match (&run.issued().last().expect("it was issued").outcomes[0], request) {
-            (Some(Outcome::Refused(refusal)), _) => answer::refused(cluster, refusal, Lang::En),
-            (Some(Outcome::NotReached(_)), _) => format!("{line}: not reached"),
-            (_, Request::Query(query)) => {
-                answer::query(cluster, &query, Lang::En).unwrap_or_else(|error| error)
-            }
-            (_, Request::Command(command)) => match answer::accepted(cluster, &command, Lang::En) {
-                // TiDB says more than `Query OK`.
-                Ok(answer) if matches!(command, Command::Table(_)) => answer,
-                Ok(_) => String::new(),
-                Err(refusal) => answer::refused(cluster, &refusal, Lang::En),
-            },
-            (_, Request::Wait(_)) => String::new(),
-        };
-        answer.lines().filter(|line| !line.starts_with("Query OK")).map(str::to_owned).collect()
+        if let Some(Outcome::NotReached(_)) =
+            run.issued().last().expect("it was issued").outcomes[0]
+        {
+            return vec![format!("{line}: not reached")];
+        }
+        let Some(Answer { text, status }) = last_answer(run, &request) else { return Vec::new() };
+        // Of the commands that succeed, only those for tables say more than that they did.
+        if let (Request::Command(command), Status::Done) = (&request, status)
+            && !matches!(command, Command::Table(_))
+        {
+            return Vec::new();
+        }
+        text.lines().filter(|line| !line.starts_with("Query OK")).map(str::to_owned).collect()
     }
 
     /// Adds the events after the first `seen`, and returns how many there are.

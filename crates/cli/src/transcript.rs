@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
-use scenario::{Issued, LineFilter, Origin, Outcome, Query, Request, Run, Scenario, World};
+use scenario::{Issued, LineFilter, Origin, Outcome, Request, Run, Scenario, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
-use view::console::answer;
+use view::console::{Answer, Status};
 use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 
@@ -65,32 +65,26 @@ impl Transcript {
 impl Exchange {
     fn of(issued: &Issued, cluster: &Cluster, checks: &Checks) -> Exchange {
         let lang = Lang::En;
-        let refused = |refusal| {
-            let hint = full_width(&issued.request.to_string()).unwrap_or(right(&refusal));
-            (answer::refused(cluster, &refusal, lang), Some(hint.text(true, lang)), true)
-        };
-        let (answer, hint, failed) = match (&issued.outcomes[0], &issued.request) {
-            (Some(Outcome::Refused(refusal)), _) => refused(refusal.clone()),
-            (Some(Outcome::Done), Request::Command(command)) => {
-                match answer::accepted(cluster, command, lang) {
+        let (request, outcome) = (&issued.request, issued.outcomes[0].as_ref());
+        let full_width = || full_width(&request.to_string());
+        let (answer, hint, failed) =
+            match outcome.and_then(|it| Answer::of(cluster, request, it, lang)) {
+                Some(Answer { text, status: Status::Done }) => match filtered(request, text) {
                     Ok(text) => (text, None, false),
-                    Err(refusal) => refused(refusal),
+                    Err(error) => (error, full_width(), true),
+                },
+                Some(Answer { text, status: Status::Failed }) => (text, full_width(), true),
+                Some(Answer { text, status: Status::Refused(refusal) }) => {
+                    (text, full_width().or(Some(right(&refusal))), true)
                 }
-            }
-            (Some(Outcome::Asked), Request::Query(query)) => {
-                match answer::query(cluster, query, lang).and_then(|text| filtered(query, text)) {
-                    Ok(text) => (text, None, false),
-                    Err(text) => {
-                        let hint = full_width(&issued.request.to_string());
-                        (text, hint.map(|hint| hint.text(true, lang)), true)
+                None => match outcome {
+                    Some(Outcome::NotReached(at)) => {
+                        (format!("not reached by {}", Elapsed(*at)), None, true)
                     }
-                }
-            }
-            (Some(Outcome::NotReached(at)), _) => {
-                (format!("not reached by {}", Elapsed(*at)), None, true)
-            }
-            _ => (String::new(), None, false),
-        };
+                    _ => (String::new(), None, false),
+                },
+            };
+        let hint = hint.map(|hint| hint.text(true, lang));
         let checks = checks.judge(issued, &answer, failed, cluster);
         let (at_ms, command) = (issued.at.0, issued.request.to_string());
         Exchange { at_ms, command, answer, failed, hint, checks, origin: issued.origin }
@@ -142,7 +136,8 @@ impl Exchange {
 }
 
 /// What `--jq` makes of an answer, if the question has it.
-fn filtered(query: &Query, text: String) -> Result<String, String> {
+fn filtered(request: &Request, text: String) -> Result<String, String> {
+    let Request::Query(query) = request else { return Ok(text) };
     let Some((filter, then)) = query.jq() else { return Ok(text) };
     Ok(LineFilter::apply_all(then, &jq_process::filter(&text, filter)?))
 }

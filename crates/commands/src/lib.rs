@@ -71,7 +71,7 @@ pub use pasted::pasted;
 pub use pd_members::MemberQuery;
 pub use pipes::LineFilter;
 pub use queries::Top;
-pub use request::{Condition, DEFAULT_LIMIT_MS, Query, Request, Wait, sentence};
+pub use request::{Condition, DEFAULT_LIMIT_MS, Outcome, Query, Request, Wait, sentence};
 pub use rule_json::{bundle_json, rule_json};
 pub use select::{Comparison, Select};
 pub use status::{ConditionStatus, has_rows, holds, measured, status};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use sim::{Command, StoreId};
+use sim::{Command, Millis, Refusal, StoreId};
 use text::{Lang, text};
 
 pub use crate::queries::Query;
@@ -21,6 +21,21 @@ pub enum Request {
     Query(Query),
     /// Lets simulated time pass.
     Wait(Wait),
+}
+
+/// What became of a request in one world.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The command was carried out.
+    Done,
+    /// The command was refused; nothing has changed in this world.
+    Refused(Refusal),
+    /// The query changes nothing; its answer is a view of the cluster.
+    Asked,
+    /// The wait ended here, and what it was for holds.
+    Reached(Millis),
+    /// The wait ended here, and what it was for does not hold.
+    NotReached(Millis),
 }
 
 impl Request {

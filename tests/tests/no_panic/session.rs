@@ -4,12 +4,12 @@ use std::fmt;
 
 use diagnosis::simulated::Advisor;
 use figure::drawing::{self, Drawing, svg_file};
-use scenario::{Outcome, Request, Run, Target, parse};
+use scenario::{Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
 use sim::{Cluster, EventId, Millis, Release};
-use view::console::answer;
 use view::console::log::FoldedLog;
+use view::console::{Answer, Status};
 use view::control::actions;
 use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
@@ -82,16 +82,16 @@ impl Session {
         assert_eq!(parse(&request.to_string()).as_ref(), Ok(&request));
         self.run.issue(request.clone(), Target::All);
         self.run.finish_script();
-        let (cluster, lang) = (self.cluster(), self.lang);
-        match (&self.run.issued().last().expect("it was issued").outcomes[0], request) {
-            (Some(Outcome::Refused(refusal)), _) => {
-                assert!(!answer::refused(cluster, refusal, lang).is_empty());
-                self.explain(why::refused::question(refusal, cluster.events()));
+        let (cluster, issued) = (self.cluster(), self.run.issued().last().expect("it was issued"));
+        let outcome = issued.outcomes[0].as_ref();
+        match outcome.and_then(|outcome| Answer::of(cluster, &request, outcome, self.lang)) {
+            Some(Answer { text, status: Status::Refused(refusal) }) => {
+                assert!(!text.is_empty());
+                self.explain(why::refused::question(&refusal, cluster.events()));
                 false
             }
-            (_, Request::Command(command)) => answer::accepted(cluster, &command, lang).is_ok(),
-            (_, Request::Query(query)) => answer::query(cluster, &query, lang).is_ok(),
-            (_, Request::Wait(_)) => true,
+            Some(Answer { status, .. }) => status == Status::Done,
+            None => true,
         }
     }
 

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use scenario::{LineFilter, Outcome, Query, Request, Run, Target, help_first};
-use sim::Refusal;
 use text::text;
 use view::Lang;
-use view::console::answer;
+use view::console::answer::without_pd;
+use view::console::{Answer, Status};
 use view::why::Question;
 use view::why::refused::{Instead, full_width, question, right};
 use view::words::clock::Elapsed;
@@ -117,17 +117,6 @@ impl Console {
 }
 
 impl Entry {
-    /// A refusal by a world, with what makes it so and what would be right.
-    fn refused(run: &Run, world: usize, line: &str, refusal: &Refusal, lang: Lang) -> Entry {
-        let question = question(refusal, run.worlds()[world].cluster.events());
-        let text = answer::refused(&run.worlds()[world].cluster, refusal, lang);
-        Entry {
-            asked: question.map(|question| Asked { world, question }),
-            right: full_width(line).or(Some(right(refusal))),
-            ..Entry::answered(world, line, (EntryKind::Refused, text))
-        }
-    }
-
     /// What a world said.
     pub(super) fn answered(world: usize, line: &str, (kind, text): (EntryKind, String)) -> Entry {
         Entry {
@@ -267,16 +256,9 @@ pub(crate) fn answers(run: &Run, issued: usize, lang: Lang) -> Vec<Entry> {
     let line = run.scenario().named(&issued.request);
     let mut entries: Vec<Entry> = Vec::new();
     for (world, outcome) in issued.outcomes.iter().enumerate() {
-        entries.extend(match (outcome, &issued.request) {
-            (Some(Outcome::Refused(refusal)), _) => {
-                Some(Entry::refused(run, world, &line, refusal, lang))
-            }
-            (Some(Outcome::Done), request) => Some(done(run, world, &line, request, lang)),
-            (Some(Outcome::Asked), Request::Query(query)) => {
-                Some(asked(run, world, &line, query, lang))
-            }
-            (Some(Outcome::Asked | Outcome::Reached(_) | Outcome::NotReached(_)) | None, _) => None,
-        });
+        if let Some(outcome) = outcome {
+            entries.extend(entry(run, world, &line, &issued.request, outcome, lang));
+        }
     }
     let all_same = entries.windows(2).all(|pair| pair[0].text == pair[1].text);
     if all_same && 1 < entries.len() {
@@ -286,39 +268,40 @@ pub(crate) fn answers(run: &Run, issued: usize, lang: Lang) -> Vec<Entry> {
     entries
 }
 
-/// The answer to a command that was carried out, wholly or in part.
-fn done(run: &Run, world: usize, line: &str, request: &Request, lang: Lang) -> Entry {
-    let Request::Command(command) = request else {
-        return Entry::answered(world, line, (EntryKind::Done, String::new()));
-    };
+/// The answer of one world, with what the page adds: its causes, and what would be right.
+fn entry(
+    run: &Run,
+    world: usize,
+    line: &str,
+    request: &Request,
+    outcome: &Outcome,
+    lang: Lang,
+) -> Option<Entry> {
     let cluster = &run.worlds()[world].cluster;
-    match answer::accepted(cluster, command, lang) {
-        Ok(text) => Entry::answered(world, line, (EntryKind::Done, text)),
-        Err(refusal) => Entry::refused(run, world, line, &refusal, lang),
+    let Answer { text, status } = Answer::of(cluster, request, outcome, lang)?;
+    let kind = if status == Status::Done { EntryKind::Done } else { EntryKind::Refused };
+    let mut entry = Entry::answered(world, line, (kind, text));
+    match &status {
+        Status::Done => {}
+        Status::Failed => entry.right = full_width(line),
+        Status::Refused(refusal) => {
+            entry.asked =
+                question(refusal, cluster.events()).map(|question| Asked { world, question });
+            entry.right = full_width(line).or(Some(right(refusal)));
+        }
     }
-}
-
-/// The answer to a question.
-fn asked(run: &Run, world: usize, line: &str, query: &Query, lang: Lang) -> Entry {
-    let cluster = &run.worlds()[world].cluster;
-    let answer = match answer::query(cluster, query, lang) {
-        Ok(text) => (EntryKind::Done, text),
-        Err(text) => (EntryKind::Refused, text),
-    };
-    let mut entry = Entry::answered(world, line, answer);
-    if entry.kind == EntryKind::Refused {
-        entry.right = full_width(line);
-    } else if let Some((filter, then)) = query.jq() {
+    let Request::Query(query) = request else { return Some(entry) };
+    if let (Status::Done, Some((filter, then))) = (status, query.jq()) {
         (entry.filter, entry.then) = (Some(filter.to_owned()), then.to_vec());
     }
     if *query == Query::Help {
         entry.text.insert_str(0, &help_first(&run.scenario().real_commands(), lang));
     }
     entry.is_read_from_top = matches!(query, Query::Help | Query::HelpOn(_));
-    if query.asks_pd() && answer::without_pd(cluster).is_some() {
+    if query.asks_pd() && without_pd(cluster).is_some() {
         entry.asked = Some(Asked { world, question: Question::Pd });
     }
-    entry
+    Some(entry)
 }
 
 #[cfg(test)]

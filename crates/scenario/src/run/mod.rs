@@ -17,13 +17,13 @@ use sim::sorted::{SortedMap, SortedSet};
 use std::collections::VecDeque;
 
 use sim::limits::MAX_RUN_MS;
-use sim::{Cluster, Command, Knobs, Millis, Refusal, Release};
+use sim::{Cluster, Command, Knobs, Millis, Release};
 
 use crate::divergence::{Comparison, Divergence};
 use crate::file::{Check, Expectation, Line, Scenario};
 use commands::{ConditionStatus, status};
+pub use commands::{Outcome, holds, measured};
 use commands::{Problem, Request, Wait};
-pub use commands::{holds, measured};
 use judge::Watch;
 pub use judge::{Attempt, Blame, Foul, Harm, Settling, is_change};
 pub use limit::RunLimit;
@@ -127,21 +127,6 @@ impl Issued {
             Some(Outcome::Done | Outcome::Refused(_) | Outcome::Asked) | None => self.at,
         }
     }
-}
-
-/// What became of a request in one world.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
-    /// The command was carried out.
-    Done,
-    /// The command was refused; nothing has changed in this world.
-    Refused(Refusal),
-    /// The query changes nothing; its answer is a view of the cluster.
-    Asked,
-    /// The wait ended here, and what it was for holds.
-    Reached(Millis),
-    /// The wait ended here, and what it was for does not hold.
-    NotReached(Millis),
 }
 
 /// A wait that has begun and not yet ended.

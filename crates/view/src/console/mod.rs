@@ -3,3 +3,6 @@
 pub mod answer;
 pub mod log;
 pub mod metrics;
+mod outcome;
+
+pub use outcome::{Answer, Status};

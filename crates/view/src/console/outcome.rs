@@ -1,0 +1,51 @@
+//! From the outcome of a request to its answer, for the page, the program and the tests alike.
+
+use commands::{Outcome, Request};
+use sim::{Cluster, Refusal};
+
+use super::answer;
+use crate::Lang;
+
+/// The text that a tool prints for a command or a query.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    pub text: String,
+    pub status: Status,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Status {
+    Done,
+    /// The cluster refused the command, or the rest of it after a part.
+    Refused(Refusal),
+    /// The query ended with the tool's error, for example because PD does not answer.
+    Failed,
+}
+
+impl Answer {
+    /// The answer to a request that `cluster` has just had. `None` for a wait, which no real tool
+    /// answers. The filter of `--jq` is left to the caller: see [`commands::Query::jq`].
+    pub fn of(
+        cluster: &Cluster,
+        request: &Request,
+        outcome: &Outcome,
+        lang: Lang,
+    ) -> Option<Answer> {
+        let done = |text| Answer { text, status: Status::Done };
+        let failed = |text| Answer { text, status: Status::Failed };
+        let refused = |refusal: Refusal| Answer {
+            text: answer::refused(cluster, &refusal, lang),
+            status: Status::Refused(refusal),
+        };
+        Some(match (outcome, request) {
+            (Outcome::Refused(refusal), _) => refused(refusal.clone()),
+            (_, Request::Command(command)) => {
+                answer::accepted(cluster, command, lang).map_or_else(refused, done)
+            }
+            (_, Request::Query(query)) => {
+                answer::query(cluster, query, lang).map_or_else(failed, done)
+            }
+            (_, Request::Wait(_)) => return None,
+        })
+    }
+}
