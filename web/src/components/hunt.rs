@@ -4,7 +4,7 @@ use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::{sends, with_code};
-use crate::model::hunt::{HUNT, Hunt, HuntMsg, NEXT, Phase};
+use crate::model::hunt::{HUNT, Hunt, HuntMsg, NEXT, Phase, is_wait};
 use crate::model::{Model, Msg};
 
 /// The most tries that have a dot. Earlier ones go a page at a time, so that none moves.
@@ -72,7 +72,7 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
                 <h3 id="hunt-lines">{ text!(lang, "hunt-lines", count = left, all) }</h3>
                 <ol>{ for hunt.lines.iter().map(|(line, is_kept)| html! {
                     <li class={classes!((!is_kept).then_some("gone"),
-                            line.starts_with("wait ").then_some("wait"))}
+                            is_wait(line).then_some("wait"))}
                         aria-hidden={(!is_kept).then_some("true")}>{ line }</li>
                 }) }</ol>
             </section>

@@ -1,13 +1,13 @@
 //! The work that runs beside the page, and the reports in which a worker tells of it.
 //!
-//! A worker has the page's own module. It gets a run file, and posts one text for each report: a
-//! word, a line break, and the content.
+//! A worker has the page's own module. It gets a run file, and posts each [`Report`] as a text.
 
+use std::fmt;
 use std::sync::Mutex;
 
 use explore::script::Action;
 use explore::{Aspect, Comparison, Goal, Host, Progress, Rerun, Search};
-use scenario::Saved;
+use scenario::{Saved, Scenario};
 
 /// The milliseconds for which a search passes over differences that applications do not notice.
 const PATIENCE_MS: f64 = 12_000.0;
@@ -32,9 +32,63 @@ impl Task {
     }
 }
 
-/// The reports that a batch from `explore-runner.js` has, each as its word and its content.
-pub(crate) fn reports(batch: &str) -> impl Iterator<Item = (&str, &str)> {
-    batch.split('\u{c}').map(|report| report.split_once('\n').unwrap_or((report, "")))
+/// A worker's message to the page. Its text is a word, a line break, and the content.
+/// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Report {
+    /// The releases that were played so far.
+    Played(Comparison),
+    /// All releases were played.
+    Compared(Comparison),
+    /// A sequence of commands was tried. It is a hit if the releases ended differently.
+    Tried {
+        lines: Vec<String>,
+        is_hit: bool,
+    },
+    /// A hit was confirmed, or has become shorter.
+    Shrinking(Vec<String>),
+    Found(Box<Scenario>),
+    /// The search has ended without a hit.
+    Nothing,
+    Failed,
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Report::Played(comparison) => write!(f, "played\n{comparison}"),
+            Report::Compared(comparison) => write!(f, "compared\n{comparison}"),
+            Report::Tried { lines, is_hit: false } => write!(f, "tried\n{}", lines.join("\n")),
+            Report::Tried { lines, is_hit: true } => write!(f, "hit\n{}", lines.join("\n")),
+            Report::Shrinking(lines) => write!(f, "shrinking\n{}", lines.join("\n")),
+            Report::Found(scenario) => write!(f, "found\n{scenario}"),
+            Report::Nothing => f.write_str("nothing"),
+            Report::Failed => f.write_str("failed"),
+        }
+    }
+}
+
+impl Report {
+    /// The reports of a batch from `explore-runner.js`. One that cannot be read is a failure.
+    pub(crate) fn all_in(batch: &str) -> impl DoubleEndedIterator<Item = Report> {
+        batch.split('\u{c}').map(|text| Report::parse(text).unwrap_or(Report::Failed))
+    }
+
+    fn parse(text: &str) -> Option<Report> {
+        let (word, content) = text.split_once('\n').unwrap_or((text, ""));
+        let lines = || content.lines().map(str::to_owned).collect();
+        Some(match word {
+            "played" => Report::Played(Comparison::parse(content)?),
+            "compared" => Report::Compared(Comparison::parse(content)?),
+            "tried" => Report::Tried { lines: lines(), is_hit: false },
+            "hit" => Report::Tried { lines: lines(), is_hit: true },
+            "shrinking" => Report::Shrinking(lines()),
+            "found" => Report::Found(Box::new(Scenario::parse("found", content).ok()?)),
+            "nothing" => Report::Nothing,
+            "failed" => Report::Failed,
+            _ => return None,
+        })
+    }
 }
 
 /// A worker, as an exploration sees it.
@@ -47,17 +101,16 @@ struct Worker<P> {
 impl<P: Fn(String) + Sync> Host for Worker<P> {
     fn show(&self, progress: Progress<'_>) {
         let lines = |actions: &[Action]| Vec::from_iter(actions.iter().map(Action::to_string));
-        (self.post)(match progress {
+        let report = match progress {
             Progress::Played(release, outcome) => {
                 let mut played = self.played.lock().expect("a worker has one thread");
                 played.add(release, outcome.clone());
-                format!("played\n{played}")
+                Report::Played(played.clone())
             }
-            Progress::Tried { actions, is_hit } => {
-                format!("{}\n{}", if is_hit { "hit" } else { "tried" }, lines(actions).join("\n"))
-            }
-            Progress::Shrinking(actions) => format!("shrinking\n{}", lines(actions).join("\n")),
-        });
+            Progress::Tried { actions, is_hit } => Report::Tried { lines: lines(actions), is_hit },
+            Progress::Shrinking(actions) => Report::Shrinking(lines(actions)),
+        };
+        (self.post)(report.to_string());
     }
 }
 
@@ -70,20 +123,28 @@ pub(crate) fn work(
     spent_ms: impl Fn() -> f64,
 ) {
     let worker = Worker { post, played: Mutex::default() };
-    let last = Saved::from_file("run", run).ok().and_then(|saved| {
-        if task == Task::Releases.name() {
-            return Some(format!("compared\n{}", Comparison::of(&Rerun::of(saved), &worker)));
+    let task = [Task::Releases, Task::Search].into_iter().find(|it| it.name() == task);
+    let last = match (task, Saved::from_file("run", run)) {
+        (Some(Task::Releases), Ok(saved)) => {
+            Report::Compared(Comparison::of(&Rerun::of(saved), &worker))
         }
-        let [(a, _), (b, _)] = saved.record.worlds[..] else { return None };
-        let mut search = Search::new(saved.scenario, Goal::Difference(a?, b?), seed).ok()?;
-        while search.found().is_empty() && spent_ms() < LONGEST_SEARCH_MS {
-            let is_patient = spent_ms() < PATIENCE_MS;
-            search.least = if is_patient { Aspect::TiflashMissing } else { Aspect::Lookups };
-            search.round(u64::MAX, &worker);
+        (Some(Task::Search), Ok(saved)) => {
+            search(saved, seed, &worker, spent_ms).unwrap_or(Report::Failed)
         }
-        Some(
-            search.found().first().map_or("nothing".into(), |it| format!("found\n{}", it.scenario)),
-        )
-    });
-    (worker.post)(last.unwrap_or_else(|| "failed".into()));
+        (None, _) | (_, Err(_)) => Report::Failed,
+    };
+    (worker.post)(last.to_string());
+}
+
+/// Searches for a difference between the two releases of a run. `None` if it cannot begin.
+fn search(saved: Saved, seed: u64, host: &impl Host, spent_ms: impl Fn() -> f64) -> Option<Report> {
+    let [(a, _), (b, _)] = saved.record.worlds[..] else { return None };
+    let mut search = Search::new(saved.scenario, Goal::Difference(a?, b?), seed).ok()?;
+    while search.found().is_empty() && spent_ms() < LONGEST_SEARCH_MS {
+        let is_patient = spent_ms() < PATIENCE_MS;
+        search.least = if is_patient { Aspect::TiflashMissing } else { Aspect::Lookups };
+        search.round(u64::MAX, host);
+    }
+    let found = search.found().first();
+    Some(found.map_or(Report::Nothing, |it| Report::Found(Box::new(it.scenario.clone()))))
 }

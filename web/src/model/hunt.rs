@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use scenario::{Saved, Scenario};
 use sim::Release;
 
-use super::exploring::{Task, reports};
+use super::exploring::{Report, Task};
 use super::{Effect, Model, Msg, Update};
 
 /// The ID of its dialog.
@@ -58,32 +58,56 @@ pub(crate) struct Hunt {
     /// Whether the result waits for its button.
     pub(crate) is_held: bool,
     /// The reports that wait until the one before has been seen.
-    queue: VecDeque<(String, String)>,
+    queue: VecDeque<Report>,
     is_pausing: bool,
     /// Tells its timers from those of a search that was cancelled.
     number: u32,
 }
 
+/// Whether a line of a sequence only lets time pass.
+pub(crate) fn is_wait(line: &str) -> bool {
+    line.starts_with("wait ")
+}
+
 impl Hunt {
+    /// Shows further reports, unless the last one is still being seen.
+    fn go_on(&mut self) -> Vec<Effect> {
+        let mut effects = Vec::new();
+        if self.is_pausing {
+            return effects;
+        }
+        if let Some(ms) = self.show_reports() {
+            self.is_pausing = true;
+            effects.push(Effect::After(ms, HuntMsg::Paused(self.number).into()));
+        }
+        if matches!(self.phase, Phase::Found(_) | Phase::Nothing) {
+            effects.push(Effect::Focus(NEXT.into()));
+        }
+        effects
+    }
+
     /// Shows the waiting reports, up to one that needs time to be seen. Returns that time.
     fn show_reports(&mut self) -> Option<u32> {
-        while let Some((word, content)) = self.queue.pop_front() {
-            let fresh = || content.lines().map(|line| (line.to_owned(), true)).collect();
-            match word.as_str() {
-                "tried" | "hit" => {
-                    self.tries.push(word == "hit");
-                    (self.phase, self.lines) = (Phase::Trying, fresh());
+        let all_kept = |lines: Vec<String>| lines.into_iter().map(|line| (line, true)).collect();
+        while let Some(report) = self.queue.pop_front() {
+            match report {
+                Report::Tried { lines, is_hit } => {
+                    self.tries.push(is_hit);
+                    (self.phase, self.lines) = (Phase::Trying, all_kept(lines));
                 }
-                "shrinking" => {
-                    if self.phase != Phase::Shrinking || !self.shorten(&content) {
-                        (self.phase, self.lines) = (Phase::Shrinking, fresh());
+                Report::Shrinking(lines) => {
+                    if self.phase != Phase::Shrinking || !self.shorten(&lines) {
+                        (self.phase, self.lines) = (Phase::Shrinking, all_kept(lines));
                     }
                     return Some(SHRINK_MS);
                 }
-                "nothing" => (self.phase, self.lines) = (Phase::Nothing, Vec::new()),
-                _ => {
-                    let story = Scenario::parse("found", &content).ok();
-                    self.phase = story.map_or(Phase::Failed, |it| Phase::Found(Box::new(it)));
+                Report::Nothing => (self.phase, self.lines) = (Phase::Nothing, Vec::new()),
+                Report::Found(story) => {
+                    self.phase = Phase::Found(story);
+                    return Some(RESULT_MS);
+                }
+                Report::Failed | Report::Played(_) | Report::Compared(_) => {
+                    self.phase = Phase::Failed;
                     return Some(RESULT_MS);
                 }
             }
@@ -92,13 +116,12 @@ impl Hunt {
     }
 
     /// Marks the lines that a shorter sequence has left out. Returns false if it is another one.
-    fn shorten(&mut self, sequence: &str) -> bool {
-        let mut left = sequence.lines().peekable();
+    fn shorten(&mut self, sequence: &[String]) -> bool {
+        let mut left = sequence.iter().map(String::as_str).peekable();
         let is_as_long =
-            self.lines.iter().filter(|(_, is_kept)| *is_kept).count() == left.clone().count();
+            self.lines.iter().filter(|(_, is_kept)| *is_kept).count() == sequence.len();
         for (line, is_kept) in self.lines.iter_mut().filter(|(_, is_kept)| *is_kept) {
             // Waits are joined and shortened, and a command may lose a store.
-            let is_wait = |line: &str| line.starts_with("wait ");
             match left.next_if(|next| is_as_long || next == line || is_wait(next) && is_wait(line))
             {
                 Some(next) => next.clone_into(line),
@@ -115,8 +138,8 @@ impl Model {
         match (msg, &mut self.hunt) {
             (HuntMsg::Begin, _) => effects = self.begin_hunt(),
             (HuntMsg::Reports(batch), Some(hunt)) => {
-                hunt.queue.extend(reports(&batch).map(|(word, it)| (word.into(), it.into())));
-                effects.extend(self.go_on_hunting());
+                hunt.queue.extend(Report::all_in(&batch));
+                effects.extend(hunt.go_on());
             }
             (HuntMsg::Paused(number), Some(hunt)) if hunt.number == number => {
                 hunt.is_pausing = false;
@@ -124,7 +147,7 @@ impl Model {
                     Phase::Found(_) if hunt.is_held => {}
                     Phase::Found(_) => return self.use_hunt(HuntMsg::Play),
                     Phase::Trying | Phase::Shrinking | Phase::Nothing | Phase::Failed => {
-                        effects.extend(self.go_on_hunting());
+                        effects.extend(hunt.go_on());
                     }
                 }
             }
@@ -172,21 +195,6 @@ impl Model {
         // The workers need the cores.
         let mut effects = self.pause().effects;
         effects.extend([Effect::ShowDialog(HUNT), Effect::Explore(Task::Search, run.short_file())]);
-        effects
-    }
-
-    fn go_on_hunting(&mut self) -> Vec<Effect> {
-        let Some(hunt) = self.hunt.as_mut().filter(|hunt| !hunt.is_pausing) else {
-            return Vec::new();
-        };
-        let mut effects = Vec::new();
-        if let Some(ms) = hunt.show_reports() {
-            hunt.is_pausing = true;
-            effects.push(Effect::After(ms, HuntMsg::Paused(hunt.number).into()));
-        }
-        if matches!(hunt.phase, Phase::Found(_) | Phase::Nothing) {
-            effects.push(Effect::Focus(NEXT.into()));
-        }
         effects
     }
 }

@@ -5,7 +5,7 @@ use scenario::Input;
 use sim::Release;
 use sim::ids::MINUTE;
 
-use super::exploring::{Task, reports};
+use super::exploring::{Report, Task};
 use super::{Effect, Mode, Model, Msg, Update, WorldMsg};
 
 /// The ID of its section.
@@ -59,14 +59,12 @@ impl Model {
                 effects.push(Effect::Focus(STRIP.into()));
             }
             StripMsg::Reports(batch) => {
-                let (word, content) = reports(&batch).last().unwrap_or_default();
-                let comparison = Comparison::parse(content);
-                self.strip.work = match (word, &comparison) {
-                    ("played", Some(_)) => Work::Playing,
-                    ("compared", Some(_)) => Work::Done,
-                    _ => Work::Failed,
+                (self.strip.work, self.strip.comparison) = match Report::all_in(&batch).next_back()
+                {
+                    Some(Report::Played(comparison)) => (Work::Playing, comparison),
+                    Some(Report::Compared(comparison)) => (Work::Done, comparison),
+                    _ => (Work::Failed, Comparison::default()),
                 };
-                self.strip.comparison = comparison.unwrap_or_default();
             }
             StripMsg::Choose(release) => {
                 if self.runs.shown.knobs().len() == 1 {

@@ -5,7 +5,7 @@ use std::sync::Mutex;
 use explore::Standing;
 
 use super::*;
-use crate::model::exploring::{Task, work};
+use crate::model::exploring::{Report, Task, work};
 use crate::model::hunt::{HuntMsg, Phase};
 use crate::model::strip::{StripMsg, Work};
 
@@ -19,6 +19,12 @@ fn batch(effects: Vec<Effect>, wanted: Task) -> String {
     let post = |report| reports.lock().expect("it is free").push(report);
     work(wanted.name(), &run.expect("a worker starts"), 2, post, || 0.0);
     reports.into_inner().expect("it is free").join("\u{c}")
+}
+
+#[test]
+fn a_report_of_an_unknown_kind_is_a_failure() {
+    let reports = Vec::from_iter(Report::all_in("nothing\u{c}other\nscenario a\nstore 1,2,3 tikv"));
+    assert_eq!(reports, [Report::Nothing, Report::Failed]);
 }
 
 #[test]
