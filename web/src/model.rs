@@ -18,7 +18,6 @@ pub(crate) mod guide;
 pub(crate) mod hand_in;
 mod history;
 pub(crate) mod inspect;
-pub(crate) mod console_offers;
 pub(crate) mod overlays;
 pub(crate) mod journal;
 pub(crate) mod menu;
@@ -42,7 +41,6 @@ pub(crate) mod viewing;
 mod worlds;
 
 use sim::sorted::SortedSet;
-use std::collections::VecDeque;
 use std::rc::Rc;
 
 use scenario::{Query, Request, RunInput, RunLimit, Text, library};
@@ -54,7 +52,7 @@ use view::state::cluster_view::{ClusterView, differing_rows};
 use view::state::timeline::Frame;
 use view::words::knob::Knob;
 
-use advice::Search;
+use advice::Advice;
 pub(crate) use bookmarks::BookmarkMsg;
 pub(crate) use branches::BranchMsg;
 use build::{Build, BuildMsg};
@@ -387,8 +385,7 @@ pub(crate) struct Model {
     pub(crate) selected: Option<EntityRef>,
     pub(crate) hovered: Option<EntityRef>,
     pub(crate) console: Console,
-    /// The advice that is looked for, one after the other.
-    searches: VecDeque<Search>,
+    advice: Advice,
     pub(crate) overlays: Overlays,
     pub(crate) lang: Lang,
     pub(crate) graph: Graph,
@@ -481,7 +478,7 @@ impl Model {
             selected: None,
             hovered: None,
             console: Console::default(),
-            searches: VecDeque::new(),
+            advice: Advice::default(),
             overlays: Overlays::default(),
             lang: Lang::default(),
             graph: Graph::default(),

@@ -151,7 +151,8 @@ impl Opened {
 
     fn restore_preferences(&mut self) {
         let kept = |name| storage::remembered(name).unwrap_or_default();
-        self.model.remember_overlays(&kept("history"), &kept("recent"));
+        kept("history").lines().for_each(|line| self.model.console.remember(line));
+        self.model.overlays.recent = kept("recent").lines().map(str::to_owned).collect();
         self.model.settings.view_form = ViewForm::from_name(&kept("form"));
         self.model.classroom.memory = Memory {
             help: kept(HELP),

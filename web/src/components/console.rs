@@ -11,8 +11,7 @@ use super::world::{all_names, name};
 use super::{when, with_code};
 use crate::app::typed;
 use crate::effects;
-use crate::model::console::{Entry, EntryKind};
-use crate::model::console_offers::Offers;
+use crate::model::console::{Entry, EntryKind, Offers};
 use crate::model::{Console, ConsoleMsg, Msg};
 
 /// An answer with more lines is drawn as one text, because it is drawn again with each key.

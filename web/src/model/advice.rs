@@ -2,6 +2,7 @@
 //! healthy, or where somebody asks why something is broken. It is tried in copies of the cluster,
 //! while the page's frames have time left.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use scenario::{Issued, Outcome, Query, Request, Run, World};
@@ -12,15 +13,19 @@ use view::console::answer::{AdviceText, Advisor, advice_text};
 use view::why;
 use view::why::refused::unhealthy;
 
-use super::Model;
-use super::console::{Entry, EntryKind};
-use super::inspect::Asked;
+use super::console::{Console, Entry, EntryKind};
+use super::inspect::{Answer, Asked};
 
 /// How much happens in a copy in one go.
 const SLICE_ITEMS: usize = 150;
 
-/// Advice that is being looked for.
-pub(crate) struct Search {
+/// The advice that is being looked for, one search after the other.
+#[derive(Default)]
+pub(super) struct Advice {
+    searches: VecDeque<Search>,
+}
+
+struct Search {
     advisor: Advisor,
     place: Place,
 }
@@ -45,7 +50,7 @@ pub(crate) struct Fix {
 impl Search {
     /// One for each world in which something is unhealthy: the table of a `precheck`, or the region
     /// for which a command was refused.
-    pub(super) fn after(run: &Run, issued: usize, lang: Lang) -> Vec<Search> {
+    fn after(run: &Run, issued: usize, lang: Lang) -> Vec<Search> {
         let Issued { request, outcomes, .. } = &run.issued()[issued];
         let worlds = run.worlds().iter().zip(outcomes).enumerate();
         let search = |(at, (world, outcome)): (usize, (&World, &Option<Outcome>))| {
@@ -67,48 +72,53 @@ fn scope(request: &Request, outcome: &Outcome, cluster: &Cluster) -> Option<Scop
     Some(Scope::Table(cluster.tidb().table(table)?.id))
 }
 
-impl Model {
-    /// Begins to look for advice, and says so in the console.
-    pub(super) fn begin_searches(&mut self, searches: Vec<Search>) {
-        for search in searches {
+impl Advice {
+    pub(super) fn is_at_work(&self) -> bool {
+        !self.searches.is_empty()
+    }
+
+    /// Begins to look for advice on what was issued, and says so in the console.
+    pub(super) fn begin(&mut self, run: &Run, issued: usize, console: &mut Console, lang: Lang) {
+        for search in Search::after(run, issued, lang) {
             if let Place::Console(entry) = &search.place {
-                self.console.answer(entry.clone());
+                console.answer(entry.clone());
             }
             self.searches.push_back(search);
         }
     }
 
-    /// Begins to look for what fixes the thing that is asked about, if it is broken at the moment
-    /// that is looked at. Nobody waits for the fix of an earlier question.
-    pub(super) fn begin_fix(&mut self, asked: Asked) -> Option<Fix> {
+    /// Begins to look for what fixes the thing that is asked about, if it is broken in `run`, which
+    /// stands at the moment that is looked at. Nobody waits for the fix of an earlier question.
+    pub(super) fn begin_fix(&mut self, asked: Asked, run: Option<&Run>) -> Option<Fix> {
         self.searches.retain(|search| matches!(search.place, Place::Console(_)));
-        let run = match self.playback.cursor {
-            None => self.runs.on_screen().run(),
-            Some(_) => self.side.history.as_ref()?.ready()?,
-        };
-        let cluster = &run.worlds()[asked.world].cluster;
+        let cluster = &run?.worlds()[asked.world].cluster;
         let advisor = Advisor::new(cluster, why::broken(asked.question, cluster)?);
         let at = cluster.now();
         self.searches.push_back(Search { advisor, place: Place::Causes(asked) });
         Some(Fix { at, found: None })
     }
 
-    /// Goes on with the first search by a slice. Returns whether there is more to do.
-    pub(super) fn work_on_advice(&mut self) -> bool {
+    /// Goes on with the first search by a slice. Returns whether that search has ended. `answer`
+    /// has the causes that are shown.
+    pub(super) fn work(
+        &mut self,
+        console: &mut Console,
+        answer: Option<&mut Rc<Answer>>,
+        lang: Lang,
+    ) -> bool {
         let Some(Search { advisor, place }) = self.searches.front_mut() else { return false };
-        let answer = self.side.answer.as_mut();
         let answer =
             answer.filter(|answer| matches!(place, Place::Causes(to) if *to == answer.asked));
         let is_wanted = matches!(place, Place::Console(_)) || answer.is_some();
         if is_wanted && advisor.work(SLICE_ITEMS) {
-            return true;
+            return false;
         }
         let found: Vec<AdviceText> = advisor.found().iter().map(AdviceText::of).collect();
         match place {
             Place::Console(entry) => {
-                let entries = Rc::make_mut(&mut self.console.entries);
+                let entries = Rc::make_mut(&mut console.entries);
                 if let Some(pending) = entries.iter_mut().rfind(|other| *other == entry) {
-                    pending.text = advice_text(&found, self.lang);
+                    pending.text = advice_text(&found, lang);
                 }
             }
             Place::Causes(_) => {
@@ -119,7 +129,6 @@ impl Model {
             }
         }
         self.searches.pop_front();
-        self.playback.redraw();
-        !self.searches.is_empty()
+        true
     }
 }

@@ -4,14 +4,12 @@
 use scenario::{Input, Origin, Outcome, Record, Request, Run, RunInput};
 use sim::Millis;
 
-use super::advice::Search;
 use super::clock::Playing;
-use super::console::{Entry, EntryKind, answers};
 use super::guide::history::continues_action;
 use super::journal::Section;
 use super::runs::SavedRun;
 use super::session::{OnReady, Session};
-use super::{Effect, Model, Msg, Notice, Update};
+use super::{Effect, Model, Notice, Update};
 
 /// Something about branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,141 +104,6 @@ impl Model {
         session.bookmarks = self.runs.shown.bookmarks.clone();
         session.bookmarks.retain(|bookmark| bookmark.at <= until);
         self.change_run(|runs| runs.show(session));
-    }
-
-    /// Performs an input at the moment that is looked at. It is kept outside first: should it break
-    /// the page, the run survives.
-    pub(super) fn perform(&mut self, input: RunInput) -> Update {
-        self.perform_all(vec![input])
-    }
-
-    /// The same for several inputs, one after the other.
-    pub(super) fn perform_all(&mut self, inputs: Vec<RunInput>) -> Update {
-        let requests = Vec::from_iter(inputs.iter().filter_map(|input| match input {
-            RunInput::Issue { request, .. } => Some(request),
-            RunInput::StartStep(_) | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => None,
-        }));
-        if let Some(update) = self.intercept(&requests, None).or_else(|| self.conceal(&requests)) {
-            return update;
-        }
-        if self.is_in_course() && !self.is_in_exercise() && !inputs.iter().all(is_question) {
-            // A lesson has no branches before its task.
-            self.playback.cursor = None;
-        }
-        match self.playback.cursor {
-            Some(_) if inputs.iter().all(is_question) => {
-                inputs.into_iter().for_each(|input| self.ask_history(input));
-                Update::redraw()
-            }
-            Some(moment) => {
-                let record = self.runs.shown.record().into_owned();
-                let before = record.inputs.iter().filter(|input| input.at <= moment).count();
-                let on_ready = OnReady { inputs, look_at: None };
-                self.show_branch(&record, before, moment, on_ready);
-                Update { redraw: true, effects: vec![self.kept()] }
-            }
-            None => self.perform_now(inputs),
-        }
-    }
-
-    /// Has inputs kept outside, then performed one after the other at the newest moment.
-    pub(super) fn perform_now(&mut self, inputs: Vec<RunInput>) -> Update {
-        let shown = &mut self.runs.shown;
-        shown.is_viewed = false;
-        let inputs: Vec<RunInput> = inputs.into_iter().filter_map(|it| shown.defer(it)).collect();
-        let mut effects = vec![Effect::Keep(self.runs.journal(&inputs))];
-        effects.extend(inputs.into_iter().map(|input| Effect::Then(Msg::CarryOut(input))));
-        Update { redraw: true, effects }
-    }
-
-    /// Performs an input that has been kept.
-    pub(super) fn carry_out(&mut self, input: RunInput) -> Update {
-        if self.playback.cursor.is_some() || self.runs.shown.is_replaying() {
-            return self.perform(input);
-        }
-        // That there is a run to go back to was read, and stands in the sheet of branches.
-        let is_read = |notice: &Notice| {
-            matches!(
-                notice,
-                Notice::Suspended(_) | Notice::DrillKept | Notice::Removed(_) | Notice::Quiet
-            )
-        };
-        self.notice = self.notice.filter(|notice| !is_read(notice));
-        (self.share.copied, self.exercise.answer) = (None, None);
-        self.echo_steps();
-        let is_wait = matches!(&input, RunInput::Issue { request: Request::Wait(_), .. });
-        let is_command = matches!(&input, RunInput::Issue { request: Request::Command(_), .. });
-        if let RunInput::Issue { request, .. } = &input
-            && is_wait
-        {
-            self.console.open_wait = Some(request.clone());
-            // A wait has no answer, and a learner has no other sign that it was taken.
-            if self.is_in_course() {
-                let echo =
-                    Entry::answered(0, &request.to_string(), (EntryKind::Done, String::new()));
-                self.console.answer(Entry { world: None, ..echo });
-            }
-        }
-        let mut is_done = false;
-        let issued = self.runs.shown.perform(input);
-        let mut entries = issued.map(|at| answers(self.run(), at, self.lang)).unwrap_or_default();
-        if self.is_concealed() {
-            entries.iter_mut().for_each(|entry| entry.asked = None);
-        }
-        self.note_outcome(issued, &entries);
-        self.echo_steps();
-        if let Some(issued) = issued {
-            is_done = self.run().issued()[issued].outcomes.contains(&Some(Outcome::Done));
-            self.console.begin_answer();
-            for entry in entries {
-                self.console.answer(entry);
-            }
-            // Advice would solve a drill.
-            if !self.is_concealed() {
-                self.begin_searches(Search::after(self.runs.shown.run(), issued, self.lang));
-            }
-        }
-        self.look();
-        self.refresh_guide();
-        match self.playback.clock.playing {
-            Playing::Paused | Playing::Freely if self.guide.acting.is_pending() => {
-                self.play_freely()
-            }
-            // It says itself how long.
-            Playing::Paused | Playing::Freely if is_wait => {
-                self.playback.clock.playing = Playing::Step;
-            }
-            Playing::Paused if is_command && is_done => self.show_effect(),
-            Playing::Paused | Playing::Freely | Playing::Step | Playing::Through => {}
-        }
-        self.playback.clock.notice();
-        Update::redraw()
-    }
-
-    /// Goes on with the replay of the run on the screen by a slice. Returns whether there is more
-    /// to do.
-    pub(super) fn replay(&mut self) -> bool {
-        if self.run().limit().is_some() && self.run().now() < self.runs.shown.record().until {
-            // The rest of the record cannot be replayed, and would be lost with the next save.
-            self.runs.keep_copy();
-            self.report_limit();
-        }
-        let Some(OnReady { inputs, look_at }) = self.runs.shown.replay() else {
-            return true;
-        };
-        let outcome = self.runs.shown.outcome.take();
-        let difference = outcome.and_then(|outcome| outcome.notice(self.run()));
-        self.share.notes.extend(difference);
-        self.leave_screen();
-        if !inputs.is_empty() || look_at.is_some() {
-            self.playback.cursor = None;
-        }
-        for input in inputs {
-            drop(self.carry_out(input));
-        }
-        self.playback.cursor = look_at.or(self.playback.cursor);
-        self.look();
-        false
     }
 
     /// Whether there is an action to be undone.
@@ -357,6 +220,6 @@ fn carried_out(run: &Run, inputs: &[Input]) -> Vec<Option<bool>> {
 }
 
 /// Whether an input only asks and changes nothing.
-fn is_question(input: &RunInput) -> bool {
+pub(super) fn is_question(input: &RunInput) -> bool {
     matches!(input, RunInput::Issue { request: Request::Query(_), .. })
 }

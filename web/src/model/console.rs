@@ -1,18 +1,23 @@
 //! The console: what is typed, for which worlds, and what was answered.
 
+mod entry;
+mod offers;
+
 use std::rc::Rc;
 
-use scenario::{LineFilter, Outcome, Query, Request, Run, Target, help_first};
+use scenario::{LineFilter, Outcome, Request, Run, RunInput, Target};
 use text::text;
-use view::Lang;
-use view::console::answer::without_pd;
-use view::console::{Answer, Status};
-use view::why::Question;
-use view::why::refused::{Instead, full_width, question, right};
+use view::why::refused::{command, full_width};
 use view::words::clock::Elapsed;
+use view::{ClusterView, Lang};
 
-use super::console_offers::Offers;
-use super::inspect::Asked;
+use super::Effect;
+use super::overlays::Go;
+pub(crate) use entry::{Entry, EntryKind, answers};
+pub(crate) use offers::{Offers, names_in};
+
+/// How many lines are remembered from visit to visit.
+const REMEMBERED: usize = 100;
 
 /// How many answers are kept.
 const KEPT: usize = 200;
@@ -67,9 +72,9 @@ pub(crate) struct Console {
     /// Where in `entries` the last answer begins; `None` once it was read.
     pub(crate) answered_from: Option<usize>,
     /// Lines that were carried out.
-    pub(super) history: Vec<String>,
+    history: Vec<String>,
     /// The history's line on display, counted from the newest.
-    pub(super) recalled: Option<usize>,
+    recalled: Option<usize>,
     /// The typed wait whose end has not been seen yet.
     pub(super) open_wait: Option<Request>,
     /// Answers that jq has not been given yet, each with its filter.
@@ -78,32 +83,94 @@ pub(crate) struct Console {
     failed: Vec<Entry>,
 }
 
-/// A line and its answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
-    /// What was typed.
-    pub(crate) line: String,
-    /// Which world answered; `None` if it is the same for all it was for.
-    pub(crate) world: Option<usize>,
-    /// What was answered.
-    pub(crate) text: String,
-    /// The filter that jq has yet to apply to it.
-    pub(crate) filter: Option<String>,
-    /// The filters of lines that follow jq.
-    pub(crate) then: Vec<LineFilter>,
-    /// Whether the console shows its beginning, and not its end, where it does not fit.
-    pub(crate) is_read_from_top: bool,
-    /// Whether it was refused.
-    pub(crate) kind: EntryKind,
-    /// Where the line is wrong, in characters from 1.
-    pub(crate) wrong_at: Option<usize>,
-    /// What to ask so that the causes of a refusal are told.
-    pub(crate) asked: Option<Asked>,
-    /// What would be right instead.
-    pub(crate) right: Option<Instead>,
+/// The part of a message that the rest of the page has to handle.
+pub(super) enum ConsoleRequest {
+    /// Carry out the commands in this text.
+    Run(String),
+    ReportMissingJq,
+    CloseNotice,
 }
 
 impl Console {
+    /// Takes in a message. `view` has the things that a line can name, and the run has so many
+    /// `worlds`.
+    pub(super) fn update(
+        &mut self,
+        msg: ConsoleMsg,
+        view: &ClusterView,
+        worlds: usize,
+        lang: Lang,
+    ) -> Option<ConsoleRequest> {
+        match msg {
+            ConsoleMsg::Input(line) => self.type_in(line, &names_in(view)),
+            ConsoleMsg::Submit => return Some(ConsoleRequest::Run(self.take())),
+            ConsoleMsg::Paste(text) => return Some(ConsoleRequest::Run(self.take() + &text)),
+            ConsoleMsg::Older if self.point_at_offer(Go::Before) => {}
+            ConsoleMsg::Newer if self.point_at_offer(Go::Next) => {}
+            ConsoleMsg::Older => self.recall(1),
+            ConsoleMsg::Newer => self.recall(-1),
+            ConsoleMsg::For(Target::One(world)) if worlds <= world => {}
+            ConsoleMsg::For(target) => self.target = Some(target),
+            ConsoleMsg::Take(candidate) => self.take_offer(candidate, &names_in(view)),
+            ConsoleMsg::CloseOffers => {
+                if self.offers.take().is_none() {
+                    self.answered_from = None;
+                }
+            }
+            ConsoleMsg::Filtered { json, filter, text } => {
+                self.show_filtered(&json, &filter, text.as_deref(), lang);
+                if text.is_none() {
+                    return Some(ConsoleRequest::ReportMissingJq);
+                }
+            }
+            ConsoleMsg::FilterAgain => {
+                let failed = std::mem::take(&mut self.failed);
+                self.show(failed);
+                return Some(ConsoleRequest::CloseNotice);
+            }
+        }
+        None
+    }
+
+    /// The inputs in a typed or pasted text. A line that cannot be read is answered at once.
+    pub(super) fn read(&mut self, text: &str, target: Target, lang: Lang) -> Vec<RunInput> {
+        let mut inputs = Vec::new();
+        for line in scenario::pasted(text.lines()) {
+            self.remember(&line);
+            if line == "clear" {
+                (self.entries, self.answered_from) = (Rc::default(), None);
+                continue;
+            }
+            match scenario::parse(&line) {
+                Ok(request) => inputs.push(RunInput::Issue { request, target }),
+                Err(error) => self.show([Entry {
+                    wrong_at: Some(error.column),
+                    right: full_width(&line).or(error.problem.right().map(command)),
+                    ..Entry::of_page(&line, EntryKind::Refused, error.problem.text(lang))
+                }]),
+            }
+        }
+        inputs
+    }
+
+    /// Answers a request that the page does not pass on.
+    pub(super) fn refuse(&mut self, request: &Request, reason: &str) {
+        self.show([Entry::of_page(&request.to_string(), EntryKind::Refused, reason.to_owned())]);
+    }
+
+    /// Shows that a request was taken, although it has no answer.
+    pub(super) fn echo(&mut self, request: &Request) {
+        self.answer(Entry::of_page(&request.to_string(), EntryKind::Done, String::new()));
+    }
+
+    /// Shows entries as one new answer.
+    pub(super) fn show(&mut self, entries: impl IntoIterator<Item = Entry>) {
+        self.answered_from = Some(self.entries.len());
+        for entry in entries {
+            self.answer(entry);
+        }
+    }
+
     /// Another run of so many worlds is shown: what was answered stays to be read, but its causes
     /// were those of the run before.
     pub(super) fn forget_run(&mut self, worlds: usize) {
@@ -114,44 +181,28 @@ impl Console {
             Rc::make_mut(&mut self.entries).iter_mut().for_each(|entry| entry.asked = None);
         }
     }
-}
 
-impl Entry {
-    /// What a world said.
-    pub(super) fn answered(world: usize, line: &str, (kind, text): (EntryKind, String)) -> Entry {
-        Entry {
-            line: line.to_owned(),
-            world: Some(world),
-            text,
-            filter: None,
-            then: Vec::new(),
-            is_read_from_top: false,
-            kind,
-            wrong_at: None,
-            asked: None,
-            right: None,
+    /// Keeps a line among the older ones.
+    pub(crate) fn remember(&mut self, line: &str) {
+        if !line.is_empty() && self.history.last().is_none_or(|last| last != line) {
+            self.history.push(line.to_owned());
         }
     }
-}
 
-/// How a line was taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum EntryKind {
-    /// It was carried out.
-    Done,
-    /// It was refused: nothing has changed.
-    Refused,
-}
+    /// Keeps the newest lines from visit to visit.
+    pub(super) fn kept_history(&self) -> Effect {
+        let from = self.history.len().saturating_sub(REMEMBERED);
+        Effect::Remember("history", self.history[from..].join("\n"))
+    }
 
-impl Console {
     /// Takes the line to be carried out.
-    pub(crate) fn take(&mut self) -> String {
+    fn take(&mut self) -> String {
         (self.recalled, self.offers) = (None, None);
         std::mem::take(&mut self.line)
     }
 
     /// Shows an older line (1) or a newer one (-1).
-    pub(crate) fn recall(&mut self, by: i64) {
+    fn recall(&mut self, by: i64) {
         self.offers = None;
         let at = self.recalled.map_or(-1, |at| at as i64) + by;
         let last = self.history.len() as i64 - 1;
@@ -165,12 +216,7 @@ impl Console {
         self.line = self.history[(last - at) as usize].clone();
     }
 
-    /// Removes all answers, as `clear` does in a terminal.
-    pub(super) fn clear(&mut self) {
-        (self.entries, self.answered_from) = (Rc::default(), None);
-    }
-
-    /// Writes down an answer.
+    /// Adds an entry to the last answer.
     pub(crate) fn answer(&mut self, entry: Entry) {
         if let Some(filter) = &entry.filter {
             self.failed.clear();
@@ -183,22 +229,14 @@ impl Console {
             self.answered_from = self.answered_from.map(|from| from.saturating_sub(1));
         }
     }
-}
 
-impl Console {
     /// Takes the answers that jq is to filter, each with its filter.
     pub(crate) fn take_unfiltered(&mut self) -> Vec<(String, String)> {
         std::mem::take(&mut self.unfiltered)
     }
 
     /// Shows what jq made of answers.
-    pub(super) fn show_filtered(
-        &mut self,
-        json: &str,
-        filter: &str,
-        text: Option<&str>,
-        lang: Lang,
-    ) {
+    fn show_filtered(&mut self, json: &str, filter: &str, text: Option<&str>, lang: Lang) {
         let entries = Rc::make_mut(&mut self.entries).iter_mut();
         let is_it =
             |entry: &&mut Entry| entry.filter.as_deref() == Some(filter) && entry.text == json;
@@ -225,17 +263,8 @@ impl Console {
         for (world, outcome) in issued.outcomes.iter().enumerate() {
             if let Some(Outcome::NotReached(at)) = outcome {
                 let text = text!(lang, "console-not-reached", time = Elapsed(*at));
-                self.begin_answer();
-                self.answer(Entry::answered(world, &wait.to_string(), (EntryKind::Refused, text)));
+                self.show([Entry::answered(world, &wait.to_string(), (EntryKind::Refused, text))]);
             }
-        }
-    }
-
-    /// Gives the answers to jq again that it could not be downloaded for.
-    pub(super) fn filter_again(&mut self) {
-        self.begin_answer();
-        for entry in std::mem::take(&mut self.failed) {
-            self.answer(entry);
         }
     }
 }
@@ -248,60 +277,6 @@ fn shortened(output: &str, lang: Lang) -> String {
     let error = Some(last).filter(|it| it.starts_with("jq: error") && it.len() < MAX_JQ_CHARS);
     let note = text!(lang, "jq-shortened", lines = MAX_JQ_LINES, characters = MAX_JQ_CHARS);
     [shown.trim_end(), &note].into_iter().chain(error).collect::<Vec<_>>().join("\n")
-}
-
-/// The answers to what was issued, one a world, or one for all if they are the same.
-pub(crate) fn answers(run: &Run, issued: usize, lang: Lang) -> Vec<Entry> {
-    let issued = &run.issued()[issued];
-    let line = run.scenario().named(&issued.request);
-    let mut entries: Vec<Entry> = Vec::new();
-    for (world, outcome) in issued.outcomes.iter().enumerate() {
-        if let Some(outcome) = outcome {
-            entries.extend(entry(run, world, &line, &issued.request, outcome, lang));
-        }
-    }
-    let all_same = entries.windows(2).all(|pair| pair[0].text == pair[1].text);
-    if all_same && 1 < entries.len() {
-        entries.truncate(1);
-        entries[0].world = None;
-    }
-    entries
-}
-
-/// The answer of one world, with what the page adds: its causes, and what would be right.
-fn entry(
-    run: &Run,
-    world: usize,
-    line: &str,
-    request: &Request,
-    outcome: &Outcome,
-    lang: Lang,
-) -> Option<Entry> {
-    let cluster = &run.worlds()[world].cluster;
-    let Answer { text, status } = Answer::of(cluster, request, outcome, lang)?;
-    let kind = if status == Status::Done { EntryKind::Done } else { EntryKind::Refused };
-    let mut entry = Entry::answered(world, line, (kind, text));
-    match &status {
-        Status::Done => {}
-        Status::Failed => entry.right = full_width(line),
-        Status::Refused(refusal) => {
-            entry.asked =
-                question(refusal, cluster.events()).map(|question| Asked { world, question });
-            entry.right = full_width(line).or(Some(right(refusal)));
-        }
-    }
-    let Request::Query(query) = request else { return Some(entry) };
-    if let (Status::Done, Some((filter, then))) = (status, query.jq()) {
-        (entry.filter, entry.then) = (Some(filter.to_owned()), then.to_vec());
-    }
-    if *query == Query::Help {
-        entry.text.insert_str(0, &help_first(&run.scenario().real_commands(), lang));
-    }
-    entry.is_read_from_top = matches!(query, Query::Help | Query::HelpOn(_));
-    if query.asks_pd() && without_pd(cluster).is_some() {
-        entry.asked = Some(Asked { world, question: Question::Pd });
-    }
-    Some(entry)
 }
 
 #[cfg(test)]

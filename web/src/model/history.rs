@@ -8,8 +8,7 @@ use view::inspect::Tab;
 use view::scene::Layer;
 use view::words::clock::Elapsed;
 
-use super::advice::Search;
-use super::console::answers;
+use super::console::{Entry, answers};
 use super::{Mode, Model};
 
 /// How far it goes in one go, in simulated milliseconds.
@@ -118,21 +117,23 @@ impl Model {
         if !history.is_ready {
             return true;
         }
+        let (mut entries, mut asked) = (Vec::new(), Vec::new());
         let questions = std::mem::take(&mut history.questions);
-        if !questions.is_empty() {
-            self.console.begin_answer();
-        }
-        let mut searches = Vec::new();
+        let has_questions = !questions.is_empty();
         for question in questions {
             let Some(issued) = history.run.perform(question) else { continue };
             let at = Elapsed(history.run.now());
-            for mut entry in answers(&history.run, issued, self.lang) {
-                entry.line = format!("[{at}] {}", entry.line);
-                self.console.answer(entry);
+            for entry in answers(&history.run, issued, self.lang) {
+                entries.push(Entry { line: format!("[{at}] {}", entry.line), ..entry });
             }
-            searches.extend(Search::after(&history.run, issued, self.lang));
+            asked.push(issued);
         }
-        self.begin_searches(searches);
+        if has_questions {
+            self.console.show(entries);
+        }
+        for issued in asked {
+            self.advice.begin(&history.run, issued, &mut self.console, self.lang);
+        }
         self.playback.redraw();
         self.inspect();
         false

@@ -237,7 +237,11 @@ impl Model {
         let events = self.runs.on_screen().events(asked.world);
         let upto = self.frame.worlds[asked.world].events.min(events.len());
         let event = asked.question.answer(&events[..upto]);
-        let fix = self.begin_fix(asked);
+        let run = match self.playback.cursor {
+            None => Some(self.runs.on_screen().run()),
+            Some(_) => self.side.history.as_ref().and_then(History::ready),
+        };
+        let fix = self.advice.begin_fix(asked, run);
         self.tell_causes(asked, event, fix, opener);
     }
 

@@ -9,7 +9,7 @@ use view::control::zones;
 use view::guide::{Choice, Kind, fitting, fitting_group, stores_name};
 use view::{EntityRef, Lang};
 
-use super::console::Entry;
+use super::console::{Entry, names_in};
 use super::inspect::{Asked, SideMsg};
 use super::overlays::Go;
 use super::palette::Palette;
@@ -345,7 +345,7 @@ impl Model {
         match action.edited_part(&line) {
             None => self.choose(action.request),
             Some(part) => {
-                let names = self.names();
+                let names = names_in(self.world(0));
                 self.overlays.palette = Some(Palette::asking(action.label, line, part, &names));
                 Update::redraw()
             }

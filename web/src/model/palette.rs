@@ -8,6 +8,7 @@ use scenario::{Completion, Names, complete};
 use view::control::actions::{Action, Care, Group, name_of};
 use view::{EntityRef, Lang};
 
+use super::console::names_in;
 use super::overlays::Go;
 use super::palette_match::score;
 use super::{Effect, Model, Msg, Preference, Seek, Sheet, Theme, Unit, Update, ViewForm, Way};
@@ -174,7 +175,7 @@ impl Model {
     }
 
     fn type_into_palette(&mut self, typed: String) {
-        let names = self.names();
+        let names = names_in(self.world(0));
         let is_form = self.overlays.palette.as_ref().is_some_and(|palette| palette.form.is_some());
         let found = if is_form { Rc::default() } else { self.search(&typed) };
         if let Some(palette) = &mut self.overlays.palette {

@@ -70,7 +70,7 @@ impl Model {
 
     /// Whether a frame has anything to simulate.
     pub(crate) fn has_work(&self) -> bool {
-        self.playback.clock.is_playing() || self.is_replaying() || !self.searches.is_empty()
+        self.playback.clock.is_playing() || self.is_replaying() || self.advice.is_at_work()
     }
 
     /// Sets how far this frame goes, and starts the next step where all are played through.
@@ -225,6 +225,13 @@ impl Model {
             return false;
         }
         more || self.work_on_advice()
+    }
+
+    fn work_on_advice(&mut self) -> bool {
+        if self.advice.work(&mut self.console, self.side.answer.as_mut(), self.lang) {
+            self.playback.redraw();
+        }
+        self.advice.is_at_work()
     }
 
     /// Ends a frame: shows what came of it. What was not done in time is not owed.

@@ -1,4 +1,8 @@
-//! What each message changes.
+//! Routes each message to the part of the page that it is for. A part knows nothing of [`Model`]:
+//! it gets what it needs as arguments, and returns a request where others have to act. The modules
+//! here carry out those requests.
+
+mod inputs;
 
 use super::clock::{SPEEDS, Skip};
 use super::viewing::ViewMsg;

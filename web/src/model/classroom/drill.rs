@@ -179,7 +179,8 @@ impl Model {
             } else {
                 continue;
             };
-            return Some(self.refuse_line(request, key));
+            self.console.refuse(request, self.lang.text(key));
+            return Some(Update::redraw());
         }
         None
     }

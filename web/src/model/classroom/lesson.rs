@@ -442,7 +442,10 @@ impl Model {
                 let name = lang.text("lesson-refused").to_owned();
                 self.show_note(name, Note::plain(lang.text(key)), place.clone())
             }
-            None => self.refuse_line(request, key),
+            None => {
+                self.console.refuse(request, lang.text(key));
+                Update::redraw()
+            }
         };
         if key == "checklist-first" {
             self.sitting_mut()?.checklist.as_mut()?.is_asked = true;
@@ -471,8 +474,7 @@ impl Model {
             let entries = answers(self.run(), at, self.lang);
             self.note_outcome(Some(at), &entries);
             if is_shown {
-                self.console.begin_answer();
-                entries.into_iter().for_each(|entry| self.console.answer(entry));
+                self.console.show(entries);
             }
             has_written |= written.is_some();
         }

@@ -14,7 +14,7 @@ use crate::model::console::{Entry, EntryKind};
 use crate::model::inspect::{Asked, SideMsg};
 use crate::model::menu::{Note, Place};
 use crate::model::viewing::ViewMsg;
-use crate::model::{Effect, Model, Update};
+use crate::model::{Model, Update};
 
 /// The action that is being carried out.
 #[derive(Default)]
@@ -158,7 +158,7 @@ impl Model {
         let unanswered = pending.len();
         let mut update = self.perform_all(take_batch(&mut pending));
         self.guide.acting = Acting { pending, unanswered, place };
-        update.effects.insert(0, Effect::Remember("history", self.console.kept_history()));
+        update.effects.insert(0, self.console.kept_history());
         update
     }
 

@@ -211,7 +211,9 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     let chosen = model.overlays.recent[0].clone();
     assert!(effects.contains(&Effect::Remember("recent", chosen.clone())));
     let mut later = self::model();
-    later.remember_overlays("stop store 5\nheal", &chosen);
+    later.console.remember("stop store 5");
+    later.console.remember("heal");
+    later.overlays.recent = vec![chosen.clone()];
     send(&mut later, PaletteMsg::Toggle);
     let palette = later.overlays.palette.clone().expect("it is open");
     assert!(palette.found[0].is_recent);

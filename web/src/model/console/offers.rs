@@ -1,12 +1,11 @@
-//! What the console offers while a line is typed, and the lines it remembers.
+//! What the console offers while a line is typed.
 
 use scenario::{Completion, Names, complete};
+use sim::sorted::SortedSet;
+use view::ClusterView;
 
-use super::console::Console;
-use super::overlays::Go;
-
-/// How many lines are remembered from visit to visit.
-const REMEMBERED: usize = 100;
+use super::Console;
+use crate::model::overlays::Go;
 
 /// What the word being typed can become.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -51,22 +50,17 @@ impl Console {
             self.type_in(line, names);
         }
     }
+}
 
-    /// Keeps a line among the older ones.
-    pub(super) fn remember(&mut self, line: &str) {
-        if !line.is_empty() && self.history.last().is_none_or(|last| last != line) {
-            self.history.push(line.to_owned());
-        }
-    }
-
-    /// The lines that are kept from visit to visit, the oldest first.
-    pub(super) fn kept_history(&self) -> String {
-        let from = self.history.len().saturating_sub(REMEMBERED);
-        self.history[from..].join("\n")
-    }
-
-    /// What is answered from now on is one answer, and is shown.
-    pub(crate) fn begin_answer(&mut self) {
-        self.answered_from = Some(self.entries.len());
+/// What a line can name.
+pub(crate) fn names_in(view: &ClusterView) -> Names {
+    let lanes = &view.matrix.lanes;
+    let zones = lanes.iter().map(|lane| lane.zone.as_str()).filter(|zone| !zone.is_empty());
+    let zones = SortedSet::from_iter(zones);
+    Names {
+        stores: lanes.iter().map(|lane| lane.store).collect(),
+        regions: view.matrix.rows.iter().map(|row| row.region).collect(),
+        tables: view.tables.iter().map(|table| table.name.to_string()).collect(),
+        zones: zones.into_iter().map(str::to_owned).collect(),
     }
 }
