@@ -2,8 +2,6 @@
 //! called here, so all of it is tested natively.
 
 pub(crate) mod advice;
-pub(crate) mod bookmarks;
-pub(crate) mod branches;
 pub(crate) mod build;
 pub(crate) mod classroom;
 pub(crate) mod clock;
@@ -16,7 +14,7 @@ pub(crate) mod hunt;
 pub(crate) mod strip;
 pub(crate) mod guide;
 pub(crate) mod hand_in;
-mod history;
+pub(crate) mod history;
 pub(crate) mod inspect;
 pub(crate) mod overlays;
 pub(crate) mod journal;
@@ -53,8 +51,6 @@ use view::state::timeline::Frame;
 use view::words::knob::Knob;
 
 use advice::Advice;
-pub(crate) use bookmarks::BookmarkMsg;
-pub(crate) use branches::BranchMsg;
 use build::{Build, BuildMsg};
 use classroom::Classroom;
 pub(crate) use classroom::ClassroomMsg;
@@ -62,6 +58,8 @@ pub(crate) use console::{Console, ConsoleMsg};
 use exercise::{Exercise, ExerciseMsg};
 pub(crate) use graph::{Graph, GraphMsg};
 use guide::{Guide, GuideMsg};
+use history::Past;
+pub(crate) use history::{BookmarkMsg, BranchMsg};
 use inspect::{Side, SideMsg};
 pub(crate) use overlays::{OverlayMsg, Overlays};
 use pictures::Pictures;
@@ -379,6 +377,7 @@ pub(crate) struct Model {
     /// The incidents that can be opened: their ids and titles.
     pub(crate) incidents: Rc<[(&'static str, Text)]>,
     pub(crate) runs: Runs,
+    past: Past,
     pub(crate) guide: Guide,
     pub(crate) playback: Playback,
     pub(crate) settings: Settings,
@@ -473,6 +472,7 @@ impl Model {
         let mut model = Model {
             incidents: library::titles().chain(library::clusters()).collect(),
             runs,
+            past: Past::default(),
             playback: Playback::default(),
             settings: Settings::default(),
             selected: None,

@@ -11,9 +11,8 @@ use super::sends;
 use super::term;
 use super::world::name;
 use crate::effects;
-use crate::model::branches::BranchRow;
+use crate::model::history::{Bookmark, BranchRow};
 use crate::model::runs::SavedRun;
-use crate::model::session::Bookmark;
 use crate::model::{BookmarkMsg, BranchMsg, Mode, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
 /// The sheet over the page, if there is one.

@@ -13,8 +13,7 @@ use yew::{Callback, Html, html};
 
 use super::when;
 use crate::effects;
-use crate::model::branches::BranchRow;
-use crate::model::session::Bookmark;
+use crate::model::history::{Bookmark, BranchRow};
 use crate::model::{Mode, Model, Msg, Seek};
 
 /// The time line is drawn over so many tenths of a unit, whatever its length.

@@ -8,8 +8,7 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;
-use crate::model::branches::BranchRow;
-use crate::model::session::Bookmark;
+use crate::model::history::{Bookmark, BranchRow};
 use crate::model::side_texts::MarkLabel;
 use crate::model::{BranchMsg, Msg, Seek};
 

@@ -25,9 +25,9 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
             { extras(model, send) }
             <time class="mute">{ &WallClock::at(model.shown_at()).time()[..10] }</time>
             <TimeMarks lang={model.lang} marks={model.side_texts.marks.clone()}
-                branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.clone()}
+                branches={model.branch_rows()} bookmarks={model.runs.on_screen().bookmarks.to_vec()}
                 send={send.clone()} />
-            { button("redo", model.lang, redo, ("redo", model.can_redo()), on_redo) }
+            { button("redo", model.lang, redo, ("redo", model.history().can_redo()), on_redo) }
         </div>
     }
 }
@@ -104,7 +104,7 @@ fn unit_word(unit: Unit) -> &'static str {
 /// Bookmarks, branches and the keys.
 fn extras(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let set = model.is_bookmarked();
+    let set = model.runs.shown.bookmarks.has(model.shown_at());
     let word = if set { "bookmark-remove" } else { "bookmark-set" };
     let branches = model.runs.branches().count() + 1;
     let history = lang.text("history");

@@ -87,7 +87,7 @@ impl Model {
         self.follow_tour();
         // The Raft logs of an earlier moment need a replay, which the scene before may not have.
         if layers != self.viewing.scene.layers {
-            self.follow_history();
+            self.follow_past();
         }
 
         // Words stay until they can have been read, unless they would be wrong about the verdict.

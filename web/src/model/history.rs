@@ -1,141 +1,196 @@
-//! The run on the screen, replayed up to the moment that is looked at: what the recorded views do
-//! not keep (Raft, caches, plans) is there once more. Done slice by slice, so that the page stays
-//! quick.
+//! Going back and doing something else: an input that is given while looking back begins a branch
+//! at that moment, and the run so far is kept. To undo an input is to begin a branch before it.
 
-use scenario::{Replay, Run, RunInput};
+mod bookmarks;
+mod past;
+
+use scenario::{Input, Origin, Outcome, Record, Request, Run, RunInput, Saved};
 use sim::Millis;
-use view::inspect::Tab;
-use view::scene::Layer;
-use view::words::clock::Elapsed;
+use view::Lang;
 
-use super::console::{Entry, answers};
-use super::{Mode, Model};
+use super::guide::history::continues_action;
+use super::runs::{Runs, SavedRun};
+pub(crate) use bookmarks::{Bookmark, BookmarkMsg, Bookmarks};
+pub(crate) use past::Past;
 
-/// How far it goes in one go, in simulated milliseconds.
-const SLICE_MS: u64 = 2_000;
-
-/// A run on its way to an earlier moment.
-pub(crate) struct History {
-    run: Run,
-    replay: Replay,
-    until: Millis,
-    is_ready: bool,
-    /// How many inputs the run on the screen had when this began.
-    inputs: usize,
-    /// What is to be answered as of that moment.
-    questions: Vec<RunInput>,
+/// Something about branches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum BranchMsg {
+    /// Show the run of this number.
+    Switch(u32),
+    /// Forget the run of this number.
+    Delete(u32),
+    /// Go back to before the last action.
+    Undo,
+    /// Do again what was undone last.
+    Redo,
 }
 
-impl History {
-    /// The run, once it is there.
-    pub(crate) fn ready(&self) -> Option<&Run> {
-        self.is_ready.then_some(&self.run)
-    }
-
-    fn go_on(&mut self) {
-        let next = self.replay.next(&mut self.run).map_or(self.until, |next| next.min(self.until));
-        let now = self.run.now();
-        self.is_ready = next <= now || self.run.limit().is_some();
-        if !self.is_ready {
-            self.run.advance(next.min(now.after(SLICE_MS)));
-        }
-    }
+/// A branch in the list of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct BranchRow {
+    pub(crate) number: u32,
+    /// Whether it is the one on the screen.
+    pub(crate) is_shown: bool,
+    /// Where it leaves the run that it has most in common with.
+    pub(crate) from: Millis,
+    /// The input that sets it apart.
+    pub(crate) name: String,
 }
 
-impl Model {
-    /// Has a question answered as of the moment that is looked at.
-    pub(super) fn ask_history(&mut self, question: RunInput) {
-        self.replay_history();
-        if let Some(history) = &mut self.side.history {
-            history.questions.push(question);
-            history.is_ready = false;
-        }
+/// The run to which Undo or Redo leads.
+pub(super) enum Jump {
+    /// The saved run of this number.
+    Saved(u32),
+    /// A new branch that has the first `inputs` of a record, and ends at `until`.
+    Branch { record: Record, inputs: usize, until: Millis },
+    /// The one on the screen.
+    Stay,
+}
+
+/// The runs of the scenario on the screen, read as actions and branches.
+pub(crate) struct History<'a> {
+    pub(super) runs: &'a Runs,
+    /// The run that an embed was opened with.
+    pub(super) set_up: Option<&'a Saved>,
+    pub(super) is_in_course: bool,
+}
+
+impl History<'_> {
+    pub(super) fn can_undo(&self) -> bool {
+        self.last_action(&self.runs.shown.record().inputs).is_some()
     }
 
-    /// Has the run replayed to the moment that is looked at, if an inspector or a Region needs it.
-    pub(super) fn follow_history(&mut self) {
-        let needs = match self.side.tab {
-            Tab::Story | Tab::Log => false,
-            Tab::Region
-            | Tab::Store
-            | Tab::Pd
-            | Tab::Recovery
-            | Tab::Tables
-            | Tab::Metrics
-            | Tab::Invariants => true,
-        };
-        let needs = needs && self.mode == Mode::Lab || self.viewing.scene.layers.has(Layer::Logs);
-        if self.has_questions() {
-            return;
-        }
-        if self.playback.cursor.is_none() || !needs {
-            self.side.history = None;
-        } else if self.may_replay_history() {
-            self.replay_history();
-        }
+    pub(crate) fn can_redo(&self) -> bool {
+        self.ahead().is_some()
     }
 
-    /// Begins the replay to the moment that is looked at, or goes on with the one under way.
-    fn replay_history(&mut self) {
-        let (until, record) = (self.frame.at, self.runs.shown.record());
-        let fits = |past: &History| past.run.now() <= until && past.inputs == record.inputs.len();
-        if !self.side.history.as_ref().is_some_and(fits) {
-            let scenario = (*self.runs.shown.scenario).clone();
-            let inputs = record.inputs.len();
-            let (run, replay) = Replay::begin(scenario, record.into_owned())
-                .expect("the run on the screen was begun with the same scenario");
-            let (is_ready, questions) = (false, Vec::new());
-            self.side.history = Some(History { run, replay, until, is_ready, inputs, questions });
-        }
-        if let Some(history) = &mut self.side.history {
-            history.is_ready &= history.until == until;
-            history.until = until;
-        }
+    /// The run just before the last action.
+    pub(super) fn undo(&self) -> Option<Jump> {
+        let record = self.runs.shown.record().into_owned();
+        let inputs = self.last_action(&record.inputs)?;
+        let until = self.runs.shown.run().begun_at(&record.inputs[inputs]);
+        Some(Jump::Branch { record, inputs, until })
     }
 
-    /// While time passes, only Raft logs keep the replay going: they are not recorded.
-    fn may_replay_history(&self) -> bool {
-        (!self.playback.clock.is_playing() || self.viewing.scene.layers.has(Layer::Logs))
-            && !self.runs.shown.is_replaying()
-    }
-
-    fn has_questions(&self) -> bool {
-        self.side.history.as_ref().is_some_and(|history| !history.questions.is_empty())
-    }
-
-    /// Whether an earlier moment is being replayed.
-    pub(super) fn is_replaying_history(&self) -> bool {
-        self.side.history.as_ref().is_some_and(|history| !history.is_ready)
-            && (self.may_replay_history() || self.has_questions())
-    }
-
-    /// Goes a slice on with it; answers and shows what was asked once it is there. Returns whether
-    /// there is more to do.
-    pub(super) fn work_on_history(&mut self) -> bool {
-        let Some(history) = &mut self.side.history else { return false };
-        history.go_on();
-        if !history.is_ready {
-            return true;
-        }
-        let (mut entries, mut asked) = (Vec::new(), Vec::new());
-        let questions = std::mem::take(&mut history.questions);
-        let has_questions = !questions.is_empty();
-        for question in questions {
-            let Some(issued) = history.run.perform(question) else { continue };
-            let at = Elapsed(history.run.now());
-            for entry in answers(&history.run, issued, self.lang) {
-                entries.push(Entry { line: format!("[{at}] {}", entry.line), ..entry });
+    /// The run with the action that was undone last.
+    pub(super) fn redo(&self) -> Option<Jump> {
+        let (mine, SavedRun { number, record, .. }) = (self.runs.shown.record(), self.ahead()?);
+        // The last input of each action that is ahead.
+        let mut ends = (mine.inputs.len()..record.inputs.len())
+            .filter(|at| !is_question(&record.inputs[*at].action))
+            .filter(|at| !continues_action(&record.inputs, at + 1));
+        Some(match (ends.next(), ends.next()) {
+            // It is the last one: the run goes on as it did then.
+            (Some(_), None) => Jump::Saved(*number),
+            (Some(end), Some(_)) => {
+                let until = record.inputs[end].at.max(mine.until);
+                Jump::Branch { record: record.clone(), inputs: end + 1, until }
             }
-            asked.push(issued);
-        }
-        if has_questions {
-            self.console.show(entries);
-        }
-        for issued in asked {
-            self.advice.begin(&history.run, issued, &mut self.console, self.lang);
-        }
-        self.playback.redraw();
-        self.inspect();
-        false
+            (None, _) => Jump::Stay,
+        })
     }
+
+    /// How many of these inputs the author of an embed has given.
+    fn set_up_inputs(&self, inputs: &[Input]) -> usize {
+        let given = self.set_up.iter().flat_map(|saved| &saved.record.inputs);
+        given.zip(inputs).take_while(|(given, input)| given.action == input.action).count()
+    }
+
+    /// The first input of the last action. A warm-up or an embed's set-up is no action, nor are
+    /// the steps of a lesson, or commands that were refused: to undo those would change nothing.
+    fn last_action(&self, inputs: &[Input]) -> Option<usize> {
+        let scenario = self.runs.shown.run().scenario();
+        let is_given = |input: &Input| match input.action {
+            RunInput::StartStep(step) => !scenario.steps[step].optional,
+            RunInput::Issue { .. } | RunInput::SetKnobs { .. } | RunInput::NameCause(_) => false,
+        };
+        let first = match self.is_in_course {
+            true => inputs.iter().rposition(is_given).map_or(0, |last| last + 1),
+            false => usize::from(scenario.warm_up().is_some()).max(self.set_up_inputs(inputs)),
+        };
+        let carried_out = carried_out(self.runs.shown.run(), inputs);
+        let mut end = inputs.len();
+        for start in (first..inputs.len()).rev().filter(|at| !continues_action(inputs, *at)) {
+            let action = &carried_out[start..end];
+            let is_refused = action.contains(&Some(false)) && !action.contains(&Some(true));
+            if !is_refused && !is_question(&inputs[start].action) {
+                return Some(start);
+            }
+            end = start;
+        }
+        None
+    }
+
+    /// The branch that does more than this one, the one shown last if there are several.
+    fn ahead(&self) -> Option<&SavedRun> {
+        let shown = self.runs.shown.record();
+        self.runs.branches().rfind(|run| {
+            let Record { seed, worlds, inputs, .. } = &run.record;
+            let rest = inputs.strip_prefix(shown.inputs.as_slice());
+            (*seed, worlds) == (shown.seed, &shown.worlds)
+                && rest.is_some_and(|rest| rest.iter().any(|input| !is_question(&input.action)))
+        })
+    }
+
+    /// All branches by number; none as long as there is one run only.
+    pub(super) fn rows(&self, lang: Lang) -> Vec<BranchRow> {
+        let shown = self.runs.shown.record();
+        let mut runs: Vec<(u32, &Record)> =
+            self.runs.branches().map(|run| (run.number, &run.record)).collect();
+        if runs.is_empty() {
+            return Vec::new();
+        }
+        runs.push((self.runs.shown.number, &shown));
+        runs.sort_by_key(|(number, _)| *number);
+        let row = |(number, own): &(u32, &Record)| {
+            let others = runs.iter().filter(|(other, _)| other != number).map(|(_, other)| *other);
+            let nearest = others.max_by_key(|other| own.shared(other));
+            let (from, name) = match nearest.and_then(|other| own.first_other(other)) {
+                Some(input) => (input.at, self.input_name(&input.action, lang)),
+                None => {
+                    let left = nearest.and_then(|other| other.first_other(own));
+                    let from = left.map_or(own.until, |input| input.at);
+                    (from, lang.text("branch-without-commands").to_owned())
+                }
+            };
+            let is_shown = *number == self.runs.shown.number;
+            BranchRow { number: *number, is_shown, from, name }
+        };
+        runs.iter().map(row).collect()
+    }
+
+    /// An input in a few words.
+    fn input_name(&self, input: &RunInput, lang: Lang) -> String {
+        match input {
+            RunInput::StartStep(step) => {
+                let title = self.runs.shown.scenario.steps.get(*step).map(|step| &step.title);
+                title.map_or("", |title| title.get(lang)).to_owned()
+            }
+            RunInput::Issue { request, target: _ } => request.to_string(),
+            RunInput::NameCause(_) => lang.text("oncall-cause").to_owned(),
+            RunInput::SetKnobs { .. } => lang.text("behaviors").to_owned(),
+        }
+    }
+}
+
+/// For each input, whether any cluster carried it out. `None` if it is no command, or if the replay
+/// has not reached it.
+fn carried_out(run: &Run, inputs: &[Input]) -> Vec<Option<bool>> {
+    // Commands are issued at once, so they have the order of their inputs.
+    let mut commands = run.issued().iter().filter(|issued| {
+        issued.origin == Origin::Console && matches!(issued.request, Request::Command(_))
+    });
+    let outcome = |input: &Input| {
+        let RunInput::Issue { request: Request::Command(_), .. } = input.action else {
+            return None;
+        };
+        Some(commands.next()?.outcomes.contains(&Some(Outcome::Done)))
+    };
+    inputs.iter().map(outcome).collect()
+}
+
+/// Whether an input only asks and changes nothing.
+pub(super) fn is_question(input: &RunInput) -> bool {
+    matches!(input, RunInput::Issue { request: Request::Query(_), .. })
 }

@@ -10,7 +10,6 @@ use view::words::narration::Names;
 use view::{EntityRef, Lang};
 
 use super::advice::Fix;
-use super::history::History;
 use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, Mode, Model, Seek, Update};
 
@@ -77,8 +76,6 @@ pub(crate) struct Side {
     pub(crate) of: Millis,
     /// The causes that are shown.
     pub(crate) answer: Option<Rc<Answer>>,
-    /// The run at the moment looked at.
-    pub(super) history: Option<History>,
     /// The inspector that was open before a thing was held.
     before: Option<Tab>,
     made_from: Option<(Tab, Focus, Lang, Vec<u64>)>,
@@ -89,7 +86,6 @@ impl Side {
     /// Forgets what was said of another run.
     pub(super) fn renew(&mut self) {
         (self.answer, self.made_from) = (None, None);
-        self.history = None;
     }
 
     /// Closes the causes; the focus returns to where it was.
@@ -197,7 +193,7 @@ impl Model {
     /// Makes the open inspector. What is drawn from the recorded views needs none.
     pub(super) fn inspect(&mut self) {
         self.answer_again();
-        self.follow_history();
+        self.follow_past();
         if self.mode == Mode::Lab && !matches!(self.side.tab, Tab::Story | Tab::Log) {
             self.make_inspector();
         }
@@ -210,14 +206,11 @@ impl Model {
         }
         self.side.waited_ms = 0.0;
         let (tab, focus, lang) = (self.side.tab, self.inspected(), self.lang);
-        let run = match &self.side.history {
-            None => self.runs.on_screen().run(),
-            Some(history) => match history.ready() {
-                Some(run) => run,
-                // What was said before stays until that moment is there.
-                None => return,
-            },
-        };
+        if self.past.is_under_way() {
+            // What was said before stays until that moment is there.
+            return;
+        }
+        let run = self.past.ready().unwrap_or(self.runs.on_screen().run());
         let (worlds, of) = (run.worlds(), run.now());
         let prints = worlds.iter().map(|world| world.cluster.fingerprint()).collect();
         let from = Some((tab, focus, lang, prints));
@@ -239,7 +232,7 @@ impl Model {
         let event = asked.question.answer(&events[..upto]);
         let run = match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
-            Some(_) => self.side.history.as_ref().and_then(History::ready),
+            Some(_) => self.past.ready(),
         };
         let fix = self.advice.begin_fix(asked, run);
         self.tell_causes(asked, event, fix, opener);

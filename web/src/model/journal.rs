@@ -22,8 +22,8 @@ use std::rc::Rc;
 use scenario::{Opened, Saved, Text, migration};
 use sim::Millis;
 
+use super::history::{Bookmark, Bookmarks};
 use super::runs::{RunKind, SavedRun};
-use super::session::Bookmark;
 use super::share::{both, word};
 
 /// The name of a downloaded journal.
@@ -47,7 +47,7 @@ pub(crate) struct Section {
 impl Section {
     pub(super) fn of(run: &SavedRun) -> Section {
         let mut body = kind_line(run.kind).to_owned();
-        for Bookmark { at, name } in &run.bookmarks {
+        for Bookmark { at, name } in run.bookmarks.iter() {
             body.push_str(&format!("{BOOKMARK}{} {name}\n", at.0));
         }
         body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
@@ -145,7 +145,7 @@ fn read_one(section: &Section) -> Result<SavedRun, Text> {
         kind: RunKind::of(&scenario, &record, &bookmarks, kind == RunKind::Viewed),
         scenario: Rc::new(scenario),
         record,
-        bookmarks,
+        bookmarks: Bookmarks(bookmarks),
         notices,
         end: None,
         file: file.into(),
@@ -169,7 +169,7 @@ mod tests {
         let file =
             format!("{text}\nrun\n seed 7\n cluster 8.5.2\n cluster 8.5.8\n {inputs} until 99s\n");
         let mut run = read_one(&Section { number, body: file }).expect("it is a run");
-        run.bookmarks.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
+        run.bookmarks.0.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
         run
     }
 

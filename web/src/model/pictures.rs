@@ -274,7 +274,7 @@ impl Model {
     fn run_at(&self, moment: Millis) -> Option<&Run> {
         match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
-            Some(_) => self.side.history.as_ref()?.ready().filter(|run| run.now() == moment),
+            Some(_) => self.past.ready().filter(|run| run.now() == moment),
         }
     }
 }

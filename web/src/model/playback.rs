@@ -60,7 +60,7 @@ impl Playback {
 impl Model {
     /// Whether the run on the screen is being replayed, or an earlier moment of it.
     pub(crate) fn is_replaying(&self) -> bool {
-        self.runs.shown.is_replaying() || self.is_replaying_history()
+        self.runs.shown.is_replaying() || self.is_replaying_past()
     }
 
     /// Whether frames are wanted.
@@ -195,9 +195,9 @@ impl Model {
             self.echo_steps();
             return self.replay();
         }
-        if self.is_replaying_history() {
+        if self.is_replaying_past() {
             // The next move of the hand would throw the replay away.
-            return self.playback.rest_due_ms <= 0.0 && self.work_on_history();
+            return self.playback.rest_due_ms <= 0.0 && self.work_on_past();
         }
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.

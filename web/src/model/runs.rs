@@ -9,8 +9,9 @@ use view::state::timeline::Frame;
 
 use super::clock::Playing;
 use super::exercise::Exercise;
+use super::history::{Bookmark, Bookmarks, Past};
 use super::journal::Section;
-use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
+use super::session::{OnReady, Session, WorldKnobs, contrasted, is_begun};
 use super::side_texts::SideTexts;
 use super::viewing::Split;
 use super::{Effect, Graph, Model, Notice, Update, journal};
@@ -72,7 +73,7 @@ pub(crate) struct SavedRun {
     pub(crate) number: u32,
     pub(crate) scenario: Rc<Scenario>,
     pub(crate) record: Record,
-    pub(crate) bookmarks: Vec<Bookmark>,
+    pub(crate) bookmarks: Bookmarks,
     pub(super) kind: RunKind,
     /// Notices of migration, for when the run is shown.
     pub(super) notices: Vec<Text>,
@@ -99,15 +100,8 @@ impl SavedRun {
     /// Takes the place of a run that is within this one.
     fn absorb(&mut self, other: SavedRun) {
         self.kind = self.kind.max(other.kind);
-        merge_bookmarks(&mut self.bookmarks, other.bookmarks);
+        self.bookmarks.merge(other.bookmarks);
     }
-}
-
-/// Adds the bookmarks of moments that have none yet.
-fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>, more: Vec<Bookmark>) {
-    bookmarks.extend(more);
-    bookmarks.sort_by_key(|bookmark| bookmark.at);
-    bookmarks.dedup_by_key(|bookmark| bookmark.at);
 }
 
 impl Runs {
@@ -304,7 +298,7 @@ impl Runs {
         for mut run in std::mem::take(&mut self.saved) {
             if run.is_within(&self.shown.scenario, &shown) {
                 self.shown.is_viewed &= run.kind != RunKind::Own;
-                merge_bookmarks(&mut self.shown.bookmarks, run.bookmarks);
+                self.shown.bookmarks.merge(run.bookmarks);
                 continue;
             }
             // Of two equal runs the later one stays, with its names of bookmarks.
@@ -346,6 +340,7 @@ impl Model {
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
+        self.past = Past::default();
         self.guide.forget_run();
         self.tour.is_left = false;
         self.exercise.answer = None;
@@ -373,6 +368,7 @@ impl Model {
             self.side_texts = SideTexts::default();
             self.viewing.split = Split::default();
             self.side.renew();
+            self.past = Past::default();
         }
     }
 

@@ -17,6 +17,7 @@ use view::words::narration::{Failure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::clock::Playing;
+use super::history::Bookmarks;
 
 /// How far a world goes in one go, in simulated milliseconds: short enough that a frame of the
 /// page can be kept.
@@ -42,19 +43,11 @@ const LONGEST_QUIET_MS: u64 = 30 * 60_000;
 /// The knobs of one world, and the release they are of.
 pub(crate) type WorldKnobs = (Option<Release>, Knobs);
 
-/// A named moment.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Bookmark {
-    pub(crate) at: Millis,
-    pub(crate) name: String,
-}
-
 /// A run, its recorded views and its marks.
 pub(crate) struct Session {
     /// Its number among all runs, from 1; 0 until it has one.
     pub(crate) number: u32,
-    /// By time.
-    pub(crate) bookmarks: Vec<Bookmark>,
+    pub(crate) bookmarks: Bookmarks,
     /// Whether it was opened from a link, and has had no input since.
     pub(super) is_viewed: bool,
     /// Notices of migration, until the run is shown.
@@ -122,7 +115,7 @@ impl Session {
             .expect("a scenario and its record are checked when they are read");
         Session {
             number: 0,
-            bookmarks: Vec::new(),
+            bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
             outcome: None,
@@ -155,6 +148,21 @@ impl Session {
         let given = on_ready.inputs.iter().cloned();
         record.inputs.extend(given.map(|action| Input { at: replay.until(), action }));
         Cow::Owned(record)
+    }
+
+    /// The branch that has the first `inputs` of a record and ends at `until`.
+    pub(super) fn branch(
+        &self,
+        record: &Record,
+        inputs: usize,
+        until: Millis,
+        on_ready: OnReady,
+    ) -> Session {
+        let mut record = record.clone();
+        record.inputs.truncate(inputs);
+        record.until = until;
+        let bookmarks = self.bookmarks.until(until);
+        Session { bookmarks, ..Session::open(self.scenario.clone(), record, on_ready) }
     }
 
     /// How much of the replay is done, in percent; `None` once the run is ready.

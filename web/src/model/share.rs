@@ -308,7 +308,7 @@ impl Model {
     fn open_file(&mut self, name: &str, text: &str) -> Result<Update, Text> {
         if journal::is_journal(text) {
             let first = self.add_journal(text).ok_or_else(|| word("runs-damaged"))?;
-            return Ok(self.branch(BranchMsg::Switch(first)));
+            return Ok(self.use_branches(BranchMsg::Switch(first)));
         }
         let opened = Opened::from_file(name, text).map_err(|error| both(&error))?;
         Ok(self.open_saved(opened, RunKind::Own))

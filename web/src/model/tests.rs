@@ -31,6 +31,10 @@ fn send(model: &mut Model, msg: Msg) {
     }
 }
 
+fn is_bookmarked(model: &Model) -> bool {
+    model.runs.shown.bookmarks.has(model.shown_at())
+}
+
 /// One frame of 16 ms in which all work is done.
 fn frame(model: &mut Model) {
     send(model, Msg::Frame(16.0));
@@ -330,7 +334,7 @@ fn an_inspector_shows_the_past_as_it_was() {
     assert!(!model.wants_frames());
     assert_eq!((model.frame.at, model.side.of), (then, then));
     assert!(shown(&model).contains("\"running\""), "{}", shown(&model));
-    let past = model.side.history.as_ref().and_then(|past| past.ready()).expect("it is there");
+    let past = model.past.ready().expect("it is there");
     for (world, view) in past.worlds().iter().zip(&model.frame.worlds) {
         assert_eq!(world.cluster.fingerprint(), view.fingerprint, "the past is the recorded one");
     }

@@ -2,6 +2,7 @@
 //! it gets what it needs as arguments, and returns a request where others have to act. The modules
 //! here carry out those requests.
 
+mod history;
 mod inputs;
 
 use super::clock::{SPEEDS, Skip};
@@ -70,8 +71,12 @@ impl Model {
             Msg::SetRelease(world, release) => self.set_release(world, release),
             Msg::SetKnob(world, knob, value) => self.set_knob(world, knob, value),
             Msg::World(msg) => self.change_worlds(msg),
-            Msg::Branch(msg) => self.branch(msg),
-            Msg::Bookmark(msg) => self.bookmark(msg),
+            Msg::Branch(msg) => self.use_branches(msg),
+            Msg::Bookmark(msg) => {
+                let shown = self.shown_at();
+                self.runs.shown.bookmarks.update(msg, shown);
+                Update { redraw: true, effects: vec![self.kept()] }
+            }
             Msg::Unit(unit) => {
                 self.playback.unit = unit;
                 Update::redraw()

@@ -57,7 +57,7 @@ fn exercise_is_solved_by_commands_and_time_stops_there() {
     send(&mut model, Msg::Exercise(ExerciseMsg::Back));
     replay(&mut model);
     assert_eq!(model.run().now(), start);
-    assert!(!model.is_solved() && model.can_redo(), "nothing is lost");
+    assert!(!model.is_solved() && model.history().can_redo(), "nothing is lost");
     let done = |model: &Model| {
         let goals = &model.run().scenario().exercise.as_ref().expect("it has one").goals;
         let replicas = Replicas::of(model.world(0));

@@ -82,7 +82,7 @@ fn a_failed_save_keeps_the_previous_one_and_offers_a_file_that_opens() {
         assert!(tab.model.saving.shows_warning() && shared.contains(PRECIOUS), "{quota}");
         let mut elsewhere = Tab::new(&MemoryArea::default());
         elsewhere.paste(&tab.download());
-        assert!(elsewhere.shows(OTHER) && elsewhere.model.is_bookmarked());
+        assert!(elsewhere.shows(OTHER) && is_bookmarked(&elsewhere.model));
     }
 }
 
@@ -145,7 +145,7 @@ fn a_run_keeps_its_bookmarks_when_its_own_link_is_opened() {
     tab.send(BOOKMARK);
     tab.send(Msg::Share(ShareMsg::CopyLink));
     tab.paste(&tab.model.share.link.clone());
-    assert!(tab.reloaded().model.is_bookmarked());
+    assert!(is_bookmarked(&tab.reloaded().model));
 }
 
 #[test]

@@ -87,7 +87,7 @@ fn what_was_done_last_is_undone_and_done_again_one_by_one() {
     send(&mut model, Msg::Branch(BranchMsg::Redo));
     replay(&mut model);
     assert_eq!(prints(&model), both);
-    assert!(!model.can_redo());
+    assert!(!model.history().can_redo());
 }
 
 #[test]
@@ -186,7 +186,7 @@ fn one_goes_to_commands_failures_and_bookmarks() {
     send(&mut model, Msg::Bookmark(name));
     send(&mut model, Msg::Seek(Seek::Now));
     assert_eq!(go(&mut model, Unit::Bookmark, Way::Back), Millis(3_000));
-    assert!(model.is_bookmarked());
+    assert!(is_bookmarked(&model));
     let (kept, _) = journal::read(&model.runs.journal(&[]));
     assert_eq!(kept[0].bookmarks[0].name, "before the disk");
     send(&mut model, Msg::Bookmark(BookmarkMsg::Remove(Millis(3_000))));

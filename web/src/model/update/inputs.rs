@@ -2,9 +2,9 @@
 
 use scenario::{Outcome, Request, RunInput, Target};
 
-use crate::model::branches::is_question;
 use crate::model::clock::Playing;
 use crate::model::console::{ConsoleRequest, answers};
+use crate::model::history::is_question;
 use crate::model::session::OnReady;
 use crate::model::{ConsoleMsg, Effect, Model, Msg, Notice, Update};
 
@@ -66,7 +66,9 @@ impl Model {
         }
         match self.playback.cursor {
             Some(_) if inputs.iter().all(is_question) => {
-                inputs.into_iter().for_each(|input| self.ask_history(input));
+                for question in inputs {
+                    self.past.ask(question, &self.runs.shown, self.frame.at);
+                }
                 Update::redraw()
             }
             Some(moment) => {

@@ -1,10 +1,9 @@
 //! Named moments of a run.
 
+use std::ops::Deref;
+
 use sim::Millis;
 use view::words::clock::Elapsed;
-
-use super::session::Bookmark;
-use super::{Model, Update};
 
 /// How long a name may be, in characters.
 const LONGEST_NAME: usize = 60;
@@ -20,11 +19,20 @@ pub(crate) enum BookmarkMsg {
     Remove(Millis),
 }
 
-impl Model {
-    /// Takes in what is about bookmarks.
-    pub(super) fn bookmark(&mut self, msg: BookmarkMsg) -> Update {
-        let shown = self.shown_at();
-        let bookmarks = &mut self.runs.shown.bookmarks;
+/// A named moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Bookmark {
+    pub(crate) at: Millis,
+    pub(crate) name: String,
+}
+
+/// The bookmarks of a run, by time.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Bookmarks(pub(in crate::model) Vec<Bookmark>);
+
+impl Bookmarks {
+    pub(crate) fn update(&mut self, msg: BookmarkMsg, shown: Millis) {
+        let bookmarks = &mut self.0;
         match msg {
             BookmarkMsg::Toggle => {
                 match bookmarks.binary_search_by_key(&shown, |bookmark| bookmark.at) {
@@ -44,12 +52,29 @@ impl Model {
             }
             BookmarkMsg::Remove(at) => bookmarks.retain(|bookmark| bookmark.at != at),
         }
-        Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// Whether the moment that is shown has a bookmark.
-    pub(crate) fn is_bookmarked(&self) -> bool {
-        let shown = self.shown_at();
-        self.runs.shown.bookmarks.iter().any(|bookmark| bookmark.at == shown)
+    pub(crate) fn has(&self, moment: Millis) -> bool {
+        self.iter().any(|bookmark| bookmark.at == moment)
+    }
+
+    /// Those that a branch keeps which ends at `moment`.
+    pub(crate) fn until(&self, moment: Millis) -> Bookmarks {
+        Bookmarks(self.iter().filter(|bookmark| bookmark.at <= moment).cloned().collect())
+    }
+
+    /// Adds the bookmarks of moments that have none yet.
+    pub(crate) fn merge(&mut self, more: Bookmarks) {
+        self.0.extend(more.0);
+        self.0.sort_by_key(|bookmark| bookmark.at);
+        self.0.dedup_by_key(|bookmark| bookmark.at);
+    }
+}
+
+impl Deref for Bookmarks {
+    type Target = [Bookmark];
+
+    fn deref(&self) -> &[Bookmark] {
+        &self.0
     }
 }
