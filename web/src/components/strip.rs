@@ -9,7 +9,7 @@ use crate::model::{Model, Msg};
 
 /// The strip, which fills in while the worker plays, and then its legend.
 pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, strip, releases) = (model.lang, &model.strip, model.releases());
+    let (lang, strip, releases) = (model.lang, &model.strip, model.runs.on_screen().releases());
     let shown = Vec::from_iter(releases.iter().flatten().copied());
     let choice = Choice::Button(send.reform(|release| StripMsg::Choose(release).into()));
     let status = match strip.work {

@@ -154,7 +154,7 @@ impl Model {
             }
             return (headline, sentence, why);
         };
-        let step = self.step_of(staged);
+        let step = staged.step_in(self.runs.on_screen());
         if step.has_title() {
             headline = step.title.get(lang).to_owned();
         }
@@ -164,7 +164,7 @@ impl Model {
                 sentence.clear();
             }
         } else if staged.is_done {
-            let releases = self.releases();
+            let releases = self.runs.on_screen().releases();
             let all =
                 if self.has_switch() { (0..releases.len()).collect() } else { self.shown_worlds() };
             let looks = all.into_iter().filter_map(|at| staging::look_for(step, releases[at]));

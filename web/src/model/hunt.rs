@@ -176,7 +176,7 @@ impl Model {
     /// Searches with the two releases on the screen, or else with those of the scenario.
     fn begin_hunt(&mut self) -> Vec<Effect> {
         let mut run = Saved::opening(self.run().scenario().clone());
-        let releases = match self.releases()[..] {
+        let releases = match self.runs.on_screen().releases()[..] {
             [Some(a), Some(b), ..] if a != b => [a, b],
             _ => run.scenario.releases.compared(),
         };

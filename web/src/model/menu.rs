@@ -187,7 +187,7 @@ impl Model {
         let choices = fitting(view, thing, self.allowed, lang);
         let mut items = Vec::from_iter(choices.into_iter().map(Item::Fitting));
         let closed =
-            thing.and_then(EntityRef::region).filter(|it| Some(*it) != self.opened_region());
+            thing.and_then(EntityRef::region).filter(|it| Some(*it) != self.viewing.scene.region());
         items.extend(closed.map(|region| Item::Open(region, lang.text("guide-open-region"))));
         if self.all_items(thing).iter().any(|item| matches!(item, Item::Act(_))) {
             items.push(Item::More(lang.text("guide-more")));

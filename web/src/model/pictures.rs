@@ -229,8 +229,12 @@ impl Model {
                 detail.hold_back(region, in_flight);
             }
         }
-        let (scenario, releases) = (self.runs.on_screen().run().scenario(), self.releases());
-        let step = self.staged().filter(|staged| staged.is_done).map(|staged| self.step_of(staged));
+        let (scenario, releases) =
+            (self.runs.on_screen().run().scenario(), self.runs.on_screen().releases());
+        let step = self
+            .staged()
+            .filter(|staged| staged.is_done)
+            .map(|staged| staged.step_in(self.runs.on_screen()));
         let side = |(&cluster, detail)| {
             let look = step.and_then(|step| staging::look_for(step, releases[cluster]));
             let mut heading = staging::heading(scenario, look, releases[cluster], self.lang);

@@ -460,6 +460,11 @@ impl Session {
         self.run.first_divergence()
     }
 
+    /// The release of each world; `None` for a mixture of behaviors.
+    pub(crate) fn releases(&self) -> Vec<Option<Release>> {
+        self.run.worlds().iter().map(|world| world.release).collect()
+    }
+
     /// The knobs of each world.
     pub(crate) fn knobs(&self) -> Vec<WorldKnobs> {
         self.run.worlds().iter().map(|world| (world.release, world.cluster.knobs())).collect()

@@ -4,6 +4,7 @@
 
 mod history;
 mod inputs;
+mod viewing;
 
 use super::clock::{SPEEDS, Skip};
 use super::viewing::ViewMsg;

@@ -393,7 +393,7 @@ impl Model {
             self.classroom.learners.note(|progress| progress.reach(&key, step));
             effects.push(Effect::KeepProgress);
         }
-        self.follow_monitoring(stage);
+        self.viewing.follow_monitoring(stage, &scenario);
         self.refresh_guide();
         self.playback.redraw();
         effects

@@ -56,7 +56,10 @@ impl Model {
                 [store] => self.open_menu(Some(EntityRef::Store(store)), place),
                 _ => self.open_group_menu(&stores, place),
             },
-            Target::MoreRegions => return self.show_more_regions(),
+            Target::MoreRegions => {
+                self.viewing.toggle_all_regions();
+                return self.use_view(ViewMsg::WholeCluster);
+            }
             Target::Link(store) => return self.explain_link(store, place),
             Target::Entity(entity) => self.open_menu(Some(entity), place),
             Target::Stores(stores) => self.open_group_menu(&stores, place),
@@ -103,7 +106,12 @@ impl Model {
         let Some(&button) = self.guide.bar.buttons.iter().find(|it| it.name() == name) else {
             return Update::nothing();
         };
-        match button.choices(self.world(world), self.opened_region(), self.allowed, self.lang) {
+        match button.choices(
+            self.world(world),
+            self.viewing.scene.region(),
+            self.allowed,
+            self.lang,
+        ) {
             Err(reason) => {
                 self.show_note(button.label(self.lang).to_owned(), Note::plain(reason), place)
             }

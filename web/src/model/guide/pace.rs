@@ -237,7 +237,7 @@ impl Model {
 
     /// The opened Region, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
-        self.opened_region().filter(|region| {
+        self.viewing.scene.region().filter(|region| {
             self.frame.worlds.iter().map(|view| &view.matrix).any(|matrix| {
                 let row = matrix.row(*region);
                 row.is_some_and(|row| !matrix.accepts_writes(row) && matrix.can_elect(row))

@@ -147,7 +147,8 @@ fn is_clickable(model: &Model, request: &Request) -> bool {
     let things = Vec::from_iter(things.chain(peers).chain([EntityRef::Pd]));
     let menus = things.iter().flat_map(|thing| fitting(view, Some(*thing), allowed, lang));
     let bar = model.guide.bar.buttons.iter();
-    let bar = bar.flat_map(|it| it.choices(view, model.opened_region(), allowed, lang)).flatten();
+    let bar =
+        bar.flat_map(|it| it.choices(view, model.viewing.scene.region(), allowed, lang)).flatten();
     let mut choices = stores().filter_map(|it| switch(view, &[it], lang)).chain(menus).chain(bar);
     let mut more = things.iter().flat_map(|thing| model.actions_on(Some(*thing)));
     choices.any(|choice| choice.requests.contains(request)) || more.any(|it| it.request == *request)

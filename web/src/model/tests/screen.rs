@@ -157,7 +157,10 @@ fn early_clicks_are_performed_if_the_author_allows_them() {
         send(&mut model, ScreenMsg::Ready(clicks.into()).into());
         let mut lanes = model.world(0).matrix.lanes.iter();
         assert_eq!(lanes.any(|lane| lane.store == StoreId(2) && lane.is_stopped()), is_done);
-        assert!(model.opened_region().is_some(), "looking changes nothing, and is always allowed");
+        assert!(
+            model.viewing.scene.region().is_some(),
+            "looking changes nothing, and is always allowed"
+        );
     }
 }
 

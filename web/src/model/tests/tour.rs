@@ -30,7 +30,7 @@ fn click(model: &mut Model) -> usize {
 #[test]
 fn three_clicks_reveal_the_contrast_and_the_ending() {
     let mut model = front_page();
-    assert_eq!(model.opened_region(), Some(RegionId(60)));
+    assert_eq!(model.viewing.scene.region(), Some(RegionId(60)));
     for _ in 0..3 {
         assert!(model.shown_worlds() == [0] && !model.shows_ending());
         let tenths = click(&mut model);
