@@ -119,7 +119,7 @@ impl Model {
             Some(on_call) => {
                 format!("regionscope {}{ending}", on_call.drill.number).replace(' ', "-")
             }
-            None => file_name(&saved, &ending),
+            None => file_name(&saved.scenario, &ending),
         };
         Effect::Save { name, kind: "text/plain", text: course::answer_file(&saved, &hand_in) }
     }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use scenario::{
     Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request, Run, RunInput,
-    Scenario, Text,
+    Saved, Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
@@ -148,6 +148,13 @@ impl Session {
         let given = on_ready.inputs.iter().cloned();
         record.inputs.extend(given.map(|action| Input { at: replay.until(), action }));
         Cow::Owned(record)
+    }
+
+    /// The run as it is kept and shared, with the moment that is looked at.
+    pub(super) fn saved(&self, cursor: Option<Millis>) -> Saved {
+        let record = self.record().into_owned();
+        let looked_at = cursor.filter(|at| *at < record.until);
+        Saved { scenario: (*self.scenario).clone(), record, looked_at }
     }
 
     /// The branch that has the first `inputs` of a record and ends at `until`.

@@ -4,6 +4,7 @@
 
 mod history;
 mod inputs;
+mod sharing;
 mod viewing;
 
 use super::clock::{SPEEDS, Skip};

@@ -1,0 +1,159 @@
+//! Does what the share dialog asks for, and opens the run of an address.
+
+use std::rc::Rc;
+
+use figure::drawing::{SLIDE_SCENE, slide_file, svg_file};
+use scenario::{Opened, Saved};
+use view::picture::Size;
+
+use crate::model::clock::Playing;
+use crate::model::runs::RunKind;
+use crate::model::session::{OnReady, Session};
+use crate::model::share::{Address, SHARE, ShareRequest, Shared, word};
+use crate::model::{AddressMsg, BranchMsg, Effect, Mode, Model, Msg, Notice, ShareMsg, Update};
+
+/// The playback speed of a cure that is opened from an address: 4 times real time.
+const WATCHED: usize = 3;
+
+impl Model {
+    pub(super) fn use_share(&mut self, msg: ShareMsg) -> Update {
+        let mut shared = Shared {
+            runs: &mut self.runs,
+            frame: &self.frame,
+            cursor: self.playback.cursor,
+            root: self.screen.root.as_deref(),
+            lang: self.lang,
+        };
+        let effects = match self.share.update(msg, &mut shared) {
+            ShareRequest::Effects(effects) => effects,
+            ShareRequest::ShowDialog => {
+                self.playback.clock.playing = Playing::Paused;
+                let sizes = [Size::new(616, 330), Size::new(296, 560)];
+                self.share.posters = sizes.map(|size| svg_file("", "", &self.still_drawing(size)));
+                vec![Effect::ShowDialog(SHARE)]
+            }
+            ShareRequest::SaveSlide(name) => {
+                let scene = self.still_drawing(SLIDE_SCENE);
+                let svg = slide_file(&self.guide.headline, &self.guide.sentence, &[], &scene);
+                vec![Effect::SavePng { name, svg }]
+            }
+            ShareRequest::OpenRun(opened, kind) => {
+                let update = self.open_saved(*opened, kind);
+                return self.share.close_after(update);
+            }
+            ShareRequest::OpenJournal(text) => {
+                let Some(first) = self.add_journal(&text) else {
+                    self.share.refuse(word("runs-damaged"));
+                    return Update::redraw();
+                };
+                let update = self.use_branches(BranchMsg::Switch(first));
+                return self.share.close_after(update);
+            }
+        };
+        Update { redraw: true, effects }
+    }
+
+    pub(crate) fn lab_address(&self) -> String {
+        self.share.lab_address(self.screen.root.as_deref())
+    }
+
+    pub(crate) fn saved(&self) -> Saved {
+        self.runs.shown.saved(self.playback.cursor)
+    }
+
+    /// Takes in what is about the page's address.
+    pub(crate) fn use_address(&mut self, msg: AddressMsg) -> Update {
+        let mut effects = Vec::new();
+        match msg {
+            AddressMsg::Open(address) => return self.open_address(address),
+            AddressMsg::Fragment(address) if Saved::is_link(&address.fragment) => {
+                return self.open_address(address);
+            }
+            AddressMsg::Fragment(_) => effects.push(Effect::AddressApplied),
+            AddressMsg::AfterCrash(Address { page, query, fragment }) => {
+                if !query.is_empty() || Saved::is_link(&fragment) {
+                    self.notice = Some(Notice::Skipped);
+                    effects.push(Effect::SetAddress(page.clone()));
+                }
+                self.share.page = page;
+            }
+            AddressMsg::CloseNotice => {
+                self.share.notice = None;
+                self.share.notes.clear();
+            }
+        }
+        Update { redraw: true, effects }
+    }
+
+    /// Opens what the page's address says; if that is wrong, the page stays as it is and says why.
+    fn open_address(&mut self, Address { page, query, fragment }: Address) -> Update {
+        if self.is_in_course() {
+            return self.open_classroom(Address { page, query, fragment });
+        }
+        self.share.page = page;
+        let is_link = Saved::is_link(&fragment);
+        let opened = match is_link {
+            true => Opened::from_link(&fragment).map(Some).map_err(|error| error.text()),
+            false => Opened::from_query(&query).map_err(|error| error.text()),
+        };
+        let mut update = match opened {
+            Ok(None) => Update::nothing(),
+            Ok(Some(opened)) => {
+                // Who asks for a cure wants to watch it.
+                let has_cure = !is_link && opened.saved.has_cure();
+                let update = self.open_saved(opened, RunKind::Viewed);
+                if has_cure {
+                    self.playback.clock.playing = Playing::Step;
+                    self.playback.clock.speed = WATCHED;
+                }
+                update
+            }
+            // It stays unapplied: after a reload, a newer version may be able to open it.
+            Err(why) => {
+                self.share.notice = Some(why);
+                return Update::redraw();
+            }
+        };
+        update.effects.push(Effect::AddressApplied);
+        update
+    }
+
+    /// Begins an embed again where its author has left it. `None` for other pages.
+    pub(crate) fn reopen_set_up(&mut self) -> Option<Update> {
+        let saved = self.share.set_up.clone().filter(|saved| !saved.record.inputs.is_empty())?;
+        Some(self.open_saved(saved.into(), RunKind::Viewed))
+    }
+
+    /// Opens a scenario as the visitor's own run, and plays all its steps.
+    pub(crate) fn open_and_play(&mut self, saved: Saved) -> Update {
+        let mut update = self.open_saved(saved.into(), RunKind::Own);
+        while self.runs.shown.is_replaying() {
+            self.replay();
+        }
+        self.notice = None;
+        update.effects.push(Effect::Then(Msg::PlayAll));
+        update
+    }
+
+    /// Replays a run that was opened, then shows the moment that was looked at.
+    fn open_saved(
+        &mut self,
+        Opened { saved, notices, outcome, .. }: Opened,
+        kind: RunKind,
+    ) -> Update {
+        self.share.notice = None;
+        if self.mode == Mode::Embed {
+            self.share.set_up = Some(saved.clone());
+        }
+        let scenario = self.runs.shared(Rc::new(saved.scenario));
+        let on_ready = OnReady { inputs: Vec::new(), look_at: saved.looked_at };
+        let mut session = Session::open(scenario, saved.record, on_ready);
+        session.is_viewed = kind == RunKind::Viewed;
+        (session.notices, session.outcome) = (notices, outcome);
+        let update = self.open_run(session);
+        // Somebody who opens an exercise again may be looking for their earlier work.
+        let earlier = self.runs.branches().rfind(|run| run.kind == RunKind::Own);
+        self.notice = earlier.map(|run| Notice::Suspended(run.number)).or(self.notice);
+        update
+    }
+}
