@@ -162,7 +162,8 @@ impl Component for App {
         if let Some(id) = self.focus.take() {
             effects::focus(&id);
         }
-        self.model.course_title().inspect(|title| effects::set_title(title));
+        let title = self.model.classroom.title(self.model.run().scenario(), self.model.lang);
+        title.inspect(|title| effects::set_title(title));
         if let Some(line) = self.line.take() {
             editor::select_line(line);
         }

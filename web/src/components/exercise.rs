@@ -72,7 +72,7 @@ pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html
                         { lang.text("exercise-back") }
                     </button>
                 </div>
-                if is_solved && model.sitting().is_some() { { own_card(model) } }
+                if is_solved && model.classroom.sitting().is_some() { { own_card(model) } }
                 { solutions(model, send) }
                 if !is_solved && model.is_in_course() && model.can_hand_in() {
                     <details class="to-try">
@@ -161,7 +161,7 @@ pub(super) fn hints(model: &Model, attempt: &Attempt) -> Html {
         shown.extend(hints);
         // Responses say what to do next. On call they wait for the first hint, and nothing helps a
         // lost attempt.
-        if (0 < asked || model.on_call().is_none()) && !attempt.is_lost() {
+        if (0 < asked || model.classroom.on_call().is_none()) && !attempt.is_lost() {
             shown.extend(attempt.responses.iter());
         }
     }
@@ -311,7 +311,9 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
         return html! {
             <>
                 <strong>{ solved }</strong>
-                if model.is_assisted() { <p>{ lang.text("lesson-assisted") }</p> }
+                if model.classroom.is_assisted(&model.exercise) {
+                <p>{ lang.text("lesson-assisted") }</p>
+            }
                 if let Some(at) = solution {
                     <p>{ with_code(scenario.steps[at].text.get(lang)) }</p>
                 }

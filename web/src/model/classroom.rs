@@ -1,5 +1,4 @@
-//! The pages at `course/`: which one the address names, the learner's progress, and which of the
-//! playground's controls they offer.
+//! The pages at `course/`: which one the address names, and the learner's progress.
 
 pub(crate) mod answers;
 pub(crate) mod checklist;
@@ -11,25 +10,22 @@ pub(crate) mod progress;
 pub(crate) mod shelf;
 pub(crate) mod trainer;
 
-use std::rc::Rc;
-
 use course::drill::Number;
-use course::{Course, Handout, Lesson, Part};
-use scenario::{Record, Saved, Scenario, Text};
-use text::text;
+use course::{Course, Drill, Handout, Lesson, Part};
+use scenario::{Saved, Scenario, Text};
+use text::{Lang, text};
 
 use super::file::FileText;
-use super::session::{OnReady, Session};
 use super::share::Address;
 use super::storage::Area;
-use super::{BranchMsg, Effect, Model, Msg, OverlayMsg, Sheet, Update};
+use super::{Effect, Msg, Update};
 use answers::Answers;
 use drill::{DrillMsg, OnCall};
 use editor::{Editor, EditorMsg};
 use learners::Learners;
-use lesson::{LessonMsg, Sitting};
-use progress::{ProgressMsg, Question, attempt_mark};
-use shelf::{Item, Shelf};
+use lesson::{Assignment, LessonMsg, Sitting};
+use progress::{ProgressMsg, Question};
+use shelf::Shelf;
 use trainer::{Trainer, TrainerMsg};
 
 /// The ID of the heading above the own lessons and courses.
@@ -65,6 +61,16 @@ pub(crate) enum Page {
     Drill(Box<OnCall>),
     Trainer(Box<Trainer>),
     Editor(Box<Editor>),
+}
+
+/// What a page that was opened needs of the run on the screen.
+pub(super) enum PageRequest {
+    /// Nothing.
+    Show(Update),
+    /// Stop it, before these effects.
+    Pause(Vec<Effect>),
+    Lesson(Box<Assignment>),
+    Drill(Box<Drill>),
 }
 
 /// The key under which a tab keeps the query of its page and, on a second line, who works there.
@@ -198,105 +204,97 @@ impl Classroom {
         let has_answers = matches!(&self.page, Some(Page::Trainer(it)) if it.answers.is_unsaved);
         has_answers || self.shelf.unsaved().next().is_some()
     }
-}
 
-impl Model {
-    pub(super) fn use_classroom(&mut self, msg: ClassroomMsg) -> Update {
-        let room = &mut self.classroom;
-        let on_shelf = vec![Effect::KeepOwn, Effect::Focus(SHELF_HEADING.into())];
-        let effects = match msg {
-            ClassroomMsg::Lesson(msg) => return self.use_lesson(msg),
-            ClassroomMsg::Drill(msg) => return self.use_drill(msg),
-            ClassroomMsg::Trainer(msg) => return self.use_trainer(msg),
-            ClassroomMsg::Editor(msg) => return self.use_editor(msg),
-            ClassroomMsg::Progress(msg) => return self.use_progress(msg),
-            ClassroomMsg::OpenFile(text) => self.take_file(text).unwrap_or_else(|why| {
-                self.classroom.problem = Some(why);
-                vec![Effect::Focus("course-title".into())]
-            }),
-            ClassroomMsg::Download(id) => Vec::from_iter(room.shelf.get(&id).map(Item::download)),
-            ClassroomMsg::Remove(id) => {
-                room.shelf.remove(&id);
-                on_shelf
+    pub(crate) fn sitting(&self) -> Option<&Sitting> {
+        if let Some(Page::Lesson(sitting)) = &self.page { Some(sitting) } else { None }
+    }
+
+    pub(super) fn sitting_mut(&mut self) -> Option<&mut Sitting> {
+        if let Some(Page::Lesson(sitting)) = &mut self.page { Some(sitting) } else { None }
+    }
+
+    pub(crate) fn on_call(&self) -> Option<&OnCall> {
+        if let Some(Page::Drill(on_call)) = &self.page { Some(on_call) } else { None }
+    }
+
+    /// Reads again what the open page shows of the storage.
+    pub(super) fn refresh(&self) -> Update {
+        let effects = match self.page {
+            // The overview's links open as the last selected learner, so it shows that one.
+            Some(Page::Overview) => vec![Effect::ReadLearner, Effect::KeepOwn],
+            Some(Page::Trainer(_) | Page::Editor(_)) => vec![Effect::KeepOwn],
+            Some(Page::Name | Page::Cards(_) | Page::Lesson(_) | Page::Drill(_)) | None => {
+                return Update::nothing();
             }
-            ClassroomMsg::Restore => {
-                room.shelf.restore();
-                on_shelf
-            }
-            ClassroomMsg::Refresh => match room.page {
-                // The overview's links open as the last selected learner, so it shows that one.
-                Some(Page::Overview) => vec![Effect::ReadLearner, Effect::KeepOwn],
-                Some(Page::Trainer(_) | Page::Editor(_)) => vec![Effect::KeepOwn],
-                Some(Page::Name | Page::Cards(_) | Page::Lesson(_) | Page::Drill(_)) | None => {
-                    return Update::nothing();
-                }
-            },
-            ClassroomMsg::Copy(text) => vec![Effect::Copy(text)],
         };
         Update { redraw: true, effects }
     }
 
-    /// Puts a trainer's file on the shelf, and opens it as the trainer's link would.
-    fn take_file(&mut self, text: FileText) -> Result<Vec<Effect>, Text> {
+    /// Puts a trainer's file on the shelf. Returns the trainer's link to it on this `page`.
+    pub(super) fn take_file(&mut self, text: FileText, page: &str) -> Result<Address, Text> {
         let handout = Handout::read(&text?)?;
-        let id = self.classroom.shelf.add(handout.file());
+        let id = self.shelf.add(handout.file());
         // The link also works where the browser stores nothing.
         let (query, fragment) = match handout.link() {
             Ok(link) => ("?class".to_owned(), link),
             Err(_) => (format!("?class&own={id}"), String::new()),
         };
-        let address = Address { page: self.share.page.clone(), query, fragment };
-        let mut effects = vec![Effect::KeepOwn, Effect::SetAddress(address.request())];
-        self.classroom.problem = None;
-        effects.extend(self.open_classroom(address).effects);
-        let is_asked = matches!(self.classroom.page, Some(Page::Name));
-        effects.push(Effect::Focus(if is_asked { "learner" } else { "course-title" }.into()));
-        Ok(effects)
+        self.problem = None;
+        Ok(Address { page: page.to_owned(), query, fragment })
     }
 
-    /// Opens the page that an address names, or else the overview with the reason.
-    pub(super) fn open_classroom(&mut self, address: Address) -> Update {
-        self.share.page.clone_from(&address.page);
-        let room = &mut self.classroom;
+    /// Opens the page that an address names, or else the overview with the reason. The editor
+    /// resets `copied`.
+    pub(super) fn open(
+        &mut self,
+        address: Address,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> PageRequest {
         // A lesson that is loaded again stays with its learner, whoever another tab has selected.
         if let Some((query, name)) =
-            room.memory.learner.take().as_ref().and_then(|it| it.split_once('\n'))
+            self.memory.learner.take().as_ref().and_then(|it| it.split_once('\n'))
             && query == address.query
             && query.contains("lesson=")
             && !name.is_empty()
         {
-            room.learners.continue_as(name);
-            room.name = name.to_owned();
+            self.learners.continue_as(name);
+            self.name = name.to_owned();
         }
-        (room.address, room.parts, room.is_own_course) = (address, course::parts(), false);
-        self.open_named_page().unwrap_or_else(|why| {
-            (self.classroom.page, self.classroom.problem) = (Some(Page::Overview), Some(why));
-            self.pause()
+        (self.address, self.parts, self.is_own_course) = (address, course::parts(), false);
+        self.open_named_page(copied, lang).unwrap_or_else(|why| {
+            (self.page, self.problem) = (Some(Page::Overview), Some(why));
+            PageRequest::Pause(Vec::new())
         })
     }
 
-    fn open_named_page(&mut self) -> Result<Update, Text> {
-        let room = &self.classroom;
-        let link = Some(room.address.fragment.clone()).filter(|it| Saved::is_link(it));
+    fn open_named_page(
+        &mut self,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Result<PageRequest, Text> {
+        let link = Some(self.address.fragment.clone()).filter(|it| Saved::is_link(it));
         let [page, lesson, own] =
-            ["page", "lesson", "own"].map(|name| room.parameter(name).map(str::to_owned));
+            ["page", "lesson", "own"].map(|name| self.parameter(name).map(str::to_owned));
         let mut forms = ["ticket", "drill"].into_iter();
-        let drill = forms.find_map(|form| Some((form, room.parameter(form)?.to_owned())));
+        let drill = forms.find_map(|form| Some((form, self.parameter(form)?.to_owned())));
         match page.as_deref() {
-            Some("trainer") => return Ok(self.open_trainer(link, own)),
-            Some("write") => return Ok(self.open_editor(link, own)),
+            Some("trainer") => return Ok(PageRequest::Show(self.open_trainer(link, own))),
+            Some("write") => {
+                return Ok(PageRequest::Show(self.open_editor(link, own, copied, lang)));
+            }
             Some("cards") | None => {}
             Some(page) => return Err(unknown(page)),
         }
         // A damaged link is reported before the learner is asked for anything.
         let handout = match (link, own) {
             (Some(link), _) => Some(Handout::read(&link)?),
-            (None, Some(id)) => Some(room.shelf.handout(&id)?),
+            (None, Some(id)) => Some(self.shelf.handout(&id)?),
             (None, None) => None,
         };
-        if room.is_handed_out() && room.learners.name().is_empty() {
-            self.classroom.page = Some(Page::Name);
-            return Ok(Update::redraw());
+        if self.is_handed_out() && self.learners.name().is_empty() {
+            self.page = Some(Page::Name);
+            return Ok(PageRequest::Show(Update::redraw()));
         }
         if page.is_some() {
             return Ok(self.open_cards(handout));
@@ -311,137 +309,75 @@ impl Model {
                 Some(_) | None => Err(unknown(&id)),
             },
             (None, None, Some((form, seed))) => {
-                let drill = Number::parse(form, &seed).and_then(course::Drill::new);
-                Ok(self.open_drill(drill.ok_or_else(|| unknown(&seed))?))
+                let drill = Number::parse(form, &seed).and_then(Drill::new);
+                Ok(PageRequest::Drill(Box::new(drill.ok_or_else(|| unknown(&seed))?)))
             }
             (None, None, None) => {
-                self.classroom.page = Some(Page::Overview);
-                Ok(Update::redraw())
+                self.page = Some(Page::Overview);
+                Ok(PageRequest::Show(Update::redraw()))
             }
         }
     }
 
     /// Opens the cards of an own course or lesson, or else those of the built-in course.
-    fn open_cards(&mut self, handout: Option<Handout>) -> Update {
-        let room = &mut self.classroom;
-        room.is_own_course = handout.is_some();
+    fn open_cards(&mut self, handout: Option<Handout>) -> PageRequest {
+        self.is_own_course = handout.is_some();
         let lessons = match handout {
             Some(Handout::Course(course)) => course.lessons,
             Some(Handout::Lesson(lesson)) => vec![lesson],
             None => {
-                let entries = room.parts.iter().flat_map(|part| &part.lessons);
+                let entries = self.parts.iter().flat_map(|part| &part.lessons);
                 entries.filter_map(|entry| Lesson::built_in(&entry.id)).collect()
             }
         };
-        let scenarios = lessons.iter().filter_map(|it| it.for_learner(room.learners.name()).ok());
-        room.page = Some(Page::Cards(scenarios.map(|it| course::Card::of(&it)).collect()));
-        self.pause()
+        let scenarios = lessons.iter().filter_map(|it| it.for_learner(self.learners.name()).ok());
+        self.page = Some(Page::Cards(scenarios.map(|it| course::Card::of(&it)).collect()));
+        PageRequest::Pause(Vec::new())
     }
 
     /// Opens the lesson of this key in an own course, or else the course's overview.
-    fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<Update, Text> {
-        (self.classroom.parts, self.classroom.is_own_course) = (vec![course.part()], true);
-        let carried = course.carry_over(self.classroom.learners.progress());
+    fn open_course(&mut self, course: &Course, key: Option<String>) -> Result<PageRequest, Text> {
+        (self.parts, self.is_own_course) = (vec![course.part()], true);
+        let carried = course.carry_over(self.learners.progress());
         if !carried.is_empty() {
-            self.classroom.learners.note(|progress| progress.merge(carried));
+            self.learners.note(|progress| progress.merge(carried));
         }
         let Some(key) = key else {
-            self.classroom.page = Some(Page::Overview);
-            let mut update = self.pause();
+            self.page = Some(Page::Overview);
+            let mut effects = Vec::new();
             // The header leads to the built-in course, which then lists this one.
-            if self.classroom.is_handed_out() {
-                self.classroom.shelf.add(course.to_string());
-                update.effects.push(Effect::KeepOwn);
+            if self.is_handed_out() {
+                self.shelf.add(course.to_string());
+                effects.push(Effect::KeepOwn);
             }
-            return Ok(update);
+            return Ok(PageRequest::Pause(effects));
         };
         let lesson = course.lesson(&key).ok_or_else(|| unknown(&key))?;
         self.open_lesson(lesson, Some(lesson.key()))
     }
 
-    /// Continues the learner's last run of a scenario, or else begins with `start`.
-    fn resume(&mut self, start: Saved) {
-        self.runs.reword(&start.scenario);
-        let (text, learners) = (start.scenario.to_string(), &self.classroom.learners);
-        let is_own = |scenario: &Scenario, record: &Record| {
-            scenario.id == start.scenario.id
-                && scenario.to_string() == text
-                && learners.may_continue(attempt_mark(scenario, record))
-        };
-        if !is_own(&self.runs.shown.scenario, &self.runs.shown.record()) {
-            let last = self.runs.last_saved(|run| {
-                run.record.worlds.len() == 1 && is_own(&run.scenario, &run.record)
-            });
-            match last {
-                Some(number) => {
-                    self.change_run(|runs| runs.switch(number));
-                    self.recall_help();
-                }
-                None => self.begin_with(start),
-            }
-        }
-        self.notice = None;
-    }
-
-    /// Shows a new run. The one before stays among the saved runs.
-    fn begin_with(&mut self, Saved { scenario, record, .. }: Saved) {
-        let scenario = self.runs.shared(Rc::new(scenario));
-        self.change_run(|runs| runs.show(Session::open(scenario, record, OnReady::default())));
-        (self.notice, self.selected) = (None, None);
-        self.viewing.release_distance();
-    }
-
-    /// Whether the page belongs to the course.
-    pub(crate) fn is_in_course(&self) -> bool {
-        self.classroom.page.is_some()
+    fn open_lesson(&self, lesson: &Lesson, key: Option<String>) -> Result<PageRequest, Text> {
+        let scenario = lesson.for_learner(self.learners.name());
+        let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
+        Ok(PageRequest::Lesson(Box::new(Assignment {
+            scenario,
+            key,
+            is_built_in: lesson.is_built_in(),
+        })))
     }
 
     /// The document's title, on a page of the course.
-    pub(crate) fn course_title(&self) -> Option<String> {
-        let lang = self.lang;
-        let name = match self.classroom.page.as_ref()? {
-            Page::Overview if self.classroom.is_own_course => {
-                self.classroom.parts[0].title.get(lang)
-            }
+    pub(crate) fn title(&self, scenario: &Scenario, lang: Lang) -> Option<String> {
+        let name = match self.page.as_ref()? {
+            Page::Overview if self.is_own_course => self.parts[0].title.get(lang),
             Page::Overview | Page::Name => return Some(lang.text("course-page-title").to_owned()),
             Page::Cards(_) => lang.text("cards-title"),
-            Page::Lesson(_) => self.run().scenario().title.get(lang),
+            Page::Lesson(_) => scenario.title.get(lang),
             Page::Drill(_) => lang.text("oncall-title"),
             Page::Trainer(_) => lang.text("trainer-title"),
             Page::Editor(_) => lang.text("editor-title"),
         };
         Some(format!("{} · RegionScope", name.replace('`', "")))
-    }
-
-    /// Whether the page shows a run, as all but some of the course's pages do.
-    pub(crate) fn shows_run(&self) -> bool {
-        matches!(self.classroom.page, None | Some(Page::Lesson(_) | Page::Drill(_)))
-    }
-
-    /// Handles the messages that mean something else in the course, or nothing: keys and menus
-    /// must not lead out of a lesson, or show a drill's cluster.
-    #[expect(clippy::wildcard_enum_match_arm, reason = "a few messages out of all")]
-    pub(super) fn redirect(&mut self, msg: &Msg) -> Option<Update> {
-        if !self.is_in_course() {
-            return None;
-        }
-        let is_off = match msg {
-            Msg::Step(None) => return Some(self.use_lesson(LessonMsg::Continue)),
-            Msg::Restart if self.sitting().is_some() => {
-                return Some(self.use_lesson(LessonMsg::Restart));
-            }
-            Msg::Restart => return Some(self.use_drill(DrillMsg::Restart)),
-            Msg::PlayAll
-            | Msg::SetRelease(..)
-            | Msg::Bookmark(_)
-            | Msg::Sheet(Some(Sheet::History | Sheet::Build))
-            | Msg::Overlays(OverlayMsg::Palette(_))
-            | Msg::Branch(BranchMsg::Switch(_) | BranchMsg::Delete(_)) => true,
-            Msg::Branch(_) => self.is_concealed() || !self.is_in_exercise(),
-            Msg::Seek(_) | Msg::Side(_) | Msg::Overlays(_) | Msg::Graph(_) => self.is_concealed(),
-            _ => false,
-        };
-        is_off.then(Update::nothing)
     }
 }
 

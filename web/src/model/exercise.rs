@@ -50,14 +50,14 @@ impl Model {
         let effects = match msg {
             ExerciseMsg::Hint => {
                 self.exercise.hints += 1;
-                vec![self.kept_help()]
+                vec![self.exercise.kept_help(&self.runs.shown.scenario)]
             }
             // Comparing one's own solution with the author's is no help.
             ExerciseMsg::SawSolution if self.is_solved() => Vec::new(),
             ExerciseMsg::SawSolution => {
                 self.exercise.saw_solution = true;
-                let mut effects = self.note_status(Status::Shown);
-                effects.push(self.kept_help());
+                let mut effects = self.classroom.note_status(Status::Shown, &self.runs);
+                effects.push(self.exercise.kept_help(&self.runs.shown.scenario));
                 effects
             }
             ExerciseMsg::CopyAnswer => self.copy_answer(),

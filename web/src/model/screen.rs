@@ -180,9 +180,9 @@ impl Model {
     pub(crate) fn has_console(&self) -> bool {
         let is_typed = || self.run().scenario().input == InputMode::Commands;
         self.mode == Mode::Lab
-            || self.on_call().is_some()
+            || self.classroom.on_call().is_some()
             || self.is_finding_out()
-            || self.sitting().is_some() && is_typed()
+            || self.classroom.sitting().is_some() && is_typed()
     }
 
     /// Whether the run is one of the playground's cluster, or of the tour.

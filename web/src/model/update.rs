@@ -2,8 +2,11 @@
 //! it gets what it needs as arguments, and returns a request where others have to act. The modules
 //! here carry out those requests.
 
+mod classroom;
+mod drill;
 mod history;
 mod inputs;
+mod lesson;
 mod sharing;
 mod viewing;
 

@@ -11,7 +11,7 @@ use crate::model::Model;
 /// The card of the open lesson, with the way to the others.
 pub(in crate::components) fn own_card(model: &Model) -> Html {
     let (lang, card) = (model.lang, Card::of(model.run().scenario()));
-    let is_in_course = model.sitting().is_some_and(|sitting| sitting.key.is_some());
+    let is_in_course = model.classroom.sitting().is_some_and(|sitting| sitting.key.is_some());
     html! {
         if !card.commands.is_empty() {
             <section class="command-card" data-testid="command-card">

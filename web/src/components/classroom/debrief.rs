@@ -20,7 +20,8 @@ pub(super) fn debrief(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let (class, verdict) = match (debrief.is_passed(), model.is_assisted()) {
+    let (class, verdict) = match (debrief.is_passed(), model.classroom.is_assisted(&model.exercise))
+    {
         (true, false) => ("met", "oncall-passed"),
         (true, true) => ("open", "oncall-assisted"),
         (false, _) => ("bad", "oncall-failed"),

@@ -329,7 +329,7 @@ fn link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
 /// the overview.
 pub(in crate::components) fn next_lesson(model: &Model) -> Html {
     let room = &model.classroom;
-    let Some(key) = model.sitting().and_then(|sitting| sitting.key.as_ref()) else {
+    let Some(key) = model.classroom.sitting().and_then(|sitting| sitting.key.as_ref()) else {
         return Html::default();
     };
     if !has_site(model) {

@@ -2,19 +2,14 @@
 //! show, and nothing that only a simulator can know.
 
 use course::drill::Review;
-use course::{Debrief, Drill, Status};
-use scenario::{Query, Request, Run, RunInput, Saved, Text, is_change};
-use sim::ids::SECOND;
+use course::{Debrief, Drill};
+use scenario::{Query, Request, Run, Text, is_change};
 use sim::{Command, Millis};
 use text::Lang;
 
-use super::lesson::STAGE;
-use super::{ClassroomMsg, Page};
+use super::ClassroomMsg;
+use crate::model::Msg;
 use crate::model::console::answers;
-use crate::model::{Effect, Model, Msg, Seek, Update};
-
-/// How long before a command its replay begins, so that the state before it can be seen.
-const LEAD_IN_MS: u64 = 3 * SECOND;
 
 /// A message of a drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,6 +32,18 @@ pub(crate) struct OnCall {
     /// The causes to choose from.
     pub(crate) causes: Vec<(&'static str, Text)>,
     pub(crate) debrief: Option<(Debrief, Review)>,
+}
+
+impl OnCall {
+    /// `start` is the drill's run where the learner takes over.
+    pub(crate) fn new(drill: Drill, start: &Run) -> OnCall {
+        OnCall {
+            drill,
+            opening: Opening::of(start),
+            causes: course::drill::causes(),
+            debrief: None,
+        }
+    }
 }
 
 /// The alerts and complaints with which a drill begins. They come from the simulated cluster.
@@ -81,107 +88,17 @@ fn reveals_faults(query: &Query) -> bool {
     matches!(query, Query::Faults | Query::Precheck(_))
 }
 
-impl Model {
-    pub(crate) fn on_call(&self) -> Option<&OnCall> {
-        if let Some(Page::Drill(on_call)) = &self.classroom.page { Some(on_call) } else { None }
-    }
-
-    /// Whether the cluster's true state is hidden.
-    pub(crate) fn is_concealed(&self) -> bool {
-        self.on_call().is_some_and(|on_call| on_call.debrief.is_none()) || self.is_finding_out()
-    }
-
-    pub(super) fn open_drill(&mut self, drill: Drill) -> Update {
-        let start = Run::at_task(drill.scenario.clone());
-        let (scenario, record) = (drill.scenario.clone(), start.record().clone());
-        self.resume(Saved { scenario, record, looked_at: None });
-        let (opening, causes) = (Opening::of(&start), course::drill::causes());
-        let on_call = OnCall { drill, opening, causes, debrief: None };
-        self.classroom.page = Some(Page::Drill(Box::new(on_call)));
-        self.play_freely();
-        Update::redraw()
-    }
-
-    pub(super) fn use_drill(&mut self, msg: DrillMsg) -> Update {
-        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
-        match (msg, &mut on_call.debrief) {
-            (DrillMsg::Name(cause), None) => self.perform(RunInput::NameCause(cause.to_owned())),
-            (DrillMsg::Finish, None) => self.finish_drill(),
-            (DrillMsg::Review, Some((_, review))) => {
-                review.work();
-                if review.is_done() {
-                    return Update::redraw();
-                }
-                Update { redraw: false, effects: vec![Effect::Later(DrillMsg::Review.into())] }
-            }
-            (DrillMsg::Replay(moment), Some(_)) => self.replay_from(moment),
-            (DrillMsg::Restart, debrief) => {
-                // The debrief has shown the solution.
-                self.exercise.saw_solution |= debrief.take().is_some();
-                let start = Saved::task(on_call.drill.scenario.clone());
-                self.begin_with(start);
-                self.play_freely();
-                let effects = vec![Effect::Focus(STAGE.into()), self.kept(), self.kept_help()];
-                Update { redraw: true, effects }
-            }
-            (DrillMsg::Name(_) | DrillMsg::Finish, Some(_))
-            | (DrillMsg::Review | DrillMsg::Replay(_), None) => Update::nothing(),
-        }
-    }
-
-    /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
-    fn finish_drill(&mut self) -> Update {
-        let own_status = self.status_if_solved();
-        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
-        if self.runs.shown.is_replaying() {
-            return Update::nothing();
-        }
-        self.runs.shown.capture();
-        let run = self.runs.shown.run();
-        let Some(debrief) = on_call.drill.debrief(run) else { return Update::nothing() };
-        let (is_passed, review) = (debrief.is_passed(), Review::begin(run));
-        let first = review.commands().first().map(|command| command.at);
-        on_call.debrief = Some((debrief, review));
-
-        self.exercise.saw_solution |= !is_passed;
-        let mut effects = self.note_status(if is_passed { own_status } else { Status::Shown });
-        effects.extend([Effect::Focus(STAGE.into()), self.kept_help()]);
-        effects.push(Effect::Later(DrillMsg::Review.into()));
-        effects.extend(self.pause().effects);
-        if let Some(first) = first {
-            effects.extend(self.replay_from(first).effects);
-        }
-        Update { redraw: true, effects }
-    }
-
-    fn replay_from(&mut self, moment: Millis) -> Update {
-        let start = self.run().exercise_start().unwrap_or(Millis::ZERO);
-        let update =
-            self.seek(Seek::Moment(start.max(Millis(moment.0.saturating_sub(LEAD_IN_MS)))));
-        self.play_freely();
-        update
-    }
-
-    /// Refuses the queries that no real cluster answers, and the `heal` that ends every fault. A
-    /// drill also refuses a change before its cause is named.
-    pub(crate) fn conceal(&mut self, requests: &[&Request]) -> Option<Update> {
-        if !self.is_concealed() {
-            return None;
-        }
-        let is_drill = self.on_call().is_some() || self.is_like_drill();
-        for request in requests {
-            let key = if matches!(request, Request::Query(query) if reveals_faults(query)) {
-                "oncall-no-query"
-            } else if is_drill && is_change(request) && self.run().named_cause().is_none() {
-                "oncall-name-first"
-            } else if **request == Request::Command(Command::Heal(None)) {
-                "oncall-no-heal"
-            } else {
-                continue;
-            };
-            self.console.refuse(request, self.lang.text(key));
-            return Some(Update::redraw());
-        }
+/// The text key of the reason why a concealed cluster refuses a request: no real cluster answers
+/// the query, or it is the `heal` that ends every fault. A drill also refuses a change before its
+/// cause is named.
+pub(crate) fn refusal(request: &Request, awaits_cause: bool) -> Option<&'static str> {
+    if matches!(request, Request::Query(query) if reveals_faults(query)) {
+        Some("oncall-no-query")
+    } else if awaits_cause && is_change(request) {
+        Some("oncall-name-first")
+    } else if *request == Request::Command(Command::Heal(None)) {
+        Some("oncall-no-heal")
+    } else {
         None
     }
 }

@@ -9,9 +9,9 @@ use sim::Release;
 use view::Lang;
 
 use super::shelf::{Item, Shelf, file_name, missing};
-use super::{ClassroomMsg, Page};
+use super::{Classroom, ClassroomMsg, Page};
 use crate::model::file::FileText;
-use crate::model::{Effect, Model, Msg, Update};
+use crate::model::{Effect, Msg, Update};
 
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");
@@ -324,28 +324,41 @@ impl Editor {
     }
 }
 
-impl Model {
+impl Classroom {
     /// Opens the form for the run in a link, the lesson that the address names, or the last one.
-    pub(super) fn open_editor(&mut self, link: Option<String>, own: Option<String>) -> Update {
-        let shelf = &mut self.classroom.shelf;
+    pub(super) fn open_editor(
+        &mut self,
+        link: Option<String>,
+        own: Option<String>,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Update {
+        let shelf = &mut self.shelf;
         let last = shelf.items().iter().find(|item| !item.is_course());
         let last = last.map(|Item { id, .. }| id.clone());
         let editor = Editor::example(shelf);
-        self.classroom.page = Some(Page::Editor(Box::new(editor)));
+        self.page = Some(Page::Editor(Box::new(editor)));
         let source = link.map(Source::Run).or(own.or(last).map(Source::Shelf));
-        let mut update = self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)));
+        let mut update =
+            self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)), copied, lang);
         // If the source does not open, the example stays and needs its preview.
         update.effects.push(Effect::After(0, EditorMsg::Preview(0).into()));
         update
     }
 
-    pub(super) fn use_editor(&mut self, msg: EditorMsg) -> Update {
-        let shelf = &mut self.classroom.shelf;
-        let Some(Page::Editor(editor)) = &mut self.classroom.page else { return Update::nothing() };
+    /// Resets `copied`, the result of the last copying, when the link changes.
+    pub(crate) fn use_editor(
+        &mut self,
+        msg: EditorMsg,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Update {
+        let shelf = &mut self.shelf;
+        let Some(Page::Editor(editor)) = &mut self.page else { return Update::nothing() };
         let (revision, is_opening) = (editor.revision, matches!(msg, EditorMsg::Open(_)));
-        let mut effects = editor.update(msg, shelf, self.lang);
+        let mut effects = editor.update(msg, shelf, lang);
         if revision != editor.revision {
-            self.share.copied = None;
+            *copied = None;
             if !is_opening {
                 let form = editor.draft.as_ref().map(Draft::stored).unwrap_or_default();
                 shelf.write(editor.text.clone(), form);

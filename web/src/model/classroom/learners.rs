@@ -130,7 +130,7 @@ impl Learners {
     }
 
     /// Whether an attempt is neither another learner's nor from before a reset.
-    pub(super) fn may_continue(&self, attempt: u64) -> bool {
+    pub(crate) fn may_continue(&self, attempt: u64) -> bool {
         self.records.owners.get(&attempt).is_none_or(|owner| *owner == Some(self.key()))
     }
 

@@ -3,19 +3,17 @@
 //! so that the lesson's texts are true of what the learner sees.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-use course::Lesson;
 use scenario::story::InputMode;
-use scenario::{Request, Run, RunInput, Saved, Scenario, Step, Text};
+use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
-use view::guide::{Allowed, Kind, written_region};
+use view::guide::{Allowed, Kind};
 
+use super::ClassroomMsg;
 use super::checklist::{CHECKLIST, Checklist, RELEASED};
-use super::{ClassroomMsg, Page};
-use crate::model::console::answers;
-use crate::model::menu::{Note, Place};
-use crate::model::session::{OnReady, Session};
-use crate::model::{Effect, Mode, Model, Msg, Update};
+use crate::model::Msg;
+use crate::model::session::Session;
 
 /// The ID of the element that holds the current stage, and gets the focus when that changes.
 pub(crate) const STAGE: &str = "stage";
@@ -56,7 +54,7 @@ pub(crate) enum Stage {
 
 /// The steps that need no more attention: their results were read, or are skipped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Read {
+pub(crate) enum Read {
     #[default]
     Nothing,
     /// Those before this step.
@@ -75,6 +73,60 @@ impl Read {
     }
 }
 
+/// A lesson in the learner's variant.
+pub(crate) struct Assignment {
+    pub(crate) scenario: Scenario,
+    /// See [`Sitting::key`].
+    pub(crate) key: Option<String>,
+    pub(crate) is_built_in: bool,
+}
+
+impl Assignment {
+    /// The actions that the picture offers. `None` if the lesson does not limit them.
+    pub(crate) fn allowed(&self) -> Option<Allowed> {
+        use Kind::{Fail, Pd, Region, Scale, Switch, Tiflash, Write};
+        if self.scenario.input == InputMode::Commands {
+            // The switches stand for the machines. The rest is typed.
+            Some(Allowed::of(&[Switch, Region]))
+        } else if self.key.is_some() && self.is_built_in {
+            // The course teaches unsafe recovery long after its lessons with clicks.
+            Some(Allowed::of(&[Switch, Fail, Tiflash, Scale, Write, Pd, Region]))
+        } else {
+            None
+        }
+    }
+}
+
+/// The part of a lesson's message that the rest of the page has to handle.
+pub(crate) enum LessonRequest {
+    Focus(&'static str),
+    PlayStep(usize),
+    /// Let the step that plays run to its end.
+    Hurry,
+    NameCause(&'static str),
+    Restart,
+}
+
+/// What a lesson makes of requests that it does not pass on.
+pub(crate) enum Interception<'a> {
+    /// They contain the step's action.
+    Continue,
+    /// The checklist holds this one back.
+    Held(&'a Request),
+    /// This one is refused, with the text of a key.
+    Refused(&'a Request, &'static str),
+}
+
+/// What the page has to do when the learner reaches a stage.
+#[derive(Default)]
+pub(crate) struct Arrival {
+    pub(crate) takes_focus: bool,
+    /// A step that needs no learner, and plays at once.
+    pub(crate) play: Option<usize>,
+    /// The step to note in the progress.
+    pub(crate) reached: Option<usize>,
+}
+
 /// What a lesson remembers beside its run.
 #[derive(Debug, Default)]
 pub(crate) struct Sitting {
@@ -89,7 +141,7 @@ pub(crate) struct Sitting {
     /// The causes to choose from, if the task is played like a drill.
     pub(crate) causes: Vec<(&'static str, Text)>,
     /// Whether a task that hides the picture shows it now.
-    is_revealed: bool,
+    pub(crate) is_revealed: bool,
     read: Read,
     is_at_task: bool,
     /// Whether the learner has used the lesson. Until then it leaves the focus alone.
@@ -101,6 +153,36 @@ pub(crate) struct Sitting {
 }
 
 impl Sitting {
+    /// Begins with a run that may have reached the task in an earlier sitting.
+    pub(crate) fn new(
+        key: Option<String>,
+        is_built_in: bool,
+        read: Read,
+        session: &Session,
+    ) -> Sitting {
+        let (scenario, record) = (&session.scenario, session.record());
+        let is_started =
+            |step| record.inputs.iter().any(|it| it.action == RunInput::StartStep(step));
+        let is_at_task = scenario.exercise.is_some()
+            && !record.inputs.is_empty()
+            && lesson_steps(scenario).all(|(step, _)| is_started(step))
+            && Saved::task((**scenario).clone()).record.is_within(&record);
+        let checklist = is_built_in.then(Checklist::default);
+        let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
+        let causes = if has_cause { course::drill::causes() } else { Vec::new() };
+        Sitting { key, checklist, causes, read, is_at_task, ..Sitting::default() }
+    }
+
+    /// The steps that another sitting has to skip to be where this one is.
+    pub(crate) fn passed(&self, session: &Session) -> Read {
+        match self.stage_in(session) {
+            Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => Read::Before(step),
+            Stage::Task => Read::All,
+            Stage::Loading => self.read,
+            Stage::End => Read::Nothing,
+        }
+    }
+
     /// Whether a step may play: it asks nothing, or the learner has answered.
     pub(crate) fn is_predicted(&self, steps: &[Step], at: usize) -> bool {
         steps[at].prediction.is_none() || self.predictions.contains_key(&at)
@@ -112,13 +194,14 @@ impl Sitting {
     }
 
     /// The learner's place in the run of the lesson.
-    fn stage_in(&self, run: &Run, is_replaying: bool) -> Stage {
+    pub(crate) fn stage_in(&self, session: &Session) -> Stage {
         if self.is_at_task {
             return Stage::Task;
         }
-        if is_replaying {
+        if session.is_replaying() {
             return Stage::Loading;
         }
+        let run = session.run();
         let steps = || lesson_steps(run.scenario());
         let has_result = |step: &Step| step.prediction.is_some() || result_of(step).is_some();
         match steps().rfind(|(at, _)| run.is_started(*at)) {
@@ -129,6 +212,138 @@ impl Sitting {
                 None => Stage::End,
             },
         }
+    }
+
+    /// Whether the picture would answer a task that says `find out`. The last step prepares that
+    /// task, so it has no picture either, unless the learner has to click on one.
+    pub(crate) fn is_finding_out(&self, session: &Session) -> bool {
+        let scenario = session.run().scenario();
+        let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
+        if !has_task || self.is_revealed {
+            return false;
+        }
+        match self.stage_in(session) {
+            Stage::Before(step) | Stage::Playing(step) | Stage::After(step) => {
+                let last = lesson_steps(scenario).next_back().map(|(last, _)| last);
+                scenario.input == InputMode::Commands && last == Some(step)
+            }
+            Stage::Loading | Stage::Task | Stage::End => true,
+        }
+    }
+
+    pub(crate) fn update(&mut self, msg: LessonMsg, session: &Session) -> Option<LessonRequest> {
+        let (stage, steps) = (self.stage_in(session), &session.scenario.steps);
+        self.is_touched = true;
+        match (msg, stage) {
+            (LessonMsg::Predict(choice), Stage::Before(step)) => {
+                self.predictions.insert(step, choice);
+                return Some(LessonRequest::Focus("act"));
+            }
+            (LessonMsg::Continue, Stage::Before(step)) if self.is_predicted(steps, step) => {
+                return Some(match self.holds_back(steps[step].action()) {
+                    true => LessonRequest::Focus(CHECKLIST),
+                    false => LessonRequest::PlayStep(step),
+                });
+            }
+            (LessonMsg::Continue, Stage::Playing(_)) => {
+                self.is_hurried = true;
+                return Some(LessonRequest::Hurry);
+            }
+            (LessonMsg::Continue, Stage::After(step)) => self.read = Read::Before(step + 1),
+            (LessonMsg::ToTask, _) => self.read = Read::All,
+            (LessonMsg::ToConsole, _) => return Some(LessonRequest::Focus("console-input")),
+            (LessonMsg::Tick(item), _) => {
+                let checklist = self.checklist.as_mut()?;
+                checklist.ticked[item] = !checklist.ticked[item];
+                // The step's command appears below the list, where it may be out of sight.
+                if !checklist.ticked.contains(&false) && stage != Stage::Task {
+                    return Some(LessonRequest::Focus(RELEASED));
+                }
+            }
+            (LessonMsg::Name(cause), _) => return Some(LessonRequest::NameCause(cause)),
+            (LessonMsg::Reveal, _) => {
+                self.is_revealed = true;
+                return Some(LessonRequest::Focus(STAGE));
+            }
+            (LessonMsg::Restart, _) => {
+                let Sitting { key, checklist, causes, .. } = std::mem::take(self);
+                *self = Sitting { key, checklist, causes, is_touched: true, ..Sitting::default() };
+                return Some(LessonRequest::Restart);
+            }
+            (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
+        }
+        None
+    }
+
+    /// Whether the steps are done or skipped, and a task has yet to begin.
+    pub(crate) fn is_task_due(&self, stage: Stage, scenario: &Scenario) -> bool {
+        let are_steps_over = stage == Stage::End || self.read == Read::All;
+        scenario.exercise.is_some() && stage != Stage::Task && are_steps_over
+    }
+
+    pub(crate) fn begin_task(&mut self) {
+        (self.is_at_task, self.is_hurried) = (true, false);
+    }
+
+    /// Notes the stage at the end of a frame. `None` if it is the same as before.
+    pub(crate) fn arrive(&mut self, stage: Stage, scenario: &Scenario) -> Option<Arrival> {
+        if self.stage.replace(stage) == Some(stage) {
+            return None;
+        }
+        if let Some(checklist) = &mut self.checklist {
+            *checklist = Checklist::default();
+        }
+        let mut arrival = Arrival { takes_focus: self.is_touched, ..Arrival::default() };
+        match stage {
+            Stage::Before(at) => {
+                let step = &scenario.steps[at];
+                self.is_hurried = self.read.has(at) || at == 0 && is_set_up(step);
+                arrival.play = (self.read.has(at) || is_silent(step)).then_some(at);
+                arrival.reached = Some(at);
+            }
+            Stage::Task => arrival.reached = Some(scenario.exercise_step()),
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => {}
+        }
+        Some(arrival)
+    }
+
+    /// During the steps, the step's action plays it, queries pass, and anything else is refused. In
+    /// the task, only the checklist can hold a request back.
+    pub(crate) fn intercept<'a>(
+        &mut self,
+        requests: &[&'a Request],
+        session: &Session,
+    ) -> Option<Interception<'a>> {
+        let steps = &session.run().scenario().steps;
+        let held = requests.iter().copied().find(|request| self.holds_back(Some(request)));
+        let key = match self.stage_in(session) {
+            Stage::Task => return self.hold(held?),
+            Stage::Before(step) if !self.is_predicted(steps, step) => "lesson-predict-first",
+            Stage::Before(step) => match steps[step].action() {
+                Some(action) if held == Some(action) => return self.hold(held?),
+                Some(action) if requests.contains(&action) => return Some(Interception::Continue),
+                Some(_) => "lesson-other-action",
+                None => "lesson-not-now",
+            },
+            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => "lesson-not-now",
+        };
+        let change = requests.iter().copied().find(|it| !matches!(it, Request::Query(_)));
+        Some(Interception::Refused(held.or(change)?, key))
+    }
+
+    fn hold<'a>(&mut self, request: &'a Request) -> Option<Interception<'a>> {
+        self.checklist.as_mut()?.is_asked = true;
+        Some(Interception::Held(request))
+    }
+
+    /// The places of the requests that were issued since the last call, outside a replay.
+    pub(crate) fn take_unechoed(&mut self, session: &Session) -> Range<usize> {
+        if session.is_replaying() {
+            self.echoed = None;
+            return 0..0;
+        }
+        let count = session.run().issued().len();
+        self.echoed.replace(count).unwrap_or(count)..count
     }
 }
 
@@ -156,330 +371,13 @@ pub(crate) fn is_set_up(step: &Step) -> bool {
     is_silent(step) && result_of(step).is_none()
 }
 
-fn beginning(scenario: Scenario) -> Saved {
+pub(crate) fn beginning(scenario: Scenario) -> Saved {
     let mut saved = Saved::opening(scenario);
     saved.record.worlds.truncate(1);
     if lesson_steps(&saved.scenario).next().is_some() {
         (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
     }
     saved
-}
-
-impl Model {
-    pub(crate) fn sitting(&self) -> Option<&Sitting> {
-        if let Some(Page::Lesson(sitting)) = &self.classroom.page { Some(sitting) } else { None }
-    }
-
-    fn sitting_mut(&mut self) -> Option<&mut Sitting> {
-        if let Some(Page::Lesson(it)) = &mut self.classroom.page { Some(it) } else { None }
-    }
-
-    pub(super) fn open_lesson(
-        &mut self,
-        lesson: &Lesson,
-        key: Option<String>,
-    ) -> Result<Update, Text> {
-        let scenario = lesson.for_learner(self.classroom.learners.name());
-        let scenario = scenario.map_err(|error| Text::of(|lang| error.problem.text(lang)))?;
-        if scenario.input == InputMode::Commands {
-            // The switches stand for the machines. The rest is typed.
-            self.allowed = Allowed::of(&[Kind::Switch, Kind::Region]);
-        } else if key.is_some() && lesson.is_built_in() {
-            // The course teaches unsafe recovery long after its lessons with clicks.
-            self.allowed = Allowed::of(&[
-                Kind::Switch,
-                Kind::Fail,
-                Kind::Tiflash,
-                Kind::Scale,
-                Kind::Write,
-                Kind::Pd,
-                Kind::Region,
-            ]);
-        } else if self.mode != Mode::Embed {
-            self.allowed = Allowed::default();
-        }
-        // The editor's preview stays at its step while the text changes.
-        let read = match self.stage().filter(|_| self.mode == Mode::Embed) {
-            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => {
-                Read::Before(step)
-            }
-            Some(Stage::Task) => Read::All,
-            Some(Stage::Loading) => self.sitting().map_or(Read::Nothing, |sitting| sitting.read),
-            Some(Stage::End) | None => Read::Nothing,
-        };
-        if self.mode == Mode::Embed {
-            self.begin_with(beginning(scenario));
-        } else {
-            self.resume(beginning(scenario));
-        }
-        let record = self.runs.shown.record();
-        let is_started =
-            |step| record.inputs.iter().any(|it| it.action == RunInput::StartStep(step));
-        let scenario = &self.runs.shown.scenario;
-        let is_at_task = scenario.exercise.is_some()
-            && !record.inputs.is_empty()
-            && lesson_steps(scenario).all(|(step, _)| is_started(step));
-        let is_task_begun =
-            is_at_task && Saved::task((**scenario).clone()).record.is_within(&record);
-        let checklist = lesson.is_built_in().then(Checklist::default);
-        let has_cause = scenario.exercise.as_ref().is_some_and(|task| task.cause.is_some());
-        let causes = if has_cause { course::drill::causes() } else { Vec::new() };
-        let sitting = Sitting {
-            key,
-            checklist,
-            causes,
-            read,
-            is_at_task: is_task_begun,
-            ..Sitting::default()
-        };
-        self.classroom.page = Some(Page::Lesson(sitting));
-        self.play_freely();
-        Ok(Update { redraw: true, effects: self.follow_lesson() })
-    }
-
-    /// The learner's place, if a lesson is open.
-    pub(crate) fn stage(&self) -> Option<Stage> {
-        Some(self.sitting()?.stage_in(self.run(), self.runs.shown.is_replaying()))
-    }
-
-    /// Whether the picture would answer a task that says `find out`. The last step prepares that
-    /// task, so it has no picture either, unless the learner has to click on one.
-    pub(crate) fn is_finding_out(&self) -> bool {
-        let scenario = self.run().scenario();
-        let has_task = scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture);
-        if !has_task || self.sitting().is_none_or(|sitting| sitting.is_revealed) {
-            return false;
-        }
-        match self.stage() {
-            Some(Stage::Before(step) | Stage::Playing(step) | Stage::After(step)) => {
-                let last = lesson_steps(scenario).next_back().map(|(last, _)| last);
-                scenario.input == InputMode::Commands && last == Some(step)
-            }
-            Some(Stage::Loading | Stage::Task | Stage::End) | None => true,
-        }
-    }
-
-    /// Whether the task is played like a drill, and is not over yet.
-    pub(crate) fn is_like_drill(&self) -> bool {
-        let has_cause =
-            self.run().scenario().exercise.as_ref().is_some_and(|it| it.cause.is_some());
-        has_cause && self.stage() == Some(Stage::Task) && self.is_finding_out()
-    }
-
-    /// Shows the picture of such a task once it is solved, or its solution was read.
-    fn reveal_when_done(&mut self) {
-        let is_task = self.stage() == Some(Stage::Task) && self.is_finding_out();
-        if is_task && (self.exercise.saw_solution || self.is_solved()) {
-            self.sitting_mut().expect("it has a stage").is_revealed = true;
-            self.playback.redraw();
-        }
-    }
-
-    /// Whether the lesson keeps the clock from running.
-    pub(crate) fn is_between_steps(&self) -> bool {
-        matches!(self.stage(), Some(Stage::Before(_) | Stage::After(_) | Stage::End))
-    }
-
-    /// Whether a step of a lesson is playing.
-    pub(crate) fn is_in_step(&self) -> bool {
-        matches!(self.stage(), Some(Stage::Playing(_)))
-    }
-
-    pub(super) fn use_lesson(&mut self, msg: LessonMsg) -> Update {
-        let Some(stage) = self.stage() else { return Update::nothing() };
-        let scenario = self.runs.shown.scenario.clone();
-        let sitting = self.sitting_mut().expect("it has a stage");
-        sitting.is_touched = true;
-        let mut effects = Vec::new();
-        match (msg, stage) {
-            (LessonMsg::Predict(choice), Stage::Before(step)) => {
-                sitting.predictions.insert(step, choice);
-                effects.push(Effect::Focus("act".into()));
-            }
-            (LessonMsg::Continue, Stage::Before(step))
-                if sitting.is_predicted(&scenario.steps, step) =>
-            {
-                effects = match sitting.holds_back(scenario.steps[step].action()) {
-                    true => vec![Effect::Focus(CHECKLIST.into())],
-                    false => self.play_step(step),
-                }
-            }
-            (LessonMsg::Continue, Stage::Playing(_)) => {
-                sitting.is_hurried = true;
-                self.playback.cursor = None;
-                self.play_freely();
-            }
-            (LessonMsg::Continue, Stage::After(step)) => sitting.read = Read::Before(step + 1),
-            (LessonMsg::ToTask, _) => sitting.read = Read::All,
-            (LessonMsg::ToConsole, _) => effects.push(Effect::Focus("console-input".into())),
-            (LessonMsg::Tick(item), _) => {
-                if let Some(checklist) = &mut sitting.checklist {
-                    checklist.ticked[item] = !checklist.ticked[item];
-                    // The step's command appears below the list, where it may be out of sight.
-                    if !checklist.ticked.contains(&false) && stage != Stage::Task {
-                        effects.push(Effect::Focus(RELEASED.into()));
-                    }
-                }
-            }
-            (LessonMsg::Name(cause), _) => return self.perform(RunInput::NameCause(cause.into())),
-            (LessonMsg::Reveal, _) => {
-                sitting.is_revealed = true;
-                effects.push(Effect::Focus(STAGE.into()));
-            }
-            (LessonMsg::Restart, _) => {
-                let (key, checklist) = (sitting.key.take(), sitting.checklist);
-                let causes = std::mem::take(&mut sitting.causes);
-                *sitting =
-                    Sitting { key, checklist, causes, is_touched: true, ..Sitting::default() };
-                self.begin_with(beginning((*scenario).clone()));
-                self.exercise.answer = None;
-            }
-            (LessonMsg::Predict(_) | LessonMsg::Continue, _) => {}
-        }
-        effects.extend(self.follow_lesson());
-        Update { redraw: true, effects }
-    }
-
-    fn play_step(&mut self, step: usize) -> Vec<Effect> {
-        self.playback.cursor = None;
-        self.play_freely();
-        // On a phone, the console is below the picture. Only a query has its result there.
-        let is_query =
-            matches!(self.run().scenario().steps[step].action(), Some(Request::Query(_)));
-        let mut effects = self.perform_now(vec![RunInput::StartStep(step)]).effects;
-        effects.extend((!is_query).then_some(Effect::ScrollToPicture));
-        effects
-    }
-
-    /// Does what a new stage asks for: notes the progress, plays a step that needs no learner, and
-    /// begins the task.
-    pub(crate) fn follow_lesson(&mut self) -> Vec<Effect> {
-        let Some(mut stage) = self.stage() else { return Vec::new() };
-        let scenario = self.runs.shown.scenario.clone();
-        let is_skipped = self.sitting().is_some_and(|sitting| sitting.read == Read::All);
-        if scenario.exercise.is_some()
-            && stage != Stage::Task
-            && (stage == Stage::End || is_skipped)
-        {
-            self.begin_task();
-            stage = Stage::Task;
-        }
-        self.reveal_when_done();
-        let sitting = self.sitting_mut().expect("it has a stage");
-        if sitting.stage.replace(stage) == Some(stage) {
-            return Vec::new();
-        }
-        if let Some(checklist) = &mut sitting.checklist {
-            *checklist = Checklist::default();
-        }
-        let mut effects = Vec::from_iter(sitting.is_touched.then(|| Effect::Focus(STAGE.into())));
-        let (key, read) = (sitting.key.clone(), sitting.read);
-        let reached = match stage {
-            Stage::Before(at) => {
-                let step = &scenario.steps[at];
-                sitting.is_hurried = read.has(at) || at == 0 && is_set_up(step);
-                if read.has(at) || is_silent(step) {
-                    effects.extend(self.play_step(at));
-                }
-                Some(at)
-            }
-            Stage::Task => {
-                effects.push(self.kept());
-                Some(scenario.exercise_step())
-            }
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => None,
-        };
-        if let (Some(step), Some(key)) = (reached, key) {
-            self.classroom.learners.note(|progress| progress.reach(&key, step));
-            effects.push(Effect::KeepProgress);
-        }
-        self.viewing.follow_monitoring(stage, &scenario);
-        self.refresh_guide();
-        self.playback.redraw();
-        effects
-    }
-
-    /// The task starts from the state that the judge expects, however the steps were played.
-    fn begin_task(&mut self) {
-        let scenario = self.runs.shown.scenario.clone();
-        let record = Saved::task((*scenario).clone()).record;
-        let session = Session::open(scenario, record, OnReady::default());
-        self.change_run(|runs| runs.replace(session));
-        let sitting = self.sitting_mut().expect("a lesson is open");
-        (sitting.is_at_task, sitting.is_hurried) = (true, false);
-        self.play_freely();
-    }
-
-    /// Handles requests during the steps: the step's action plays it, queries are answered, and
-    /// anything else is refused, at the click's `place` or in the console. In the task, only the
-    /// checklist can hold a request back.
-    pub(crate) fn intercept(
-        &mut self,
-        requests: &[&Request],
-        place: Option<&Place>,
-    ) -> Option<Update> {
-        let (stage, sitting) = (self.stage()?, self.sitting()?);
-        let steps = &self.run().scenario().steps;
-        let held = requests.iter().find(|request| sitting.holds_back(Some(request)));
-        let key = match stage {
-            Stage::Task if held.is_none() => return None,
-            Stage::Task => "checklist-first",
-            Stage::Before(step) if !sitting.is_predicted(steps, step) => "lesson-predict-first",
-            Stage::Before(step) => match steps[step].action() {
-                Some(action) if held == Some(&action) => "checklist-first",
-                Some(action) if requests.contains(&action) => {
-                    return Some(self.use_lesson(LessonMsg::Continue));
-                }
-                Some(_) => "lesson-other-action",
-                None => "lesson-not-now",
-            },
-            Stage::Loading | Stage::Playing(_) | Stage::After(_) | Stage::End => "lesson-not-now",
-        };
-        let request = held.or(requests.iter().find(|it| !matches!(it, Request::Query(_))))?;
-        let lang = self.lang;
-        let mut update = match place {
-            Some(place) => {
-                let name = lang.text("lesson-refused").to_owned();
-                self.show_note(name, Note::plain(lang.text(key)), place.clone())
-            }
-            None => {
-                self.console.refuse(request, lang.text(key));
-                Update::redraw()
-            }
-        };
-        if key == "checklist-first" {
-            self.sitting_mut()?.checklist.as_mut()?.is_asked = true;
-            update.effects.push(Effect::Focus(CHECKLIST.into()));
-        }
-        Some(update)
-    }
-
-    /// Shows the answers to the action and the queries of a step, and to the solution, since the
-    /// last call. Returns whether a line was a write, which is shown in slow motion.
-    pub(crate) fn echo_steps(&mut self) -> bool {
-        let (count, is_replaying) = (self.run().issued().len(), self.runs.shown.is_replaying());
-        let Some(sitting) = self.sitting_mut() else { return false };
-        let from = std::mem::replace(&mut sitting.echoed, (!is_replaying).then_some(count));
-        let mut has_written = false;
-        for at in from.filter(|_| !is_replaying).unwrap_or(count)..count {
-            let issued = &self.run().issued()[at];
-            let is_wait = matches!(issued.request, Request::Wait(_));
-            let Some(step) = issued.origin.step().filter(|_| !is_wait) else { continue };
-            let step = &self.run().scenario().steps[step];
-            // The commands by which a step breaks the cluster would give the task away.
-            let is_shown = step.optional
-                || matches!(issued.request, Request::Query(_))
-                || step.action() == Some(&issued.request);
-            let written = written_region(&issued.request);
-            let entries = answers(self.run(), at, self.lang);
-            self.note_outcome(Some(at), &entries);
-            if is_shown {
-                self.console.show(entries);
-            }
-            has_written |= written.is_some();
-        }
-        has_written
-    }
 }
 
 impl From<LessonMsg> for Msg {

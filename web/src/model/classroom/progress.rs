@@ -1,12 +1,14 @@
 //! What a learner does with name and progress: change the one, and save, load or reset the other.
 
-use course::{Progress, digest};
+use course::{HandIn, Progress, Status, digest};
 use scenario::{Record, RunInput, Scenario};
 
-use super::{ClassroomMsg, Page};
+use super::{Classroom, ClassroomMsg, Page};
 use crate::model::exercise::Exercise;
 use crate::model::file::FileText;
-use crate::model::{Effect, Model, Msg, Update};
+use crate::model::runs::Runs;
+use crate::model::share::Address;
+use crate::model::{Effect, Msg};
 
 /// The ID of the element that asks a [`Question`].
 pub(crate) const QUESTION: &str = "progress-question";
@@ -33,6 +35,15 @@ pub(crate) enum ProgressMsg {
     Cancel,
 }
 
+/// The part of such a message that the rest of the page has to handle.
+pub(crate) enum ProgressRequest {
+    Effects(Vec<Effect>),
+    /// Stop the run, since the page now asks for the name.
+    Pause,
+    /// Open this address again, for the learner who was selected.
+    Reopen(Address),
+}
+
 /// What the overview asks before it changes the progress.
 #[derive(Debug)]
 pub(crate) enum Question {
@@ -56,40 +67,41 @@ pub(crate) fn attempt_mark(scenario: &Scenario, record: &Record) -> u64 {
     digest(&format!("{} {} {} {action}", scenario.id, scenario.variant, at.0))
 }
 
-impl Model {
-    pub(super) fn use_progress(&mut self, msg: ProgressMsg) -> Update {
-        let room = &mut self.classroom;
+impl Classroom {
+    /// Another learner begins with a fresh `exercise`, and leaves the `runs` to the one before.
+    pub(crate) fn use_progress(
+        &mut self,
+        msg: ProgressMsg,
+        runs: &Runs,
+        exercise: &mut Exercise,
+    ) -> ProgressRequest {
         let answered = vec![Effect::KeepProgress, Effect::Focus(HEADING.into())];
-        let effects = match (msg, room.question.take()) {
+        let effects = match (msg, self.question.take()) {
             (ProgressMsg::AskName, _) => {
-                room.page = Some(Page::Name);
-                let mut effects = self.pause().effects;
-                effects.push(Effect::Focus("learner".into()));
-                effects
+                self.page = Some(Page::Name);
+                return ProgressRequest::Pause;
             }
             (ProgressMsg::NameInput(name), _) => {
-                room.name = name;
-                self.exercise.answer = None;
+                self.name = name;
+                exercise.answer = None;
                 Vec::new()
             }
             (ProgressMsg::SubmitName, _) => {
-                let name = room.name.clone();
-                return self.use_progress(ProgressMsg::Select(name));
+                let name = self.name.clone();
+                return self.use_progress(ProgressMsg::Select(name), runs, exercise);
             }
             (ProgressMsg::Select(name), _) => {
-                self.select_learner(&name);
-                let mut effects = self.open_classroom(self.classroom.address.clone()).effects;
-                effects.extend([Effect::KeepProgress, Effect::Focus("course-title".into())]);
-                effects
+                self.select_learner(&name, runs, exercise);
+                return ProgressRequest::Reopen(self.address.clone());
             }
             (ProgressMsg::Save, _) => vec![Effect::Save {
                 name: "regionscope-progress.txt".into(),
                 kind: "text/plain",
-                text: room.learners.progress().to_string(),
+                text: self.learners.progress().to_string(),
             }],
-            (ProgressMsg::Load(text), _) => self.load_progress(text),
+            (ProgressMsg::Load(text), _) => self.load_progress(text, runs, exercise),
             (ProgressMsg::LoadAsTheirs, Some(Question::Whose(loaded))) => {
-                self.select_learner(&loaded.learner);
+                self.select_learner(&loaded.learner, runs, exercise);
                 self.add_progress(loaded);
                 answered
             }
@@ -98,36 +110,40 @@ impl Model {
                 answered
             }
             (ProgressMsg::AskReset, _) => {
-                (room.question, room.is_loaded) = (Some(Question::Reset), false);
+                (self.question, self.is_loaded) = (Some(Question::Reset), false);
                 vec![Effect::Focus(QUESTION.into())]
             }
             (ProgressMsg::Reset, Some(Question::Reset)) => {
-                self.claim_attempts();
-                self.classroom.learners.reset();
+                self.claim_attempts(runs);
+                self.learners.reset();
                 answered
             }
             (ProgressMsg::LoadAsTheirs | ProgressMsg::LoadAsMine, _)
             | (ProgressMsg::Reset | ProgressMsg::Cancel, _) => answered,
         };
-        Update { redraw: true, effects }
+        ProgressRequest::Effects(effects)
     }
 
-    fn load_progress(&mut self, text: FileText) -> Vec<Effect> {
-        let room = &mut self.classroom;
-        (room.is_loaded, room.problem) = (false, None);
+    fn load_progress(
+        &mut self,
+        text: FileText,
+        runs: &Runs,
+        exercise: &mut Exercise,
+    ) -> Vec<Effect> {
+        (self.is_loaded, self.problem) = (false, None);
         let loaded = match text.map_err(Into::into).and_then(|text| Progress::parse(&text)) {
             Ok(loaded) => loaded,
             Err(why) => {
-                room.problem = Some(why);
+                self.problem = Some(why);
                 return Vec::new();
             }
         };
-        if !loaded.learner.is_empty() && !room.learners.is_named(&loaded.learner) {
-            if !room.learners.name().is_empty() {
-                room.question = Some(Question::Whose(loaded));
+        if !loaded.learner.is_empty() && !self.learners.is_named(&loaded.learner) {
+            if !self.learners.name().is_empty() {
+                self.question = Some(Question::Whose(loaded));
                 return vec![Effect::Focus(QUESTION.into())];
             }
-            self.select_learner(&loaded.learner);
+            self.select_learner(&loaded.learner, runs, exercise);
         }
         self.add_progress(loaded);
         vec![Effect::KeepProgress]
@@ -135,26 +151,64 @@ impl Model {
 
     fn add_progress(&mut self, mut loaded: Progress) {
         loaded.learner.clear();
-        self.classroom.learners.note(|progress| progress.merge(loaded));
-        self.classroom.is_loaded = true;
+        self.learners.note(|progress| progress.merge(loaded));
+        self.is_loaded = true;
     }
 
-    fn select_learner(&mut self, name: &str) {
-        if !self.classroom.learners.is_named(name) {
-            self.claim_attempts();
-            self.exercise = Exercise::default();
+    fn select_learner(&mut self, name: &str, runs: &Runs, exercise: &mut Exercise) {
+        if !self.learners.is_named(name) {
+            self.claim_attempts(runs);
+            *exercise = Exercise::default();
         }
-        let room = &mut self.classroom;
-        room.learners.select(name);
-        (room.name, room.is_loaded) = (room.learners.name().to_owned(), false);
+        self.learners.select(name);
+        (self.name, self.is_loaded) = (self.learners.name().to_owned(), false);
+    }
+
+    /// The name under which the progress of the open lesson is kept.
+    fn lesson_key(&self) -> Option<&str> {
+        self.sitting()?.key.as_deref()
+    }
+
+    /// Notes a result of the open lesson or drill in the learner's progress.
+    pub(crate) fn note_status(&mut self, status: Status, runs: &Runs) -> Vec<Effect> {
+        if let Some(number) = self.on_call().map(|on_call| on_call.drill.number) {
+            self.learners.note(|progress| progress.finish_drill(number, status));
+        } else if let Some(key) = self.lesson_key().map(str::to_owned) {
+            self.learners.note(|progress| progress.finish(&key, status));
+        } else {
+            return Vec::new();
+        }
+        self.claim_attempts(runs);
+        vec![Effect::KeepProgress]
+    }
+
+    /// Whether the learner has seen the solution: in this sitting, or before, as the progress says.
+    pub(crate) fn is_assisted(&self, exercise: &Exercise) -> bool {
+        let progress = self.learners.progress();
+        let status = match (self.on_call(), self.lesson_key()) {
+            (Some(on_call), _) => progress.drill(on_call.drill.number),
+            (None, Some(key)) => progress.lesson(key).status,
+            (None, None) => Status::New,
+        };
+        exercise.saw_solution || status.is_helped()
+    }
+
+    pub(crate) fn status_if_solved(&self, exercise: &Exercise) -> Status {
+        if self.is_assisted(exercise) { Status::Assisted } else { Status::Solved }
+    }
+
+    pub(crate) fn hand_in(&self, exercise: &Exercise) -> HandIn {
+        let learner = if self.page.is_some() { self.learners.name() } else { &self.name };
+        let (hints, saw_solution) = (exercise.hints, self.is_assisted(exercise));
+        HandIn { learner: learner.trim().to_owned(), hints, saw_solution }
     }
 
     /// Makes the runs that have no owner the present learner's. A drill, or a lesson without
     /// variants, is the same scenario for everybody, and the next learner must not continue it.
-    pub(in crate::model) fn claim_attempts(&mut self) {
-        let saved = self.runs.all_saved().map(|run| attempt_mark(&run.scenario, &run.record));
-        let shown = attempt_mark(&self.runs.shown.scenario, &self.runs.shown.record());
-        self.classroom.learners.claim(saved.chain([shown]).collect());
+    fn claim_attempts(&mut self, runs: &Runs) {
+        let saved = runs.all_saved().map(|run| attempt_mark(&run.scenario, &run.record));
+        let shown = attempt_mark(&runs.shown.scenario, &runs.shown.record());
+        self.learners.claim(saved.chain([shown]).collect());
     }
 }
 

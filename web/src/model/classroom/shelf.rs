@@ -168,7 +168,7 @@ impl Shelf {
         id
     }
 
-    pub(super) fn remove(&mut self, id: &str) {
+    pub(crate) fn remove(&mut self, id: &str) {
         let Some(at) = self.items.iter().position(|item| item.id == id) else { return };
         let item = self.items.remove(at);
         self.to_remove.push(item.clone());
@@ -176,7 +176,7 @@ impl Shelf {
     }
 
     /// Undoes the last removal.
-    pub(super) fn restore(&mut self) {
+    pub(crate) fn restore(&mut self) {
         let Some(item) = self.removed.take() else { return };
         self.items.retain(|other| other.id != item.id);
         self.items.insert(0, Item { is_changed: true, legacy: None, ..item });

@@ -8,9 +8,9 @@ use text::{Lang, text};
 
 use super::answers::{Answers, Budget};
 use super::shelf::{Shelf, is_same_text};
-use super::{ClassroomMsg, Page};
+use super::{Classroom, ClassroomMsg, Page};
 use crate::model::file::FileText;
-use crate::model::{Effect, Model, Msg, Update};
+use crate::model::{Effect, Msg, Update};
 
 /// The ID of the section with the table, which may be below the window's edge.
 pub(crate) const RESULTS: &str = "class-results";
@@ -216,37 +216,43 @@ pub(crate) fn newer_text<'a>(lesson: &Lesson, shelf: &'a Shelf) -> Option<&'a st
     }
 }
 
-impl Model {
+impl Classroom {
     /// Opens the page, with the own lesson or course that the address holds or names.
     pub(super) fn open_trainer(&mut self, link: Option<String>, own: Option<String>) -> Update {
-        let room = &mut self.classroom;
-        let mut trainer = match room.page.take() {
+        let mut trainer = match self.page.take() {
             Some(Page::Trainer(trainer)) => trainer,
             Some(_) | None => {
-                let answers = std::mem::take(&mut room.memory.answers);
+                let answers = std::mem::take(&mut self.memory.answers);
                 Box::new(Trainer { answers, ..Trainer::default() })
             }
         };
         let opened = match (link, own) {
-            (Some(link), _) => trainer.open(Ok(link), &mut room.shelf),
-            (None, Some(id)) => trainer.choose(Choice::Own(id), &mut room.shelf),
+            (Some(link), _) => trainer.open(Ok(link), &mut self.shelf),
+            (None, Some(id)) => trainer.choose(Choice::Own(id), &mut self.shelf),
             (None, None) => Ok(()),
         };
         trainer.refused = opened.err();
         let mut effects = vec![Effect::KeepOwn];
         if trainer.answers.was_checked {
-            trainer.check(Budget::Usual, &room.shelf);
+            trainer.check(Budget::Usual, &self.shelf);
             effects.push(Effect::KeepAnswers);
             trainer.go_on(&mut effects);
         }
-        room.page = Some(Page::Trainer(trainer));
+        self.page = Some(Page::Trainer(trainer));
         Update { redraw: true, effects }
     }
 
-    pub(super) fn use_trainer(&mut self, msg: TrainerMsg) -> Update {
-        let lab = self.lab_address();
-        let shelf = &mut self.classroom.shelf;
-        let Some(Page::Trainer(trainer)) = &mut self.classroom.page else {
+    /// Resets `copied`, the result of the last copying, when the link changes. The table's links
+    /// lead to the address `lab`.
+    pub(crate) fn use_trainer(
+        &mut self,
+        msg: TrainerMsg,
+        lab: &str,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Update {
+        let shelf = &mut self.shelf;
+        let Some(Page::Trainer(trainer)) = &mut self.page else {
             return Update::nothing();
         };
         let link = trainer.link("");
@@ -285,7 +291,7 @@ impl Model {
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
             TrainerMsg::Renew(at) => {
-                trainer.refused = trainer.renew(at, shelf, self.lang).err();
+                trainer.refused = trainer.renew(at, shelf, lang).err();
                 effects.push(Effect::Focus("pick-lesson".into()));
             }
             TrainerMsg::Input(text) => trainer.answers.pasted = text,
@@ -307,13 +313,13 @@ impl Model {
             }
             TrainerMsg::SaveCsv => {
                 if let Some(table) = &trainer.answers.table {
-                    let (name, text) = ("regionscope-class.csv".into(), table.csv(self.lang, &lab));
+                    let (name, text) = ("regionscope-class.csv".into(), table.csv(lang, lab));
                     effects.push(Effect::Save { name, kind: "text/csv", text });
                 }
             }
         }
         if link != trainer.link("") {
-            self.share.copied = None;
+            *copied = None;
         }
         trainer.go_on(&mut effects);
         Update { redraw: true, effects }

@@ -180,7 +180,9 @@ impl Model {
     pub(crate) fn time_of_frame(&mut self, ms: f64) -> u64 {
         let (pace, now) = (&self.guide.pace, self.run().now());
         let is_stepping = self.is_in_step() && self.is_live();
-        if is_stepping && self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait() {
+        if is_stepping && self.classroom.sitting().is_some_and(|it| it.is_hurried)
+            || self.is_in_own_wait()
+        {
             return self.playback.clock.pass_at(ms, HURRIED_SPEED);
         }
         if self.is_in_beat() {
@@ -249,7 +251,8 @@ impl Model {
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
-        let is_hurried = self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
+        let is_hurried =
+            self.classroom.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
         let is_in_beat = self.is_in_beat();
         // Between two steps of the tour, nothing must take the eye from its words.
         let is_calm = self.is_concealed() || self.is_on_tour() && !is_in_beat;

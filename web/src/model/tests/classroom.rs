@@ -70,7 +70,7 @@ pub(super) fn lesson(model: &mut Model, msg: LessonMsg) {
 
 /// Goes through the checklist, if the page has one.
 pub(super) fn tick_all(model: &mut Model) {
-    let checklist = model.sitting().and_then(|sitting| sitting.checklist);
+    let checklist = model.classroom.sitting().and_then(|sitting| sitting.checklist);
     for (item, is_ticked) in checklist.iter().flat_map(|it| it.ticked).enumerate() {
         if !is_ticked {
             send(model, LessonMsg::Tick(item).into());
@@ -281,7 +281,7 @@ fn drill_hides_its_cause_until_the_debrief() {
     assert_eq!(model.classroom.learners.progress().drill(Number::Drill(7)), Status::Solved);
     assert!(model.playback.cursor.is_some() && model.playback.clock.is_playing(), "it replays");
     let marks = |model: &Model| {
-        let (_, review) = model.on_call()?.debrief.as_ref()?;
+        let (_, review) = model.classroom.on_call()?.debrief.as_ref()?;
         review.is_done().then(|| Vec::from_iter(review.commands().iter().map(|it| it.mark)))
     };
     while marks(&model).is_none() {
@@ -296,7 +296,7 @@ fn each_drill_opens_with_something_from_its_cluster() {
     let mut quiet = Vec::new();
     for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
         let model = opened(&Number::Ticket(seed).query(), "");
-        let opening = &model.on_call().expect("it is a drill").opening;
+        let opening = &model.classroom.on_call().expect("it is a drill").opening;
         let pasted = opening.pasted.as_ref().map_or("", |(_, answer)| answer);
         if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
             assert!(!pasted.is_empty(), "{kind}");
