@@ -290,7 +290,7 @@ impl App {
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(name, value) => storage::remember(name, &value),
+                Effect::Remember(what, value) => storage::remember(what.name(), &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),

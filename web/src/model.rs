@@ -13,7 +13,7 @@ pub(crate) mod graph;
 pub(crate) mod hunt;
 pub(crate) mod strip;
 pub(crate) mod guide;
-pub(crate) mod hand_in;
+mod hand_in;
 pub(crate) mod history;
 pub(crate) mod inspect;
 pub(crate) mod overlays;
@@ -28,6 +28,7 @@ pub(crate) mod screen;
 pub(crate) mod runs;
 mod saving;
 pub(crate) mod session;
+mod settings;
 pub(crate) mod share;
 pub(crate) mod sheet;
 pub(crate) mod storage;
@@ -72,11 +73,12 @@ pub(crate) use screen::{Mode, ScreenMsg};
 #[cfg(test)]
 use session::OnReady;
 use session::{Session, WorldKnobs};
+pub(crate) use settings::Remembered;
+use settings::Settings;
 pub(crate) use share::{AddressMsg, Share, ShareMsg};
 pub(crate) use sheet::Sheet;
 use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
-use update::Settings;
 use viewing::{ViewMsg, Viewing};
 pub(crate) use worlds::{MOST_WORLDS, WorldMsg};
 
@@ -314,7 +316,7 @@ pub(crate) enum Effect {
     /// Open this address in a new tab.
     OpenTab(String),
     /// Remember a preference.
-    Remember(&'static str, String),
+    Remember(Remembered, String),
     /// Give the focus to the element of this id, once it is drawn.
     Focus(String),
     /// Set the language of the document.

@@ -12,13 +12,13 @@ use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::classroom::answers::Answers;
 use crate::model::classroom::{Memory, Page, TAB_LEARNER};
-use crate::model::hand_in::HELP;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::stage::StoryFrame;
 use crate::model::storage::{Area, RunStorage};
 use crate::model::{
-    AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, ShareMsg, Theme, ViewForm, journal,
+    AddressMsg, Effect, Ended, Mode, Model, Msg, Preference, Remembered, ShareMsg, Theme, ViewForm,
+    journal,
 };
 
 /// The static picture stays this long at most while the run is replayed behind it.
@@ -150,12 +150,12 @@ impl Opened {
     }
 
     fn restore_preferences(&mut self) {
-        let kept = |name| storage::remembered(name).unwrap_or_default();
-        kept("history").lines().for_each(|line| self.model.console.remember(line));
-        self.model.overlays.recent = kept("recent").lines().map(str::to_owned).collect();
-        self.model.settings.view_form = ViewForm::from_name(&kept("form"));
+        let kept = |it: Remembered| storage::remembered(it.name()).unwrap_or_default();
+        kept(Remembered::History).lines().for_each(|line| self.model.console.remember(line));
+        self.model.overlays.recent = kept(Remembered::Recent).lines().map(str::to_owned).collect();
+        self.model.settings.view_form = ViewForm::from_name(&kept(Remembered::ViewForm));
         self.model.classroom.memory = Memory {
-            help: kept(HELP),
+            help: kept(Remembered::Help),
             learner: storage::tab().get(TAB_LEARNER),
             answers: Answers::load(&storage::tab()),
             seed: (storage::unix_ms() % SEEDS) as u32,
@@ -166,9 +166,9 @@ impl Opened {
             self.model.classroom.shelf.sync(&storage::shared(), storage::unix_ms());
         }
         for preference in [
-            Preference::Contrast(kept("contrast") == "more"),
-            Preference::Motion(kept("motion") == "less"),
-            Preference::Shortcuts(kept("shortcuts") != "off"),
+            Preference::Contrast(kept(Remembered::Contrast) == "more"),
+            Preference::Motion(kept(Remembered::Motion) == "less"),
+            Preference::Shortcuts(kept(Remembered::Shortcuts) != "off"),
         ] {
             self.send(Msg::Prefer(preference));
         }

@@ -11,8 +11,8 @@ use view::why::refused::{command, full_width};
 use view::words::clock::Elapsed;
 use view::{ClusterView, Lang};
 
-use super::Effect;
 use super::overlays::Go;
+use super::{Effect, Remembered};
 pub(crate) use entry::{Entry, EntryKind, answers};
 pub(crate) use offers::{Offers, names_in};
 
@@ -192,7 +192,7 @@ impl Console {
     /// Keeps the newest lines from visit to visit.
     pub(super) fn kept_history(&self) -> Effect {
         let from = self.history.len().saturating_sub(REMEMBERED);
-        Effect::Remember("history", self.history[from..].join("\n"))
+        Effect::Remember(Remembered::History, self.history[from..].join("\n"))
     }
 
     /// Takes the line to be carried out.

@@ -7,16 +7,16 @@ use scenario::Scenario;
 use super::classroom::lesson::STAGE;
 use super::exercise::Exercise;
 use super::share::file_name;
-use super::{Effect, Mode, Model};
-
-/// The name under which the browser remembers the help taken in the last exercise.
-pub(crate) const HELP: &str = "exercise-help";
+use super::{Effect, Mode, Model, Remembered};
 
 impl Exercise {
     /// Remembers the hints and the look at the solution, so that a reload does not undo them.
     pub(super) fn kept_help(&self, scenario: &Scenario) -> Effect {
         let (hints, saw_solution) = (self.hints, self.saw_solution);
-        Effect::Remember(HELP, format!("{}{hints} {saw_solution}", help_subject(scenario)))
+        Effect::Remember(
+            Remembered::Help,
+            format!("{}{hints} {saw_solution}", help_subject(scenario)),
+        )
     }
 
     pub(super) fn recall_help(&mut self, kept: &str, scenario: &Scenario) {

@@ -11,7 +11,9 @@ use view::{EntityRef, Lang};
 use super::console::names_in;
 use super::overlays::Go;
 use super::palette_match::score;
-use super::{Effect, Model, Msg, Preference, Seek, Sheet, Theme, Unit, Update, ViewForm, Way};
+use super::{
+    Effect, Model, Msg, Preference, Remembered, Seek, Sheet, Theme, Unit, Update, ViewForm, Way,
+};
 
 /// Something in the palette.
 #[derive(Clone, Debug, PartialEq)]
@@ -239,7 +241,9 @@ impl Model {
         self.overlays.recent.retain(|known| *known != key);
         self.overlays.recent.insert(0, key);
         self.overlays.recent.truncate(REMEMBERED);
-        update.effects.insert(0, Effect::Remember("recent", self.overlays.recent.join("\n")));
+        update
+            .effects
+            .insert(0, Effect::Remember(Remembered::Recent, self.overlays.recent.join("\n")));
         update
     }
 

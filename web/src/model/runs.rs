@@ -38,7 +38,7 @@ pub(crate) struct Runs {
 }
 
 /// How much the user would lose with a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RunKind {
     /// A scenario of the library at its beginning.
     Untouched,
@@ -99,7 +99,11 @@ impl SavedRun {
 
     /// Takes the place of a run that is within this one.
     fn absorb(&mut self, other: SavedRun) {
-        self.kind = self.kind.max(other.kind);
+        self.kind = match (self.kind, other.kind) {
+            (RunKind::Own, _) | (_, RunKind::Own) => RunKind::Own,
+            (RunKind::Viewed, _) | (_, RunKind::Viewed) => RunKind::Viewed,
+            (RunKind::Untouched, RunKind::Untouched) => RunKind::Untouched,
+        };
         self.bookmarks.merge(other.bookmarks);
     }
 }

@@ -12,31 +12,7 @@ mod viewing;
 
 use super::clock::{SPEEDS, Skip};
 use super::viewing::ViewMsg;
-use super::{Effect, LogFilter, Model, Msg, Preference, Seek, Theme, Update, ViewForm};
-
-/// What people have chosen for the page, beside its language.
-pub(crate) struct Settings {
-    pub(crate) theme: Theme,
-    pub(crate) more_contrast: bool,
-    pub(crate) less_motion: bool,
-    pub(crate) log_filter: LogFilter,
-    pub(crate) view_form: ViewForm,
-    /// Whether keys of one character do something.
-    pub(crate) shortcuts: bool,
-}
-
-impl Default for Settings {
-    fn default() -> Settings {
-        Settings {
-            theme: Theme::default(),
-            more_contrast: false,
-            less_motion: false,
-            log_filter: LogFilter::default(),
-            view_form: ViewForm::default(),
-            shortcuts: true,
-        }
-    }
-}
+use super::{Effect, Model, Msg, Preference, Remembered, Seek, Update, ViewForm};
 
 /// A hand on the time line rests once it has not moved for so long.
 const HAND_RESTS_MS: f64 = 100.0;
@@ -134,23 +110,25 @@ impl Model {
             Preference::Lang(lang) => {
                 self.lang = lang;
                 self.tell();
-                let mut effects =
-                    vec![Effect::SetLang(lang), Effect::Remember("lang", lang.tag().to_owned())];
+                let mut effects = vec![
+                    Effect::SetLang(lang),
+                    Effect::Remember(Remembered::Lang, lang.tag().to_owned()),
+                ];
                 effects.extend(self.translate_overlays().map(Effect::Then));
                 effects
             }
             Preference::Theme(theme) => {
                 self.settings.theme = theme;
                 let name = theme.name().to_owned();
-                vec![Effect::SetTheme(theme), Effect::Remember("theme", name)]
+                vec![Effect::SetTheme(theme), Effect::Remember(Remembered::Theme, name)]
             }
             Preference::Contrast(more) => {
                 self.settings.more_contrast = more;
-                vec![Effect::SetContrast(more), remember_if("contrast", more, "more")]
+                vec![Effect::SetContrast(more), remember_if(Remembered::Contrast, more, "more")]
             }
             Preference::Motion(less) => {
                 self.settings.less_motion = less;
-                vec![Effect::SetMotion(less), remember_if("motion", less, "less")]
+                vec![Effect::SetMotion(less), remember_if(Remembered::Motion, less, "less")]
             }
             Preference::Log(filter) => {
                 self.settings.log_filter = filter;
@@ -162,11 +140,14 @@ impl Model {
                 if form != ViewForm::Picture {
                     self.open_lab();
                 }
-                vec![Effect::Remember("form", form.name().to_owned())]
+                vec![Effect::Remember(Remembered::ViewForm, form.name().to_owned())]
             }
             Preference::Shortcuts(on) => {
                 self.settings.shortcuts = on;
-                vec![Effect::Remember("shortcuts", if on { "on" } else { "off" }.to_owned())]
+                vec![Effect::Remember(
+                    Remembered::Shortcuts,
+                    if on { "on" } else { "off" }.to_owned(),
+                )]
             }
         };
         Update { redraw: true, effects }
@@ -174,53 +155,6 @@ impl Model {
 }
 
 /// Has it remembered that a preference is `set`, as `word`, or that it is as the system has it.
-fn remember_if(name: &'static str, set: bool, word: &str) -> Effect {
+fn remember_if(name: Remembered, set: bool, word: &str) -> Effect {
     Effect::Remember(name, if set { word } else { "auto" }.to_owned())
-}
-
-impl ViewForm {
-    /// All of them, in the order of the switch.
-    pub(crate) const ALL: [ViewForm; 3] = [ViewForm::Picture, ViewForm::Heat, ViewForm::Table];
-
-    /// Its name in the browser's storage.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            ViewForm::Picture => "picture",
-            ViewForm::Heat => "heat",
-            ViewForm::Table => "table",
-        }
-    }
-
-    /// The text key of its label.
-    pub(crate) fn key(self) -> &'static str {
-        match self {
-            ViewForm::Picture => "view-picture",
-            ViewForm::Heat => "view-heat",
-            ViewForm::Table => "view-table",
-        }
-    }
-
-    /// Reads a stored name. Earlier versions stored `replicas`, `matrix` and `map` for pictures.
-    pub(crate) fn from_name(name: &str) -> ViewForm {
-        ViewForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
-    }
-}
-
-impl Theme {
-    /// All of them, in the order of the switch.
-    pub(crate) const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
-
-    /// Its name in the document and in what is remembered.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Theme::Auto => "auto",
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        }
-    }
-
-    /// The theme of a name; as the system has it for any other.
-    pub(crate) fn from_name(name: &str) -> Theme {
-        Theme::ALL.into_iter().find(|theme| theme.name() == name).unwrap_or_default()
-    }
 }

@@ -78,7 +78,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
     } else {
         ("bad", "oncall-firing")
     };
-    let has_reason = class == "bad" && run.is_repair_begun();
+    let has_reason = !is_solved && !attempt.is_met() && run.is_repair_begun();
     let reason = if has_reason { course::flaw_of_repair(run) } else { None };
     let is_over = attempt.is_lost() || is_solved && is_named;
     let next = match (is_over, is_named) {

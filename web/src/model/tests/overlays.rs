@@ -54,7 +54,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     let issued = model.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "stop store 5");
     assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both worlds");
-    assert!(effects.contains(&Effect::Remember("history", "stop store 5".to_owned())));
+    assert!(effects.contains(&Effect::Remember(Remembered::History, "stop store 5".to_owned())));
     model.update(Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
     assert_eq!(lanes_stopped(&model), 1);
     // The console's history has it.
@@ -209,7 +209,7 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     assert_eq!(first_found(&mut model, "faults").1, "faults");
     let effects = send(&mut model, PaletteMsg::Choose(Some(1)));
     let chosen = model.overlays.recent[0].clone();
-    assert!(effects.contains(&Effect::Remember("recent", chosen.clone())));
+    assert!(effects.contains(&Effect::Remember(Remembered::Recent, chosen.clone())));
     let mut later = self::model();
     later.console.remember("stop store 5");
     later.console.remember("heal");
