@@ -1,6 +1,8 @@
 //! What is drawn: view data in, elements and messages out. Nothing here decides anything about
 //! TiKV; every word comes from `view`.
 
+#![allow(clippy::wildcard_enum_match_arm, reason = "these matches only decide what is drawn")]
+
 mod above;
 mod beliefs;
 mod build;

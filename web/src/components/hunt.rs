@@ -44,7 +44,7 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
     let action = match hunt.phase {
         Phase::Found(_) => Some(("hunt-play", HuntMsg::Play)),
         Phase::Nothing => Some(("hunt-again", HuntMsg::Begin)),
-        Phase::Trying | Phase::Shrinking | Phase::Failed => None,
+        _ => None,
     };
     let dots = hunt.tries.chunks(MOST_DOTS).last().unwrap_or_default();
     let causes = if let Phase::Found(story) = &hunt.phase { &story.causes[..] } else { &[] };

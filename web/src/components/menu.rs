@@ -114,9 +114,7 @@ fn section(menu: &Menu, group: std::ops::Range<usize>, lang: Lang, send: &Callba
     let title = match &menu.items[group.start] {
         Item::Act(action) => Some(action.group.title(lang)),
         Item::Turn(..) => Some(lang.text("menu-also")),
-        Item::Fitting(_) | Item::InZone(_) | Item::Edit(..) | Item::Open(..) | Item::More(_) => {
-            None
-        }
+        _ => None,
     };
     html! {
         <div class="menu-group" role="group" aria-label={title} key={group.start}>
@@ -131,12 +129,7 @@ fn item(menu: &Menu, at: usize, lang: Lang, send: &Callback<Msg>) -> Html {
     let is_active = menu.active == at;
     let (idle, severe) = match item {
         Item::Act(Action { idle, care, .. }) => (idle.is_some(), *care == Care::Dangerous),
-        Item::Fitting(_)
-        | Item::InZone(_)
-        | Item::Edit(..)
-        | Item::Open(..)
-        | Item::More(_)
-        | Item::Turn(..) => (false, false),
+        _ => (false, false),
     };
     let class = classes!(
         "menu-item",

@@ -121,7 +121,7 @@ fn links(model: &Model, send: &Callback<Msg>) -> Html {
         Mode::Embed if has_site && model.allowed == Allowed::default() => {
             Some(("header-lab", ScreenMsg::OpenInLab, None))
         }
-        Mode::Course | Mode::Embed => None,
+        _ => None,
     };
     html! {
         <>

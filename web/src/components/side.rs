@@ -77,7 +77,7 @@ fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
         Tab::Log => return log_panel(model, send),
         Tab::Region => who_believes(model),
         Tab::Metrics => monitoring(model),
-        Tab::Store | Tab::Pd | Tab::Recovery | Tab::Tables | Tab::Invariants => Html::default(),
+        _ => Html::default(),
     };
     html! { <>{ before }{ sheets(model, send) }</> }
 }

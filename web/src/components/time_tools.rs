@@ -57,7 +57,7 @@ fn buttons(model: &Model, send: &Callback<Msg>) -> Html {
         || match unit {
             Unit::Event | Unit::Tick => true,
             Unit::Command => !model.runs.on_screen().run().is_idle(),
-            Unit::Failure | Unit::Divergence | Unit::Bookmark => false,
+            _ => false,
         };
     html! {
         <div class="buttons">

@@ -152,7 +152,7 @@ fn status(
                 Checked::Found(findings) if findings.is_empty() => {
                     html! { <p class="met">{ lang.text("editor-checked") }</p> }
                 }
-                Checked::No | Checked::Found(_) => Html::default(),
+                _ => Html::default(),
             } }
         </>
     }
