@@ -164,6 +164,34 @@ pub(crate) enum Msg {
     CloseNotice,
 }
 
+/// Lets a part's message become a [`Msg`] with `into()`, through the variant that holds it.
+macro_rules! into_msg {
+    ($($part:ty => $variant:path,)*) => {
+        $(impl From<$part> for Msg {
+            fn from(msg: $part) -> Msg {
+                $variant(msg).into()
+            }
+        })*
+    };
+}
+
+into_msg! {
+    classroom::ClassroomMsg => Msg::Classroom,
+    hunt::HuntMsg => Msg::Hunt,
+    menu::MenuMsg => OverlayMsg::Menu,
+    palette::PaletteMsg => OverlayMsg::Palette,
+    screen::ScreenMsg => Msg::Screen,
+    strip::StripMsg => Msg::Strip,
+    tour::TourMsg => Msg::Tour,
+    viewing::ViewMsg => Msg::View,
+    classroom::drill::DrillMsg => ClassroomMsg::Drill,
+    classroom::editor::EditorMsg => ClassroomMsg::Editor,
+    classroom::lesson::LessonMsg => ClassroomMsg::Lesson,
+    classroom::progress::ProgressMsg => ClassroomMsg::Progress,
+    classroom::trainer::TrainerMsg => ClassroomMsg::Trainer,
+    OverlayMsg => Msg::Overlays,
+}
+
 /// A moment to go to.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Seek {

@@ -18,7 +18,7 @@ use text::{Lang, text};
 use super::file::FileText;
 use super::share::Address;
 use super::storage::Area;
-use super::{Effect, Msg, Update};
+use super::{Effect, Update};
 use answers::Answers;
 use drill::{DrillMsg, OnCall};
 use editor::{Editor, EditorMsg};
@@ -385,10 +385,4 @@ impl Classroom {
 fn unknown(name: &str) -> Text {
     let name: String = name.chars().take(60).collect();
     Text::of(|lang| text!(lang, "overview-unknown", name))
-}
-
-impl From<ClassroomMsg> for Msg {
-    fn from(msg: ClassroomMsg) -> Self {
-        Msg::Classroom(msg)
-    }
 }

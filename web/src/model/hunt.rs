@@ -7,7 +7,7 @@ use scenario::{Saved, Scenario};
 use sim::Release;
 
 use super::exploring::{Report, Task};
-use super::{Effect, Model, Msg, Update};
+use super::{Effect, Model, Update};
 
 /// The ID of its dialog.
 pub(crate) const HUNT: &str = "hunt";
@@ -196,11 +196,5 @@ impl Model {
         let mut effects = self.pause().effects;
         effects.extend([Effect::ShowDialog(HUNT), Effect::Explore(Task::Search, run.short_file())]);
         effects
-    }
-}
-
-impl From<HuntMsg> for Msg {
-    fn from(msg: HuntMsg) -> Self {
-        Msg::Hunt(msg)
     }
 }

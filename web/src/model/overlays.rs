@@ -87,15 +87,3 @@ impl Model {
         name_of(self.world(0), self.selected, self.lang)
     }
 }
-
-impl From<MenuMsg> for Msg {
-    fn from(msg: MenuMsg) -> Msg {
-        Msg::Overlays(OverlayMsg::Menu(msg))
-    }
-}
-
-impl From<PaletteMsg> for Msg {
-    fn from(msg: PaletteMsg) -> Msg {
-        Msg::Overlays(OverlayMsg::Palette(msg))
-    }
-}

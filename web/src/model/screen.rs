@@ -201,9 +201,3 @@ impl Model {
         if self.mode == Mode::Lab { self.settings.view_form } else { ViewForm::Picture }
     }
 }
-
-impl From<ScreenMsg> for Msg {
-    fn from(msg: ScreenMsg) -> Self {
-        Msg::Screen(msg)
-    }
-}

@@ -6,7 +6,7 @@ use sim::Release;
 use sim::ids::MINUTE;
 
 use super::exploring::{Report, Task};
-use super::{Effect, Mode, Model, Msg, Update, WorldMsg};
+use super::{Effect, Mode, Model, Update, WorldMsg};
 
 /// The ID of its section.
 pub(crate) const STRIP: &str = "every-release";
@@ -99,11 +99,5 @@ impl Model {
         let given = Some((record.scenario.clone(), record.seed, record.inputs.clone(), age));
         self.strip = Strip { given, is_open: self.strip.is_open, ..Strip::default() };
         Some(Effect::Explore(Task::Releases, self.saved().short_file()))
-    }
-}
-
-impl From<StripMsg> for Msg {
-    fn from(msg: StripMsg) -> Self {
-        Msg::Strip(msg)
     }
 }

@@ -8,7 +8,7 @@ use view::guide::restore_links;
 use view::state::links::LinkFault;
 
 use super::session::{OnReady, contrasted};
-use super::{Effect, Model, Msg, Update};
+use super::{Effect, Model, Update};
 
 /// The ID of the ending's element.
 pub(crate) const ENDING: &str = "ending";
@@ -212,11 +212,5 @@ impl Model {
         self.viewing.release_distance();
         self.refresh_guide();
         Update { redraw: true, effects: vec![self.kept()] }
-    }
-}
-
-impl From<TourMsg> for Msg {
-    fn from(msg: TourMsg) -> Self {
-        Msg::Tour(msg)
     }
 }

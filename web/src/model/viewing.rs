@@ -14,7 +14,6 @@ use view::scene::{
 use view::state::timeline::{Frame, Timeline};
 use view::{ClusterView, EntityRef};
 
-use super::Msg;
 use super::classroom::lesson::{Stage, lesson_steps};
 use super::pictures::Pictures;
 use super::session::Session;
@@ -268,11 +267,5 @@ impl Viewing {
     pub(super) fn has_switch(&self, count: usize, size: Option<Size>) -> bool {
         let fits = size.is_none_or(|size| size.holds(count));
         self.sides == Sides::All && !fits
-    }
-}
-
-impl From<ViewMsg> for Msg {
-    fn from(msg: ViewMsg) -> Self {
-        Msg::View(msg)
     }
 }

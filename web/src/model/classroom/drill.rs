@@ -7,8 +7,6 @@ use scenario::{Query, Request, Run, Text, is_change};
 use sim::{Command, Millis};
 use text::Lang;
 
-use super::ClassroomMsg;
-use crate::model::Msg;
 use crate::model::console::answers;
 
 /// A message of a drill.
@@ -100,11 +98,5 @@ pub(crate) fn refusal(request: &Request, awaits_cause: bool) -> Option<&'static 
         Some("oncall-no-heal")
     } else {
         None
-    }
-}
-
-impl From<DrillMsg> for Msg {
-    fn from(msg: DrillMsg) -> Self {
-        ClassroomMsg::Drill(msg).into()
     }
 }

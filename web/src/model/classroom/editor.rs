@@ -9,9 +9,9 @@ use sim::Release;
 use view::Lang;
 
 use super::shelf::{Item, Shelf, file_name, missing};
-use super::{Classroom, ClassroomMsg, Page};
+use super::{Classroom, Page};
 use crate::model::file::FileText;
-use crate::model::{Effect, Msg, Update};
+use crate::model::{Effect, Update};
 
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");
@@ -366,11 +366,5 @@ impl Classroom {
             }
         }
         Update { redraw: true, effects }
-    }
-}
-
-impl From<EditorMsg> for Msg {
-    fn from(msg: EditorMsg) -> Self {
-        ClassroomMsg::Editor(msg).into()
     }
 }

@@ -10,9 +10,7 @@ use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
 use view::guide::{Allowed, Kind};
 
-use super::ClassroomMsg;
 use super::checklist::{CHECKLIST, Checklist, RELEASED};
-use crate::model::Msg;
 use crate::model::session::Session;
 
 /// The ID of the element that holds the current stage, and gets the focus when that changes.
@@ -378,10 +376,4 @@ pub(crate) fn beginning(scenario: Scenario) -> Saved {
         (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
     }
     saved
-}
-
-impl From<LessonMsg> for Msg {
-    fn from(msg: LessonMsg) -> Self {
-        ClassroomMsg::Lesson(msg).into()
-    }
 }

@@ -3,12 +3,12 @@
 use course::{HandIn, Progress, Status, digest};
 use scenario::{Record, RunInput, Scenario};
 
-use super::{Classroom, ClassroomMsg, Page};
+use super::{Classroom, Page};
+use crate::model::Effect;
 use crate::model::exercise::Exercise;
 use crate::model::file::FileText;
 use crate::model::runs::Runs;
 use crate::model::share::Address;
-use crate::model::{Effect, Msg};
 
 /// The ID of the element that asks a [`Question`].
 pub(crate) const QUESTION: &str = "progress-question";
@@ -209,11 +209,5 @@ impl Classroom {
         let saved = runs.all_saved().map(|run| attempt_mark(&run.scenario, &run.record));
         let shown = attempt_mark(&runs.shown.scenario, &runs.shown.record());
         self.learners.claim(saved.chain([shown]).collect());
-    }
-}
-
-impl From<ProgressMsg> for Msg {
-    fn from(msg: ProgressMsg) -> Self {
-        ClassroomMsg::Progress(msg).into()
     }
 }

@@ -8,9 +8,9 @@ use text::{Lang, text};
 
 use super::answers::{Answers, Budget};
 use super::shelf::{Shelf, is_same_text};
-use super::{Classroom, ClassroomMsg, Page};
+use super::{Classroom, Page};
 use crate::model::file::FileText;
-use crate::model::{Effect, Msg, Update};
+use crate::model::{Effect, Update};
 
 /// The ID of the section with the table, which may be below the window's edge.
 pub(crate) const RESULTS: &str = "class-results";
@@ -323,11 +323,5 @@ impl Classroom {
         }
         trainer.go_on(&mut effects);
         Update { redraw: true, effects }
-    }
-}
-
-impl From<TrainerMsg> for Msg {
-    fn from(msg: TrainerMsg) -> Self {
-        ClassroomMsg::Trainer(msg).into()
     }
 }
