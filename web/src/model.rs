@@ -85,48 +85,29 @@ pub(crate) use worlds::{MOST_WORLDS, WorldMsg};
 /// The most that is simulated ahead to find the next event, in milliseconds.
 const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;
 
-/// Something that happened to the page.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Msg {
     /// A frame is due; so many milliseconds after the last one.
     Frame(f64),
-    /// Play or pause.
     TogglePlay,
-    /// Another speed.
     SetSpeed(usize),
-    /// Whether quiet stretches are skipped.
     ToggleSkip,
-    /// Go to a moment.
     Seek(Seek),
     /// Do a step of the incident: this one, or the next.
     Step(Option<usize>),
-    /// Do all steps, one after the other.
     PlayAll,
-    /// Start again from the beginning.
     Restart,
-    /// Something about the exercise.
     Exercise(ExerciseMsg),
-    /// Open the incident of this id instead.
     Open(String),
-    /// Give a world the knobs of a release.
     SetRelease(usize, Release),
-    /// Give a world another value of a knob.
     SetKnob(usize, Knob, usize),
-    /// Another world, or one fewer.
     World(WorldMsg),
-    /// Something about branches, or what was done last.
     Branch(BranchMsg),
-    /// Something about bookmarks.
     Bookmark(BookmarkMsg),
-    /// Step by something else.
     Unit(Unit),
-    /// Show a sheet over the page, or close it.
     Sheet(Option<Sheet>),
-    /// Something in the forms.
     Build(BuildMsg),
-    /// Something in the console.
     Console(ConsoleMsg),
-    /// Menus and the palette.
     Overlays(OverlayMsg),
     /// An action that has been kept outside, and may be done.
     CarryOut(RunInput),
@@ -134,33 +115,19 @@ pub(crate) enum Msg {
     Select(Option<EntityRef>),
     /// Point at a thing, or no longer.
     Hover(Option<EntityRef>),
-    /// Something in the region graph.
     Graph(GraphMsg),
-    /// Another language, theme, filter or view.
     Prefer(Preference),
-    /// Something in the side panel.
     Side(SideMsg),
-    /// Something about the screen and its pictures.
     Screen(ScreenMsg),
-    /// Another distance, layer or side.
     View(ViewMsg),
-    /// A control of the tour.
     Tour(TourMsg),
-    /// Something about the run in every release.
     Strip(strip::StripMsg),
-    /// Something about the search for a difference.
     Hunt(hunt::HuntMsg),
-    /// Something about the page's address.
     Address(AddressMsg),
-    /// Something about sharing.
     Share(ShareMsg),
-    /// Something about the stored runs.
     Saving(SavingMsg),
-    /// A suggestion or an offered action.
     Guide(GuideMsg),
-    /// Something on a page of the course.
     Classroom(ClassroomMsg),
-    /// The notice was read.
     CloseNotice,
 }
 
@@ -192,36 +159,28 @@ into_msg! {
     OverlayMsg => Msg::Overlays,
 }
 
-/// A moment to go to.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Seek {
-    /// This place of the time line.
     Place(u64),
-    /// This moment.
     Moment(Millis),
     /// The newest moment.
     Now,
-    /// A step back or forth.
     Go(Unit, Way),
     /// Where the worlds part.
     Divergence,
 }
 
-/// What one steps by.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Unit {
     /// To where something notable happened.
     #[default]
     Event,
-    /// By a tick of a second.
     Tick,
-    /// To a command.
     Command,
     /// To where something failed.
     Failure,
     /// To where the worlds part.
     Divergence,
-    /// To a bookmark.
     Bookmark,
 }
 
@@ -231,74 +190,57 @@ impl Unit {
         [Unit::Event, Unit::Tick, Unit::Command, Unit::Failure, Unit::Divergence, Unit::Bookmark];
 }
 
-/// In which direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Way {
-    /// Into the past.
     Back,
     /// Towards the present, and on.
     Forth,
 }
 
-/// A setting of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Preference {
-    /// In this language.
     Lang(Lang),
-    /// In this theme.
     Theme(Theme),
     /// With more contrast, whatever the system says.
     Contrast(bool),
     /// With less motion, whatever the system says.
     Motion(bool),
-    /// With this much of the log.
     Log(LogFilter),
-    /// The Regions as a picture, a heatmap or a table.
     View(ViewForm),
     /// With keys of one character, or without.
     Shortcuts(bool),
 }
 
-/// The page's colours.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Theme {
     /// As the system has it.
     #[default]
     Auto,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
-/// Which lines of the log are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum LogFilter {
     /// Warnings and errors.
     #[default]
     Trouble,
-    /// All.
     All,
 }
 
-/// How the Regions are shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ViewForm {
-    /// As the live picture.
     #[default]
     Picture,
     /// As a strip of cells that stand for several regions each.
     Heat,
-    /// As a table.
     Table,
 }
 
-/// What the page asks of the browser.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
     /// Keep the run's causes, so that it survives a crash.
     Keep(String),
-    /// Remove a run from the storage.
     Discard(journal::Section),
     /// Note that a reload must not open the current address again.
     AddressApplied,
@@ -324,32 +266,24 @@ pub(crate) enum Effect {
     PackLesson {
         /// The lesson's link, from `v2.` on.
         run: String,
-        /// The document's title.
         title: String,
     },
     /// Give a run file to workers, in place of those that have this task now.
     Explore(exploring::Task, String),
-    /// End the workers of a task.
     StopExploring(exploring::Task),
-    /// Move the focus into the picture.
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
     ScrollToPicture,
     /// Scroll to the element of this ID, and give it the focus.
     ScrollTo(&'static str),
-    /// Post this line to the embedding page.
     TellParent(String),
     /// Keep this many pixels below the scene for the controls, as the story around the frame does.
     SetBarHeight(u32),
-    /// Open this address in a new tab.
     OpenTab(String),
-    /// Remember a preference.
     Remember(Remembered, String),
     /// Give the focus to the element of this id, once it is drawn.
     Focus(String),
-    /// Set the language of the document.
     SetLang(Lang),
-    /// Set the colours of the document.
     SetTheme(Theme),
     /// Set whether the document has more contrast than the system asks for.
     SetContrast(bool),
@@ -357,25 +291,18 @@ pub(crate) enum Effect {
     SetMotion(bool),
     /// Copy this, and say whether it could be.
     Copy(String),
-    /// Put this into the address bar.
     SetAddress(String),
-    /// Save a text as a file.
     Save {
-        /// The file's name.
         name: String,
         /// What it is, as a media type.
         kind: &'static str,
-        /// What is in it.
         text: String,
     },
     /// Save a picture of lines as one of pixels.
     SavePng {
-        /// The file's name.
         name: String,
-        /// The picture.
         svg: String,
     },
-    /// Show the dialog of this id.
     ShowDialog(&'static str),
     /// Close it; what had the focus before gets it back.
     CloseDialog(&'static str),
@@ -383,10 +310,8 @@ pub(crate) enum Effect {
     CloseSheet,
 }
 
-/// What a message led to.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Update {
-    /// Whether anything to be seen has changed.
     pub(crate) redraw: bool,
     /// What the browser shall do, in order.
     pub(crate) effects: Vec<Effect>,
@@ -424,16 +349,13 @@ pub(crate) struct Model {
     pub(crate) screen: Screen,
     pub(crate) viewing: Viewing,
     pub(crate) tour: Tour,
-    /// The run in every release.
     pub(crate) strip: strip::Strip,
     /// The search for a difference, while its dialog is open.
     pub(crate) hunt: Option<hunt::Hunt>,
     /// The number of searches that were begun.
     hunts: u32,
     pub(crate) pictures: Pictures,
-    /// What lies over the page.
     pub(crate) sheet: Option<Sheet>,
-    /// The forms for building a cluster.
     pub(crate) build: Build,
     pub(crate) exercise: Exercise,
     pub(crate) classroom: Classroom,
@@ -444,7 +366,6 @@ pub(crate) struct Model {
     pub(crate) frame: Rc<Frame>,
     /// What the side of the page tells of it.
     pub(crate) side_texts: SideTexts,
-    /// The side panel.
     pub(crate) side: Side,
     /// The rows in which some world differs from the first.
     pub(crate) differing: Rc<SortedSet<RegionId>>,
@@ -471,7 +392,6 @@ pub(crate) enum Notice {
     Limit(RunLimit),
     /// The exercise is suspended, because the first cluster no longer has this release.
     ExerciseNeeds(Release),
-    /// jq could not be downloaded.
     JqMissing,
 }
 
@@ -495,7 +415,6 @@ impl Model {
         Model::with(Session::open(Rc::new(saved.scenario), saved.record, OnReady::default()))
     }
 
-    /// The page with a run on the screen.
     pub(crate) fn with(session: Session) -> Model {
         let runs = Runs::new(session);
         let frame = runs.shown.timeline().newest().expect("its beginning is recorded").clone();
@@ -538,12 +457,10 @@ impl Model {
         model
     }
 
-    /// The moment that is shown.
     pub(crate) fn shown_at(&self) -> Millis {
         self.playback.cursor.unwrap_or(self.frame.at)
     }
 
-    /// Whether nothing has happened yet.
     pub(crate) fn is_opening(&self) -> bool {
         self.run().now() == Millis::ZERO && !self.playback.clock.is_playing()
     }
@@ -553,7 +470,6 @@ impl Model {
         self.run().scenario().has_steps()
     }
 
-    /// The view of a world at the moment that is shown.
     pub(crate) fn world(&self, world: usize) -> &ClusterView {
         &self.frame.worlds[world]
     }

@@ -30,7 +30,6 @@ const TURN_MS: f64 = 4.0;
 /// The number of drills that the page draws from. It keeps a seed short enough to read out.
 const SEEDS: u64 = 100_000;
 
-/// What the app starts with.
 pub(crate) struct Opened {
     pub(crate) model: Model,
     pub(crate) effects: Vec<Effect>,

@@ -17,7 +17,6 @@ use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::{Mode, Model, Msg, ViewForm};
 
-/// Opens the palette.
 pub(crate) fn palette_button(lang: Lang, send: &Callback<Msg>) -> Html {
     let keys = if effects::has_command_key() { "⌘K" } else { "Ctrl K" };
     html! {
@@ -67,7 +66,6 @@ fn replaying(model: &Model) -> Html {
     }
 }
 
-/// Everything that lies over the page.
 pub(crate) fn above(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, target) = (model.lang, target_name(model));
     html! {

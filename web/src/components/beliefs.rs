@@ -14,7 +14,6 @@ pub(crate) struct Props {
     pub(crate) worlds: Vec<Vec<Belief>>,
 }
 
-/// The beliefs' panel.
 pub(crate) struct Beliefs;
 
 impl Component for Beliefs {

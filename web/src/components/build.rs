@@ -8,7 +8,6 @@ use crate::effects;
 use crate::model::build::BuildMsg;
 use crate::model::{Model, Msg, Sheet};
 
-/// The button that opens the forms.
 pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="open-build"
@@ -18,7 +17,6 @@ pub(crate) fn build_button(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// All forms.
 pub(crate) fn forms(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>

@@ -26,7 +26,6 @@ pub(super) use cards::own_card;
 pub(super) use drill::terminal;
 pub(super) use lesson::next_lesson;
 
-/// The page's content, or the panel beside its cluster.
 pub(super) fn content(model: &Model, send: &Callback<Msg>) -> Html {
     match &model.classroom.page {
         None => Html::default(),
@@ -45,7 +44,6 @@ fn has_site(model: &Model) -> bool {
     model.screen.root.is_some() && model.mode != Mode::Embed
 }
 
-/// The button that opens the glossary.
 fn glossary(model: &Model) -> Html {
     html! {
         <button type="button" class="screen-link" popovertarget={term::SHEET}>
@@ -54,7 +52,6 @@ fn glossary(model: &Model) -> Html {
     }
 }
 
-/// The link to the overview.
 fn all_lessons(model: &Model) -> Html {
     html! {
         if has_site(model) {

@@ -31,7 +31,6 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The console's panel.
 pub(crate) struct ConsolePanel {
     /// Whether it takes the place of the other instruments, for wide output.
     is_large: bool,

@@ -10,13 +10,11 @@ const LATEST_MS: f64 = 1_000.0;
 
 #[derive(Properties)]
 pub(crate) struct Props {
-    /// Whether this may wait.
     pub(crate) may_wait: bool,
     /// How many frames it waits before it is drawn for the first time: when the page opens, a phone
     /// has no time to draw all at once and to answer as well.
     #[prop_or_default]
     pub(crate) after: u32,
-    /// What is read.
     pub(crate) children: Html,
 }
 
@@ -78,7 +76,6 @@ impl Component for Deferred {
         false
     }
 
-    /// A frame has begun.
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         self.waits = self.waits.saturating_sub(1);
         if 0 < self.waits || std::mem::take(&mut self.moved) {

@@ -33,19 +33,16 @@ const TURN: f64 = 0.7;
 pub(crate) struct Props {
     pub(crate) index: usize,
     pub(crate) lang: Lang,
-    /// The regions to be shown.
     pub(crate) rows: Rc<[Rc<RegionRow>]>,
     /// The stretch of all that they are, and how many all are.
     pub(crate) stretch: Option<Range>,
     pub(crate) all: usize,
     pub(crate) differing: Rc<SortedSet<RegionId>>,
     pub(crate) selected: Option<EntityRef>,
-    /// The box.
     pub(crate) size: (f64, f64),
     pub(crate) send: Callback<Msg>,
 }
 
-/// What happens in the strip itself.
 pub(crate) enum Pointing {
     /// The cell under the pointer, or the cursor's.
     At(Option<usize>),
@@ -55,7 +52,6 @@ pub(crate) enum Pointing {
     Enter,
 }
 
-/// The strip.
 pub(crate) struct Heat {
     cells: Vec<HeatCell>,
     layout: HeatLayout,
@@ -165,7 +161,6 @@ impl Heat {
         }
     }
 
-    /// The cells of every second table, which share a shade.
     fn of_table(&self, hue: usize) -> Html {
         let d = self.squares(|cell| cell.hue % 2 == hue);
         html! { <path class={classes!("heat-table", (hue == 1).then_some("odd"))} key={hue} {d} /> }
@@ -242,7 +237,6 @@ impl Heat {
         }
     }
 
-    /// The place of the keyboard.
     fn cursor(&self, p: &Props, id: &str) -> Html {
         let (x, y) = self.layout.corner(self.cursor);
         let side = px(self.layout.side - 0.5);
@@ -355,7 +349,6 @@ fn px(length: f64) -> String {
     format!("{}{}.{}", if length < 0.0 { "-" } else { "" }, tenths / 10, tenths % 10)
 }
 
-/// The meaning of the cells' colors and signs.
 pub(super) fn legend(lang: Lang) -> Html {
     let item = |state: State| {
         html! {

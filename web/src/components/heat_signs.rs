@@ -2,7 +2,6 @@
 
 use view::state::marks::State;
 
-/// The class of the signs of a state.
 pub(crate) fn state_class(state: State) -> &'static str {
     match state {
         State::Leaderless | State::Dead | State::Short | State::Down => "severe",

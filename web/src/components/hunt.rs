@@ -10,7 +10,6 @@ use crate::model::{Model, Msg};
 /// The most tries that have a dot. Earlier ones go a page at a time, so that none moves.
 const MOST_DOTS: usize = 600;
 
-/// The button that begins a search.
 pub(crate) fn hunt_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" {class} data-testid="find-difference"
@@ -18,7 +17,6 @@ pub(crate) fn hunt_button(model: &Model, class: &'static str, send: &Callback<Ms
     }
 }
 
-/// The dialog; it is filled while there is a search.
 pub(crate) fn hunt_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={HUNT} class="hunt" aria-labelledby="hunt-title" data-testid="hunt"

@@ -29,7 +29,6 @@ fn has_exercise(model: &Model) -> bool {
     model.shows_exercise() && !model.is_in_course()
 }
 
-/// The console.
 pub(super) fn console(model: &Model, send: &Callback<Msg>) -> Html {
     let hint = if model.is_in_course() { "lesson-console-hint" } else { "console-hint" };
     let held = (!model.is_in_course()).then(|| model.held_name());
@@ -161,7 +160,6 @@ fn invariants(model: &Model, index: usize) -> Html {
     html! { <span {class} role="img" aria-label={title.clone()} {title}>{ sign }</span> }
 }
 
-/// The switch between picture, heatmap and table.
 fn forms(model: &Model, send: &Callback<Msg>) -> Html {
     let button = |form: ViewForm| {
         let is_on = form == model.view_form();

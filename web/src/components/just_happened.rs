@@ -18,12 +18,10 @@ pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) items: Rc<Vec<Item>>,
     pub(crate) divergence: Option<Rc<DivergenceText>>,
-    /// What is shown before anything has happened.
     pub(crate) nothing: String,
     pub(crate) send: Callback<Msg>,
 }
 
-/// The panel.
 pub(crate) struct JustHappened;
 
 impl Component for JustHappened {
@@ -85,7 +83,6 @@ fn diverged(divergence: &DivergenceText, lang: Lang, send: &Callback<Msg>) -> Ht
     }
 }
 
-/// What one world did there.
 fn one_side(side: &Side, lang: Lang, send: &Callback<Msg>) -> Html {
     html! {
         <div class="side-of">

@@ -52,7 +52,6 @@ impl Component for KnobPanel {
     }
 }
 
-/// All switches of a world.
 fn switches(world: usize, lang: Lang, knobs: &Knobs, send: &Callback<Msg>) -> Html {
     Knob::ALL.iter().map(|knob| switch(world, *knob, lang, knobs, send)).collect()
 }

@@ -21,7 +21,6 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The log's panel.
 pub(crate) struct LogPanel;
 
 impl Component for LogPanel {

@@ -94,7 +94,6 @@ fn item_id(at: usize) -> String {
     format!("menu-item-{at}")
 }
 
-/// The places of the items, group by group.
 fn groups(menu: &Menu) -> Vec<std::ops::Range<usize>> {
     let same = |a: &Item, b: &Item| match (a, b) {
         (Item::Act(a), Item::Act(b)) => a.group == b.group,

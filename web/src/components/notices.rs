@@ -10,7 +10,6 @@ use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, Sheet};
 /// A button: its test ID, the key of its label, and its message.
 type Action = (&'static str, &'static str, Msg);
 
-/// All notices that are open.
 pub(crate) fn notices(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let draw = |id: &'static str, role: &'static str, text: String, actions: Vec<Action>| {

@@ -23,7 +23,6 @@ use super::world::{regions, release_name, releases, view_choices};
 use super::{classroom, guide, sends, tour};
 use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
-/// The page as the model has it.
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
     let (lang, is_embedded) = (model.lang, model.mode == Mode::Embed);
     let shows_cluster = model.shows_run() && !model.is_concealed();

@@ -13,7 +13,6 @@ use yew::{Component, Context, Html, Properties, classes, html};
 pub(crate) struct Props {
     pub(crate) lang: Lang,
     pub(crate) matrix: Rc<Matrix>,
-    /// The regions to be shown.
     pub(crate) rows: Rc<[Rc<RegionRow>]>,
     pub(crate) resolvers: Rc<[Rc<ResolverPanel>]>,
     pub(crate) selected: Option<RegionId>,
@@ -87,7 +86,6 @@ pub(crate) struct RowProps {
     pub(crate) held: bool,
 }
 
-/// One region's row of the table.
 pub(crate) struct TableRow;
 
 impl Component for TableRow {

@@ -58,7 +58,6 @@ pub(crate) fn settings(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// One value of a setting.
 struct Choice {
     id: &'static str,
     word: &'static str,

@@ -10,7 +10,6 @@ use crate::effects::share as files;
 use crate::model::share::{AddressMsg, Export, SHARE, Share, ShareMsg};
 use crate::model::{Mode, Model, Msg, ScreenMsg};
 
-/// The button that opens the dialog.
 pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="screen-link" data-testid="open-share" aria-haspopup="dialog"
@@ -20,7 +19,6 @@ pub(crate) fn share_button(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The dialog; it is filled when it is open.
 pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={SHARE} class="share" aria-labelledby="share-title" data-testid="share"
@@ -32,7 +30,6 @@ pub(crate) fn share_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What is in the dialog.
 fn content(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, share) = (model.lang, &model.share);
     html! {

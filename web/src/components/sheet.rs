@@ -15,7 +15,6 @@ use crate::model::history::{Bookmark, BranchRow};
 use crate::model::runs::SavedRun;
 use crate::model::{BookmarkMsg, BranchMsg, Mode, Model, Msg, Preference, SavingMsg, Seek, Sheet};
 
-/// The sheet over the page, if there is one.
 pub(crate) fn sheet(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(sheet) = model.sheet else {
         return Html::default();

@@ -18,7 +18,6 @@ use crate::effects;
 use crate::model::inspect::SideMsg;
 use crate::model::{Model, Msg};
 
-/// The side panel.
 pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, open) = (model.lang, model.side.tab);
     html! {
@@ -63,7 +62,6 @@ fn chooser(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The open inspector.
 fn sheet(model: &Model, open: Tab, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let before = match open {

@@ -8,7 +8,6 @@ use super::with_code;
 use crate::model::exercise::turn_start;
 use crate::model::{Model, Msg};
 
-/// The steps' bar.
 pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {
@@ -29,7 +28,6 @@ pub(crate) fn steps(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The button that plays the next step.
 pub(super) fn next_button(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, run) = (model.lang, model.runs.on_screen().run());
     let is_over = model.next_done().or_else(|| run.next_step()).is_none();
@@ -54,7 +52,6 @@ pub(super) fn chips(model: &Model, offered: bool, send: &Callback<Msg>) -> Html 
     steps.map(|(index, step)| chip(model, index, step, send)).collect()
 }
 
-/// What one can try once the others are done.
 fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     let run = model.runs.on_screen().run();
     if turn_start(run).is_none() || run.scenario().steps.iter().all(|step| !step.optional) {
@@ -68,7 +65,6 @@ fn to_try(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The title and the text of the shown step.
 fn caption(model: &Model) -> Html {
     let (lang, steps) = (model.lang, &model.runs.on_screen().run().scenario().steps);
     let is_solved = model.attempt().is_some_and(|attempt| attempt.is_solved());

@@ -13,7 +13,6 @@ pub(crate) struct Props {
     pub(crate) is_lab: bool,
 }
 
-/// All terms.
 pub(crate) struct Glossary;
 
 impl Component for Glossary {
@@ -41,7 +40,6 @@ impl Component for Glossary {
     }
 }
 
-/// Each term with its meaning.
 pub(crate) fn entries(lang: Lang, is_lab: bool) -> Html {
     html! {
         <dl tabindex="0">

@@ -9,7 +9,6 @@ use super::{guide, sends};
 use crate::model::guide::GuideMsg;
 use crate::model::{Mode, Model, Msg, Notice, Seek};
 
-/// The time bar. In the lab it has a second row.
 pub(crate) fn time_bar(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="time-bar">

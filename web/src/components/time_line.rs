@@ -22,7 +22,6 @@ const TENTHS: u64 = 10_000;
 /// The number of bars across the line.
 const BARS: u64 = 100;
 
-/// The time line.
 pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let timeline = model.runs.on_screen().timeline();
@@ -126,7 +125,6 @@ fn gap(from: Millis, to: Millis, timeline: &Timeline, lang: Lang) -> Html {
     }
 }
 
-/// Where another branch leaves this one.
 fn fork(row: &BranchRow, timeline: &Timeline) -> Html {
     if row.is_shown {
         return Html::default();

@@ -21,7 +21,6 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The row of buttons.
 pub(crate) struct TimeMarks;
 
 impl Component for TimeMarks {
@@ -44,7 +43,6 @@ impl Component for TimeMarks {
     }
 }
 
-/// A branch as a button, to be shown.
 fn branch(row: &BranchRow, send: &Callback<Msg>) -> Html {
     let number = row.number;
     let title = format!("{} {}", Elapsed(row.from), row.name);

@@ -32,7 +32,6 @@ pub(super) fn time_tools(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// A button that is a sign.
 fn button(
     word: &'static str,
     lang: Lang,
@@ -69,7 +68,6 @@ fn buttons(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What one steps by.
 fn units(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let onchange = when(send, |event: Event| {
@@ -101,7 +99,6 @@ fn unit_word(unit: Unit) -> &'static str {
     }
 }
 
-/// Bookmarks, branches and the keys.
 fn extras(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let set = model.runs.shown.bookmarks.has(model.shown_at());

@@ -47,7 +47,6 @@ pub(crate) fn progress(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The ending, below the cluster, which keeps running.
 pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, tour, root) = (model.lang, &model.tour, model.screen.root.as_deref());
     let count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();

@@ -22,7 +22,6 @@ use crate::model::{Model, Msg};
 /// The number of log entries below the causes.
 const LOG_LINES: usize = 3;
 
-/// The answer, while a question is open.
 pub(super) fn why(model: &Model, send: &Callback<Msg>) -> Html {
     let Some(answer) = model.side.answer.clone() else { return Html::default() };
     let worlds = Vec::from_iter((0..model.frame.worlds.len()).map(|it| release_name(model, it)));
@@ -38,7 +37,6 @@ struct Props {
     send: Callback<Msg>,
 }
 
-/// The panel of causes.
 struct WhyPanel;
 
 impl Component for WhyPanel {
@@ -100,7 +98,6 @@ fn details(p: &Props) -> Html {
     }
 }
 
-/// The same question to each world.
 fn worlds(p: &Props) -> Html {
     html! {
         <span class="segments" role="group" aria-label={p.lang.text("why-in-world")}>

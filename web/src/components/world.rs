@@ -64,7 +64,6 @@ pub(crate) fn regions(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>)
     }
 }
 
-/// The choice of side, layers and distance.
 pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, viewing) = (model.lang, &model.viewing);
     let checkbox = |id: &'static str, key, is_on: bool, msg: ViewMsg| {

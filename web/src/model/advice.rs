@@ -30,7 +30,6 @@ struct Search {
     place: Place,
 }
 
-/// Where the advice will stand.
 enum Place {
     /// In this entry of the console.
     Console(Entry),

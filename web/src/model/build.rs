@@ -5,16 +5,13 @@ use view::control::build::{FORMS, Form};
 
 use super::{Effect, Model, Update};
 
-/// Something in the forms.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BuildMsg {
     /// A field of a form was changed: the form, the field, the value.
     Give(usize, usize, String),
-    /// Run the command of a form.
     Do(usize),
 }
 
-/// What was given in the forms.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Build {
     /// By form, by field.
@@ -63,13 +60,11 @@ impl Model {
         }
     }
 
-    /// What is given in a field.
     pub(crate) fn given(&self, form: usize, field: usize) -> &str {
         let form = self.build.values.get(form).map(Vec::as_slice).unwrap_or_default();
         form.get(field).map_or("", String::as_str)
     }
 
-    /// The command that a form makes.
     pub(crate) fn form_request(&self, at: usize, form: &Form) -> Result<Request, ParseError> {
         let values = self.build.values.get(at).map(Vec::as_slice).unwrap_or_default();
         form.request(values, self.world(0))

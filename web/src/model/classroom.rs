@@ -43,14 +43,12 @@ pub(crate) enum ClassroomMsg {
     OpenFile(FileText),
     Download(String),
     Remove(String),
-    /// Undo the last removal.
     Restore,
     /// Another tab or a later page may have changed the storage.
     Refresh,
     Copy(String),
 }
 
-/// A page of the course.
 pub(crate) enum Page {
     Overview,
     /// Asks for the name that selects the learner's variant.
@@ -79,7 +77,6 @@ pub(crate) const TAB_LEARNER: &str = "regionscope.tab-learner";
 /// The values that the pages read from the browser when they open.
 #[derive(Default)]
 pub(crate) struct Memory {
-    /// The help that was taken in the last exercise.
     pub(crate) help: String,
     /// The content of [`TAB_LEARNER`].
     pub(crate) learner: Option<String>,
@@ -89,7 +86,6 @@ pub(crate) struct Memory {
     pub(crate) seed: u32,
 }
 
-/// The state of the course.
 #[derive(Default)]
 pub(crate) struct Classroom {
     /// `None` in the playground and the lab.
@@ -112,7 +108,6 @@ pub(crate) struct Classroom {
 }
 
 impl Classroom {
-    /// Whether the address is one that a trainer handed out.
     pub(crate) fn is_handed_out(&self) -> bool {
         self.parameter("class").is_some()
     }
@@ -131,7 +126,6 @@ impl Classroom {
         self.href_with(lesson.map(|key| format!("lesson={key}")))
     }
 
-    /// The address of the open course's cards of commands.
     pub(crate) fn cards_href(&self) -> String {
         self.href_with(Some("page=cards".to_owned()))
     }

@@ -7,7 +7,6 @@ pub(crate) struct Speed {
     pub(crate) label: &'static str,
 }
 
-/// The eight speeds.
 pub(crate) const SPEEDS: [Speed; 8] = [
     // A message takes a millisecond or three: slow enough to see it travel.
     Speed { times: 0.02, label: "0.02 ×" },
@@ -33,7 +32,6 @@ const PATIENCE_MS: f64 = 600.0;
 /// How often skipping doubles the speed at most.
 const MOST_DOUBLINGS: f64 = 9.0;
 
-/// Whether time passes, and how fast.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Clock {
     pub(crate) playing: Playing,
@@ -45,12 +43,9 @@ pub(crate) struct Clock {
     owed: f64,
 }
 
-/// Whether time passes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Playing {
-    /// It stands.
     Paused,
-    /// It passes.
     Freely,
     /// It passes until the steps asked for are done.
     Step,
@@ -58,7 +53,6 @@ pub(crate) enum Playing {
     Through,
 }
 
-/// Whether quiet stretches are skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Skip {
     /// They pass as all else.
@@ -85,7 +79,6 @@ impl Clock {
         self.pass_at(frame_ms, speed * self.boost())
     }
 
-    /// The same at a given speed.
     pub(crate) fn pass_at(&mut self, frame_ms: f64, speed: f64) -> u64 {
         self.owed += frame_ms.clamp(0.0, LONGEST_FRAME_MS) * speed;
         let whole = self.owed.floor();
@@ -116,7 +109,6 @@ impl Clock {
         }
     }
 
-    /// Whether time passes.
     pub(crate) fn is_playing(&self) -> bool {
         self.playing != Playing::Paused
     }

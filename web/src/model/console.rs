@@ -16,52 +16,39 @@ use super::{Effect, Remembered};
 pub(crate) use entry::{Entry, EntryKind, answers};
 pub(crate) use offers::{Offers, names_in};
 
-/// How many lines are remembered from visit to visit.
 const REMEMBERED: usize = 100;
 
-/// How many answers are kept.
 const KEPT: usize = 200;
 
 /// Limits of the output of a filter that is shown. The layout of more would freeze the page.
 const MAX_JQ_LINES: usize = 20_000;
 const MAX_JQ_CHARS: usize = 2_000_000;
 
-/// Something in the console.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ConsoleMsg {
-    /// The line was changed.
     Input(String),
-    /// The line is to be carried out.
     Submit,
     /// Several lines were pasted: each is a command.
     Paste(String),
-    /// An older line.
     Older,
-    /// A newer line.
     Newer,
-    /// For other worlds.
     For(Target),
     /// End the word being typed as this candidate has it, or as the one pointed at.
     Take(Option<usize>),
-    /// Offer no more words for now.
     CloseOffers,
     /// Repeat the filters for which jq could not be downloaded.
     FilterAgain,
     /// What jq made of answers in JSON.
     Filtered {
-        /// The answers.
         json: String,
-        /// The filter.
         filter: String,
         /// The result; `None` where jq could not be fetched.
         text: Option<String>,
     },
 }
 
-/// The console.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Console {
-    /// The line being typed.
     pub(crate) line: String,
     /// The clusters that the user has selected for it: see `Model::target`.
     pub(super) target: Option<Target>,
@@ -71,7 +58,6 @@ pub(crate) struct Console {
     pub(crate) offers: Option<Offers>,
     /// Where in `entries` the last answer begins; `None` once it was read.
     pub(crate) answered_from: Option<usize>,
-    /// Lines that were carried out.
     history: Vec<String>,
     /// The history's line on display, counted from the newest.
     recalled: Option<usize>,
@@ -182,7 +168,6 @@ impl Console {
         }
     }
 
-    /// Keeps a line among the older ones.
     pub(crate) fn remember(&mut self, line: &str) {
         if !line.is_empty() && self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
@@ -195,7 +180,6 @@ impl Console {
         Effect::Remember(Remembered::History, self.history[from..].join("\n"))
     }
 
-    /// Takes the line to be carried out.
     fn take(&mut self) -> String {
         (self.recalled, self.offers) = (None, None);
         std::mem::take(&mut self.line)
@@ -235,7 +219,6 @@ impl Console {
         std::mem::take(&mut self.unfiltered)
     }
 
-    /// Shows what jq made of answers.
     fn show_filtered(&mut self, json: &str, filter: &str, text: Option<&str>, lang: Lang) {
         let entries = Rc::make_mut(&mut self.entries).iter_mut();
         let is_it =

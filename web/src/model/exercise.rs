@@ -10,25 +10,19 @@ use super::clock::Playing;
 use super::session::OnReady;
 use super::{Mode, Model, Seek, Update};
 
-/// Something about the exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExerciseMsg {
-    /// Show one more hint.
     Hint,
     /// Go back to where it begins.
     Back,
-    /// The solution was unfolded.
     SawSolution,
-    /// Hand in: copy the answer's link.
     CopyAnswer,
-    /// Hand in: save the answer as a file.
     SaveAnswer,
 }
 
 /// What the exercise remembers beside the run.
 #[derive(Debug, Default)]
 pub(crate) struct Exercise {
-    /// How many hints are shown.
     pub(crate) hints: usize,
     pub(crate) saw_solution: bool,
     /// The link that was handed in, or why there is none, until the run changes.
@@ -134,7 +128,6 @@ impl Model {
         Replicas::of(self.world(world)).wanted(&goals)
     }
 
-    /// Whether the exercise is solved.
     pub(super) fn is_solved(&self) -> bool {
         self.attempt().is_some_and(|attempt| attempt.is_solved())
     }

@@ -36,9 +36,7 @@ impl Task {
 /// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
-    /// The releases that were played so far.
     Played(Comparison),
-    /// All releases were played.
     Compared(Comparison),
     /// A sequence of commands was tried. It is a hit if the releases ended differently.
     Tried {
@@ -94,7 +92,6 @@ impl Report {
 /// A worker, as an exploration sees it.
 struct Worker<P> {
     post: P,
-    /// The releases that were played so far.
     played: Mutex<Comparison>,
 }
 

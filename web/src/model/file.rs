@@ -6,10 +6,8 @@ use text::text;
 /// The largest file that is read, in bytes. A download of all runs can exceed the limit for one.
 pub(crate) const LARGEST_FILE: usize = 4 * MAX_FILE_BYTES;
 
-/// What reading a chosen file gives.
 pub(crate) type FileText = Result<String, FileProblem>;
 
-/// Why a chosen file has no text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FileProblem {
     TooLarge,

@@ -12,19 +12,14 @@ use view::state::marks::State;
 
 use super::{Effect, Model, Update};
 
-/// The id of the field for filters.
 pub(crate) const FIELD: &str = "filter";
 
-/// Something that happened in the region graph.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum GraphMsg {
-    /// The keyboard goes to the picture.
     FocusPicture,
-    /// What the filter says.
     Filter(String),
     /// A word of the filter comes or goes.
     Chip(&'static str),
-    /// The keyboard goes to the filter.
     FocusFilter,
     /// Show a stretch of this factor around the region at a place; at all, the whole strip.
     ZoomHeat(usize, f64),
@@ -34,10 +29,8 @@ pub(crate) enum GraphMsg {
     Stretch(Option<Range>),
 }
 
-/// What is looked for, and how near.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Graph {
-    /// What the filter says.
     pub(crate) text: String,
     /// Why it cannot be read; then the last one that could be holds.
     pub(crate) error: Option<FilterError>,
@@ -54,7 +47,6 @@ pub(crate) struct Graph {
     pub(super) only: Option<Rc<SortedSet<RegionId>>>,
 }
 
-/// The words that have a chip.
 pub(crate) const CHIPS: [&str; 7] =
     [filter::DIFFERS, "dead", "leaderless", "missing", "down", "pending", "learner"];
 

@@ -19,16 +19,13 @@ use acting::Acting;
 use history::{History, Taken};
 use pace::Pace;
 
-/// A message of the guide.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum GuideMsg {
     /// Let the cluster run by itself.
     Start,
     /// The button of this `data-touch` was pressed. Its menu opens at the point, or at the button.
     Press(String, Option<(i32, i32)>),
-    /// Skip what the clusters wait for.
     Skip,
-    /// Let the events set the speed.
     FollowEvents,
 }
 
@@ -51,7 +48,6 @@ pub(crate) struct Guide {
 }
 
 impl Guide {
-    /// The verdict on a cluster at the moment that is shown.
     pub(crate) fn verdict(&self, world: usize) -> &Verdict {
         &self.verdicts[world]
     }
@@ -205,7 +201,6 @@ impl Model {
         (shown[narration.cluster], narration)
     }
 
-    /// The filled button.
     pub(crate) fn suggested(&self) -> Option<Suggested> {
         let (lang, steps) = (self.lang, &self.runs.on_screen().run().scenario().steps);
         let act =

@@ -13,24 +13,17 @@ use super::runs::{Runs, SavedRun};
 pub(crate) use bookmarks::{Bookmark, BookmarkMsg, Bookmarks};
 pub(crate) use past::Past;
 
-/// Something about branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum BranchMsg {
-    /// Show the run of this number.
     Switch(u32),
-    /// Forget the run of this number.
     Delete(u32),
-    /// Go back to before the last action.
     Undo,
-    /// Do again what was undone last.
     Redo,
 }
 
-/// A branch in the list of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct BranchRow {
     pub(crate) number: u32,
-    /// Whether it is the one on the screen.
     pub(crate) is_shown: bool,
     /// Where it leaves the run that it has most in common with.
     pub(crate) from: Millis,
@@ -160,7 +153,6 @@ impl History<'_> {
         runs.iter().map(row).collect()
     }
 
-    /// An input in a few words.
     fn input_name(&self, input: &RunInput, lang: Lang) -> String {
         match input {
             RunInput::StartStep(step) => {

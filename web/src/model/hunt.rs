@@ -9,7 +9,6 @@ use sim::Release;
 use super::exploring::{Report, Task};
 use super::{Effect, Model, Update};
 
-/// The ID of its dialog.
 pub(crate) const HUNT: &str = "hunt";
 
 /// The ID of the button that plays a result, or searches again.
@@ -21,11 +20,9 @@ const SHRINK_MS: u32 = 450;
 /// The milliseconds for which the result is shown before it plays.
 const RESULT_MS: u32 = 8_000;
 
-/// A message of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HuntMsg {
     Begin,
-    /// A batch of the workers' reports.
     Reports(String),
     /// The pause of the search with this number has ended.
     Paused(u32),
@@ -36,7 +33,6 @@ pub(crate) enum HuntMsg {
     Closed,
 }
 
-/// The stage of the search that the dialog shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Phase {
     Trying,
@@ -46,7 +42,6 @@ pub(crate) enum Phase {
     Failed,
 }
 
-/// A search that is on the screen.
 #[derive(Debug)]
 pub(crate) struct Hunt {
     pub(crate) releases: [Release; 2],
@@ -64,7 +59,6 @@ pub(crate) struct Hunt {
     number: u32,
 }
 
-/// Whether a line of a sequence only lets time pass.
 pub(crate) fn is_wait(line: &str) -> bool {
     line.starts_with("wait ")
 }

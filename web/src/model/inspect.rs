@@ -16,12 +16,9 @@ use super::{Effect, Mode, Model, Seek, Update};
 /// How often an inspector is made anew while time passes, in milliseconds of the page.
 const EVERY_MS: f64 = 200.0;
 
-/// Something in the side panel.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SideMsg {
-    /// Open an inspector.
     Open(Tab),
-    /// Show the lab's further tools, or put them away.
     ToggleTools,
     /// Keep the inspector open whatever is held, or no longer.
     Pin,
@@ -29,7 +26,6 @@ pub(crate) enum SideMsg {
     RequestKind(Asked, String),
     /// Ask the same in another world.
     AskIn(usize),
-    /// Enough of causes.
     Close,
     /// Go to a moment, and hold what it is about.
     Visit(Millis, Option<EntityRef>),
@@ -42,7 +38,6 @@ pub(crate) struct Asked {
     pub(crate) question: Question,
 }
 
-/// The causes that are shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     pub(crate) asked: Asked,
@@ -52,7 +47,6 @@ pub(crate) struct Answer {
     pub(crate) summary: Option<Summary>,
     /// How it came to be.
     pub(crate) path: Option<Path>,
-    /// What would fix it, where it is broken.
     pub(crate) fix: Option<Fix>,
     /// The log lines about the address, if the question is about an address cache.
     pub(crate) log: Option<Vec<LogEntry>>,
@@ -61,12 +55,9 @@ pub(crate) struct Answer {
     opener: String,
 }
 
-/// The side panel.
 #[derive(Default)]
 pub(crate) struct Side {
-    /// The inspector that is open.
     pub(crate) tab: Tab,
-    /// Whether it stays open.
     pub(crate) pinned: bool,
     /// Whether the lab shows its further tools: behaviors, views, the filter and those of time.
     pub(crate) shows_tools: bool,
@@ -74,7 +65,6 @@ pub(crate) struct Side {
     pub(crate) blocks: Rc<Vec<SharedBlock>>,
     /// The moment of which it speaks.
     pub(crate) of: Millis,
-    /// The causes that are shown.
     pub(crate) answer: Option<Rc<Answer>>,
     /// The inspector that was open before a thing was held.
     before: Option<Tab>,
@@ -159,7 +149,6 @@ impl Model {
         self.inspect();
     }
 
-    /// Lets the page's time pass.
     pub(super) fn pass_at_side(&mut self, ms: f64) {
         self.side.waited_ms += ms;
     }

@@ -26,7 +26,6 @@ use super::history::{Bookmark, Bookmarks};
 use super::runs::{RunKind, SavedRun};
 use super::share::{both, word};
 
-/// The name of a downloaded journal.
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
 
 /// The version mark. The previous format had none, and no lines for the kind of a run.
@@ -66,7 +65,6 @@ impl fmt::Display for Section {
     }
 }
 
-/// A section that is damaged, or needs a newer version.
 #[derive(Debug, PartialEq)]
 pub(super) struct Unreadable {
     pub(super) section: Section,
@@ -81,7 +79,6 @@ fn kind_line(kind: RunKind) -> &'static str {
     }
 }
 
-/// Whether a file is a downloaded journal.
 pub(super) fn is_journal(text: &str) -> bool {
     text.lines().next() == Some(HEADER)
 }

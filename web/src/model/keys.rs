@@ -7,7 +7,6 @@ use super::{BookmarkMsg, BranchMsg, GraphMsg, Mode, Msg, ScreenMsg, Seek, Sheet,
 pub(crate) struct Keystroke {
     /// The browser's name for it.
     pub(crate) key: String,
-    /// Whether it was pressed with Control or Command.
     pub(crate) with_control: bool,
     pub(crate) with_shift: bool,
     pub(crate) is_full_screen: bool,
@@ -73,7 +72,6 @@ fn go(unit: Unit, way: Way) -> Option<Msg> {
 /// A point in the window, or a direction.
 pub(crate) type Point = (i32, i32);
 
-/// The direction of an arrow key.
 pub(crate) fn direction(key: &str) -> Option<Point> {
     match key {
         "ArrowLeft" => Some((-1, 0)),

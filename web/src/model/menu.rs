@@ -15,18 +15,13 @@ use super::overlays::Go;
 use super::palette::Palette;
 use super::{Mode, Model, Update};
 
-/// Something in the context menu.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum MenuMsg {
     /// Open it for a thing, or for the whole cluster: at a point, or where the thing is.
     Open(Option<EntityRef>, Option<(i32, i32)>),
-    /// Open it for what is held, where that is.
     OpenHeld,
-    /// Close it.
     Close,
-    /// Point at another item.
     Go(Go),
-    /// Point at this one.
     Point(usize),
     /// Point at the next one that begins with what was typed.
     Type(String),
@@ -73,44 +68,34 @@ impl Note {
     }
 }
 
-/// An open menu.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Menu {
-    /// Whose it is; nobody's is the cluster's.
     pub(crate) thing: Option<EntityRef>,
-    /// What that is called.
     pub(crate) name: String,
     /// What it offers: the fitting actions, or under "More" all of them by group.
     pub(crate) items: Rc<[Item]>,
     pub(crate) place: Place,
     pub(crate) note: Option<Note>,
-    /// The item pointed at.
     pub(crate) active: usize,
     /// What was typed to find an item.
     typed: String,
 }
 
-/// An item of a menu.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Item {
-    /// One of the few fitting actions.
     Fitting(Choice),
     /// The chosen action in one zone.
     InZone(Choice),
     /// Opens the chosen action in the palette, to be changed.
     Edit(Action, &'static str),
-    /// Opens a Region in the picture.
     Open(RegionId, &'static str),
-    /// Shows all actions.
     More(&'static str),
-    /// An action under "More".
     Act(Action),
     /// The menu of another thing.
     Turn(Option<EntityRef>, String),
 }
 
 impl Item {
-    /// What it is called.
     pub(crate) fn label(&self) -> &str {
         match self {
             Item::Act(action) => &action.label,
@@ -120,7 +105,6 @@ impl Item {
         }
     }
 
-    /// Whether it can be chosen now.
     fn is_possible(&self) -> bool {
         match self {
             Item::Act(action) => action.idle.is_none(),

@@ -8,25 +8,17 @@ use super::menu::{Menu, MenuMsg};
 use super::palette::{Palette, PaletteMsg};
 use super::{Model, Msg, Update};
 
-/// Something of menus and their like.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum OverlayMsg {
-    /// The context menu.
     Menu(MenuMsg),
-    /// The palette.
     Palette(PaletteMsg),
 }
 
-/// A step through a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Go {
-    /// To the next.
     Next,
-    /// To the one before.
     Before,
-    /// To the first.
     First,
-    /// To the last.
     Last,
 }
 
@@ -42,12 +34,9 @@ impl Go {
     }
 }
 
-/// What is open above the page.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Overlays {
-    /// The context menu.
     pub(crate) menu: Option<Menu>,
-    /// The palette.
     pub(crate) palette: Option<Palette>,
     /// What was chosen in the palette, newest first.
     pub(crate) recent: Vec<String>,
@@ -61,7 +50,6 @@ impl Model {
         menu.or(palette.as_ref().map(|palette| PaletteMsg::Input(palette.typed.clone()).into()))
     }
 
-    /// Takes in a message of menus and their like.
     pub(crate) fn use_overlays(&mut self, msg: OverlayMsg) -> Update {
         match msg {
             OverlayMsg::Menu(msg) => self.use_menu(msg),
@@ -69,7 +57,6 @@ impl Model {
         }
     }
 
-    /// The worlds that a line is for, as they look now.
     pub(super) fn targeted(&self) -> Vec<&ClusterView> {
         match self.target() {
             Target::All => self.frame.worlds.iter().collect(),

@@ -15,16 +15,11 @@ use super::{
     Effect, Model, Msg, Preference, Remembered, Seek, Sheet, Theme, Unit, Update, ViewForm, Way,
 };
 
-/// Something in the palette.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum PaletteMsg {
-    /// Open it, or close it.
     Toggle,
-    /// Close it.
     Close,
-    /// What is looked for, or the line, was changed.
     Input(String),
-    /// Point at another entry.
     Go(Go),
     /// Do this entry, or the one pointed at.
     Choose(Option<usize>),
@@ -32,10 +27,8 @@ pub(crate) enum PaletteMsg {
     Complete,
 }
 
-/// The open palette.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Palette {
-    /// What was typed.
     pub(crate) typed: String,
     /// What was found for it, best first.
     pub(crate) found: Rc<[Found]>,
@@ -45,10 +38,8 @@ pub(crate) struct Palette {
     pub(crate) form: Option<Form>,
 }
 
-/// A line to be changed before it is carried out.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Form {
-    /// The action's name.
     pub(crate) label: String,
     /// The part to be changed first, in bytes.
     pub(crate) part: Range<usize>,
@@ -58,12 +49,10 @@ pub(crate) struct Form {
     pub(crate) wrong: Option<(usize, String)>,
 }
 
-/// An entry that was found.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Found {
     /// Of what: a store, the page's time, an incident.
     pub(crate) of: String,
-    /// What it is called.
     pub(crate) label: String,
     /// The line that it carries out; empty for what is the page's alone.
     pub(crate) line: String,
@@ -71,12 +60,10 @@ pub(crate) struct Found {
     pub(crate) idle: Option<&'static str>,
     /// Whether it destroys what cannot be brought back.
     pub(crate) care: Care,
-    /// Whether it was chosen before.
     pub(crate) is_recent: bool,
     does: Does,
 }
 
-/// What an entry does.
 #[derive(Clone, Debug, PartialEq)]
 enum Does {
     /// An action of the cluster.
@@ -87,9 +74,7 @@ enum Does {
     Complete(String),
 }
 
-/// The most entries that are shown.
 const SHOWN: usize = 50;
-/// The most choices that are remembered.
 const REMEMBERED: usize = 12;
 /// The most regions that are searched: those whose id begins as a word of what was typed.
 const REGIONS: usize = 8;
@@ -108,7 +93,6 @@ const HELD: i32 = 12;
 const IDLE: i32 = 15;
 
 impl Palette {
-    /// The palette with a line to be changed.
     pub(super) fn asking(
         label: String,
         line: String,

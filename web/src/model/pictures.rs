@@ -13,7 +13,6 @@ use view::state::timeline::Frame;
 
 use super::{Mode, Model, ViewForm};
 
-/// One frame of the scene.
 #[derive(Clone, Default)]
 pub(crate) struct Shown {
     pub(crate) drawing: Rc<Drawing>,
@@ -26,13 +25,10 @@ impl PartialEq for Shown {
     }
 }
 
-/// The picture on the screen, and its movement.
 #[derive(Default)]
 pub(crate) struct Pictures {
     picture: Option<Picture>,
-    /// The drawing of `picture`.
     target: Rc<Drawing>,
-    /// The frame that is on the screen.
     shown: Rc<Drawing>,
     movement: Option<Movement>,
     traffic: Vec<Traffic>,
@@ -93,7 +89,6 @@ impl Pictures {
         (self.picture, self.target) = (Some(picture), drawing);
     }
 
-    /// The frame after `wall_ms` more of the viewer's time.
     fn advance(&mut self, wall_ms: f64) -> Rc<Drawing> {
         if let Some(movement) = &mut self.movement {
             movement.age_ms += wall_ms;

@@ -38,7 +38,6 @@ pub(crate) struct Playback {
     /// The step that was asked for again, while the cursor is there: some take no time, and share
     /// their moment with others.
     pub(super) step: Option<usize>,
-    /// What one steps by.
     pub(crate) unit: Unit,
     /// How far the frame under way goes.
     pub(super) goal: Millis,
@@ -63,12 +62,10 @@ impl Model {
         self.runs.shown.is_replaying() || self.is_replaying_past()
     }
 
-    /// Whether frames are wanted.
     pub(crate) fn wants_frames(&self) -> bool {
         self.has_work() || self.pictures.is_moving()
     }
 
-    /// Whether a frame has anything to simulate.
     pub(crate) fn has_work(&self) -> bool {
         self.playback.clock.is_playing() || self.is_replaying() || self.advice.is_at_work()
     }

@@ -67,7 +67,6 @@ impl RunKind {
     }
 }
 
-/// A run that is not on the screen.
 #[derive(Clone)]
 pub(crate) struct SavedRun {
     pub(crate) number: u32,
@@ -79,7 +78,6 @@ pub(crate) struct SavedRun {
     pub(super) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
     pub(crate) end: Option<Rc<Frame>>,
-    /// The text of its file.
     pub(super) file: Rc<str>,
 }
 
@@ -116,7 +114,6 @@ impl Runs {
         Runs { shown, before: None, saved: Vec::new(), unreadable: Vec::new(), unkept_ms: 0.0 }
     }
 
-    /// The run that is on the screen just now.
     pub(crate) fn on_screen(&self) -> &Session {
         self.before.as_ref().unwrap_or(&self.shown)
     }
@@ -139,7 +136,6 @@ impl Runs {
         groups
     }
 
-    /// A saved run.
     pub(crate) fn saved(&self, number: u32) -> Option<&SavedRun> {
         self.saved.iter().find(|run| run.number == number)
     }
@@ -149,7 +145,6 @@ impl Runs {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
 
-    /// The runs that are not on the screen.
     pub(super) fn all_saved(&self) -> impl Iterator<Item = &SavedRun> {
         self.saved.iter()
     }
@@ -242,7 +237,6 @@ impl Runs {
         self.put_on_screen(session);
     }
 
-    /// Keeps a copy of the run on the screen as a branch.
     pub(super) fn keep_copy(&mut self) {
         self.saved.push(SavedRun { number: self.free_number(), ..self.save(&[]) });
     }
@@ -251,7 +245,6 @@ impl Runs {
         number != 0 && number != self.shown.number && self.saved(number).is_none()
     }
 
-    /// The first number that no run has.
     pub(super) fn free_number(&self) -> u32 {
         (1..).find(|number| self.is_free(*number)).expect("there are more numbers than runs")
     }
@@ -279,7 +272,6 @@ impl Runs {
         Some(first)
     }
 
-    /// Shows a saved run.
     pub(super) fn switch(&mut self, number: u32) {
         let Some(at) = self.saved.iter().position(|run| run.number == number) else { return };
         let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(at);
@@ -289,7 +281,6 @@ impl Runs {
         self.show(session);
     }
 
-    /// Forgets a saved run.
     pub(super) fn delete(&mut self, number: u32) {
         self.saved.retain(|run| run.number != number);
     }
@@ -326,7 +317,6 @@ impl Runs {
 }
 
 impl Model {
-    /// The run on the screen.
     pub(crate) fn run(&self) -> &Run {
         self.runs.shown.run()
     }
@@ -387,13 +377,11 @@ impl Model {
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// Begins the scenario anew in these worlds.
     fn begin(&mut self, scenario: Rc<Scenario>, worlds: Vec<WorldKnobs>) -> Update {
         let record = Record { worlds, ..Saved::opening((*scenario).clone()).record };
         self.open_run(Session::open(scenario, record, OnReady::default()))
     }
 
-    /// Begins the same scenario anew in the same worlds.
     pub(super) fn restart(&mut self) -> Update {
         let worlds = self.runs.shown.record().worlds.clone();
         self.selected = None;

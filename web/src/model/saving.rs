@@ -9,7 +9,6 @@ use super::session::OnReady;
 use super::share::word;
 use super::{Effect, Ended, Model, Notice, Update};
 
-/// A message about the stored runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SavingMsg {
     /// Whether the browser stored the user's work.
@@ -21,7 +20,6 @@ pub(crate) enum SavingMsg {
     RemoveUnreadable,
 }
 
-/// The warnings about stored runs.
 #[derive(Debug, Default)]
 pub(crate) struct Saving {
     has_failed: bool,

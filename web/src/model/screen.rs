@@ -40,7 +40,6 @@ impl Mode {
     }
 }
 
-/// A message about the screen.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ScreenMsg {
     /// A click, a tap or Enter on a part of a cluster's picture, and its point in the window.
@@ -58,7 +57,6 @@ pub(crate) enum ScreenMsg {
     ToggleLab,
     /// Close what is open, or else leave an embedded cluster.
     Escape,
-    /// Leave an embedded cluster.
     Leave,
     /// Continue an embedded run in a new tab.
     OpenInLab,
@@ -66,7 +64,6 @@ pub(crate) enum ScreenMsg {
     MakeLesson,
 }
 
-/// The state of the screen.
 #[derive(Debug, Default)]
 pub(crate) struct Screen {
     /// The Region that the embedding page had open. Escape returns there without closing it first.
@@ -168,7 +165,6 @@ impl Model {
         Some(format!("{}{page}#{link}", self.screen.root.as_ref()?))
     }
 
-    /// Opens the instruments. An embedded cluster has none.
     pub(crate) fn open_lab(&mut self) {
         if self.mode == Mode::Playground {
             self.mode = Mode::Lab;

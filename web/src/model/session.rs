@@ -93,13 +93,11 @@ enum RunState {
 /// What is to be done as soon as a run is ready.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OnReady {
-    /// Inputs that were given during the replay.
     pub(crate) inputs: Vec<RunInput>,
     /// The moment to look at; `None` for the newest.
     pub(crate) look_at: Option<Millis>,
 }
 
-/// The worlds that a scenario contrasts.
 pub(crate) fn contrasted(scenario: &Scenario) -> Vec<WorldKnobs> {
     scenario.releases.into_iter().map(|release| (Some(release), release.knobs())).collect()
 }
@@ -182,7 +180,6 @@ impl Session {
         }
     }
 
-    /// Whether the run is being replayed.
     pub(crate) fn is_replaying(&self) -> bool {
         self.replayed().is_some()
     }
@@ -315,7 +312,6 @@ impl Session {
         self.mark();
     }
 
-    /// Whether nothing notable has happened for a while.
     fn is_quiet(&self) -> bool {
         self.noticed_at.after(AFTERMATH_MS) < self.run.now()
     }
@@ -435,22 +431,18 @@ impl Session {
         (!differing.is_empty()).then_some(*at)
     }
 
-    /// The log of a world.
     pub(crate) fn log(&self, world: usize) -> &FoldedLog {
         &self.logs[world]
     }
 
-    /// All events of a world.
     pub(crate) fn events(&self, world: usize) -> &[Event] {
         self.run.worlds()[world].cluster.events()
     }
 
-    /// The run.
     pub(crate) fn run(&self) -> &Run {
         &self.run
     }
 
-    /// What was recorded.
     pub(crate) fn timeline(&self) -> &Timeline {
         &self.timeline
     }
@@ -472,7 +464,6 @@ impl Session {
         self.run.worlds().iter().map(|world| world.release).collect()
     }
 
-    /// The knobs of each world.
     pub(crate) fn knobs(&self) -> Vec<WorldKnobs> {
         self.run.worlds().iter().map(|world| (world.release, world.cluster.knobs())).collect()
     }

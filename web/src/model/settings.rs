@@ -73,7 +73,6 @@ impl ViewForm {
         }
     }
 
-    /// The text key of its label.
     pub(crate) fn key(self) -> &'static str {
         match self {
             ViewForm::Picture => "view-picture",

@@ -12,34 +12,24 @@ use super::runs::{RunKind, Runs};
 use super::{Effect, Update, journal};
 pub(crate) use export::Export;
 
-/// Something about sharing.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ShareMsg {
-    /// Show the dialog.
     Show,
-    /// The dialog was closed.
     Closed,
     /// Copy the link, and put it into the address bar.
     CopyLink,
-    /// Copy the address that people can read.
     CopyAddress,
-    /// What was to be copied was, or was not.
     Copied(bool),
-    /// Save the run as a file.
     SaveRun,
-    /// Export the world that is chosen.
     Export(Export),
-    /// Choose a world to export.
     World(usize),
     /// The text to be opened is this now.
     Input(String),
-    /// Open it.
     OpenPasted,
     /// A file was chosen: its name and its text.
     Chosen(String, FileText),
 }
 
-/// Something about the page's address.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum AddressMsg {
     /// It is this one, as it was opened.
@@ -48,11 +38,9 @@ pub(crate) enum AddressMsg {
     AfterCrash(Address),
     /// Its fragment was changed, by hand or by a link within the page.
     Fragment(Address),
-    /// What was said of it was read.
     CloseNotice,
 }
 
-/// Where the page is, and what is to be opened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Address {
     /// The address without query and fragment.
@@ -64,7 +52,6 @@ pub(crate) struct Address {
 }
 
 impl Address {
-    /// Query and fragment, which say what to open.
     pub(crate) fn request(&self) -> String {
         format!("{}#{}", self.query, self.fragment)
     }
@@ -80,19 +67,14 @@ pub(crate) struct Share {
     pub(super) set_up: Option<Saved>,
     /// The link as it was when the dialog was opened.
     pub(crate) link: String,
-    /// Why the run has no link.
     pub(crate) no_link: Option<Text>,
     /// The address for people, if there is one.
     pub(crate) address: Option<String>,
     /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
     pub(crate) posters: [String; 2],
-    /// Which world is exported.
     pub(crate) world: usize,
-    /// What was pasted.
     pub(crate) text: String,
-    /// Whether it was copied.
     pub(crate) copied: Option<bool>,
-    /// Why nothing was opened.
     pub(crate) refused: Option<Text>,
     /// Why the page's address was not opened.
     pub(crate) notice: Option<Text>,
@@ -100,7 +82,6 @@ pub(crate) struct Share {
     pub(crate) notes: Vec<Text>,
 }
 
-/// The run that is shared, as the page shows it.
 pub(super) struct Shared<'a> {
     /// A link needs the run settled, and a copied link needs it stored.
     pub(super) runs: &'a mut Runs,
@@ -117,7 +98,6 @@ pub(super) enum ShareRequest {
     Effects(Vec<Effect>),
     /// Pause, draw the posters, and show the dialog.
     ShowDialog,
-    /// Save the scene on the screen under this file name.
     SaveSlide(String),
     OpenRun(Box<Opened>, RunKind),
     /// Add the runs of a download of all runs, and show the first.
@@ -192,7 +172,6 @@ impl Share {
         };
     }
 
-    /// Says why nothing was opened.
     pub(super) fn refuse(&mut self, why: Text) {
         // A file from the planner arrives while the dialog is closed.
         if !self.is_open {
@@ -232,7 +211,6 @@ fn read_file(name: &str, text: &str) -> Result<ShareRequest, Text> {
     Ok(ShareRequest::OpenRun(Box::new(opened), RunKind::Own))
 }
 
-/// The dialog's id.
 pub(crate) const SHARE: &str = "share";
 
 /// A name for a file of a run that no file system objects to.

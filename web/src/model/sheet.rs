@@ -2,19 +2,14 @@
 
 use super::{Effect, Model, Update};
 
-/// A sheet over the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sheet {
-    /// The keys.
     Keys,
-    /// Branches and bookmarks.
     History,
-    /// The forms for building a cluster.
     Build,
 }
 
 impl Model {
-    /// Shows a sheet, or closes the one that is shown.
     pub(crate) fn show_sheet(&mut self, sheet: Option<Sheet>) -> Update {
         if self.sheet == sheet {
             return Update::nothing();

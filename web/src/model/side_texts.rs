@@ -14,12 +14,9 @@ use super::inspect::Asked;
 use super::{LogFilter, Session};
 use view::state::timeline::{Frame, Mark, MarkKind};
 
-/// How many events are listed.
 const ITEMS: usize = 14;
-/// How many log entries a world shows.
 const LOG_ENTRIES: usize = 16;
 
-/// The texts at the side of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct SideTexts {
     /// The recent notable events, newest first.
@@ -35,9 +32,7 @@ pub(crate) struct SideTexts {
     logs_from: Option<LogsFrom>,
 }
 
-/// What the items were made from.
 type ItemsFrom = (Vec<Option<usize>>, Lang);
-/// What the logs were made from.
 type LogsFrom = (Vec<usize>, LogFilter, Lang);
 
 /// An event in a sentence, and the worlds in which it happened.
@@ -51,7 +46,6 @@ pub(crate) struct Item {
     pub(crate) asked: Option<Asked>,
 }
 
-/// A mark of the time line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MarkLabel {
     pub(crate) at: Millis,
@@ -76,7 +70,6 @@ pub(crate) struct Side {
     pub(crate) asked: Asked,
 }
 
-/// A log entry as it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LogEntry {
     pub(crate) file: String,
@@ -86,12 +79,10 @@ pub(crate) struct LogEntry {
 }
 
 impl SideTexts {
-    /// Whether the texts were made at all.
     pub(crate) fn is_ready(&self) -> bool {
         self.items_from.is_some()
     }
 
-    /// Brings the texts to the moment of `frame`.
     pub(crate) fn update(
         &mut self,
         session: &Session,
@@ -139,7 +130,6 @@ fn mark_label(session: &Session, frame: &Frame, mark: &Mark, lang: Lang) -> Mark
     MarkLabel { at, kind, text }
 }
 
-/// What failed, in a sentence.
 fn failure(session: &Session, frame: &Frame, mark: &Mark, lang: Lang) -> Option<String> {
     let (world, index) = mark.event?;
     let names = Names::of(&frame.worlds[world].tables);

@@ -18,12 +18,10 @@ use super::guide::GuideMsg;
 use super::share::Address;
 use super::{AddressMsg, Effect, Model, Msg, ScreenMsg, Update};
 
-/// The state of the frame.
 #[derive(Debug, Default)]
 pub(crate) struct StoryFrame {
     /// The format of the story's scene, once the story has told it.
     pub(super) size: Option<Size>,
-    /// Whether the reader has taken over.
     pub(super) is_live: bool,
     /// Whether the story has got its answer to the last request.
     has_answered: bool,
@@ -32,7 +30,6 @@ pub(crate) struct StoryFrame {
 }
 
 impl Model {
-    /// Carries out a line from the story.
     pub(super) fn use_story_line(&mut self, line: &str) -> Update {
         let Some(frame) = &mut self.screen.story_frame else { return Update::nothing() };
         let (word, rest) = line.split_once(' ').unwrap_or((line, ""));

@@ -8,23 +8,19 @@ use sim::ids::MINUTE;
 use super::exploring::{Report, Task};
 use super::{Effect, Mode, Model, Update, WorldMsg};
 
-/// The ID of its section.
 pub(crate) const STRIP: &str = "every-release";
 
 /// Time alone changes an outcome too, as when a store becomes Down. So does a run this much longer.
 const REPLAY_EVERY_MS: u64 = 10 * MINUTE;
 
-/// A message of the strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StripMsg {
     Open,
-    /// A batch of the worker's reports.
     Reports(String),
     /// Show this release beside the first cluster.
     Choose(Release),
 }
 
-/// How far the worker is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Work {
     #[default]
@@ -33,7 +29,6 @@ pub(crate) enum Work {
     Failed,
 }
 
-/// The strip's state.
 #[derive(Debug, Default)]
 pub(crate) struct Strip {
     pub(crate) comparison: Comparison,

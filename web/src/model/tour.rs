@@ -10,7 +10,6 @@ use view::state::links::LinkFault;
 use super::session::{OnReady, contrasted};
 use super::{Effect, Model, Update};
 
-/// The ID of the ending's element.
 pub(crate) const ENDING: &str = "ending";
 
 /// A click on a control of the tour, other than the filled button.
@@ -26,7 +25,6 @@ pub(crate) enum TourMsg {
     WithoutSlowLink,
 }
 
-/// The tour's files, and the visitor's way through them.
 #[derive(Default)]
 pub(crate) struct Tour {
     parts: OnceCell<Vec<Scenario>>,
@@ -41,7 +39,6 @@ pub(crate) struct Tour {
 pub(crate) enum Next {
     /// End the step that is playing at once.
     Skip,
-    /// Play this step.
     Step(usize),
     /// Begin the file at this place, which continues the act.
     Part(usize),

@@ -99,7 +99,6 @@ impl Model {
         }
     }
 
-    /// Closes the last answer and the causes.
     fn close_panels(&mut self) -> Vec<Effect> {
         self.console.answered_from = None;
         self.side.close_answer().into_iter().collect()

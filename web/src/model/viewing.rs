@@ -21,13 +21,11 @@ use super::session::Session;
 /// Clusters that still change are shown side by side once they have differed for this long.
 const LONGEST_UNSETTLED_MS: u64 = 90 * SECOND;
 
-/// A change of the view.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewMsg {
     /// Go close to the Region that matters most.
     OneRegion,
     WholeCluster,
-    /// Switch a layer on or off.
     Layer(Layer),
     /// Show all clusters even while they look alike, or stop doing so.
     ToggleBoth,
@@ -40,7 +38,6 @@ pub(crate) enum ViewMsg {
 /// The scene on the screen, and the visitor's wishes for it.
 #[derive(Debug, Default)]
 pub(crate) struct Viewing {
-    /// The scene that is shown.
     pub(crate) scene: Scene,
     /// The clusters that it should show. Fewer may fit.
     pub(crate) sides: Sides,
@@ -107,9 +104,7 @@ fn is_at_rest(view: &ClusterView) -> bool {
 /// A step whose `look` selects the scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Staged {
-    /// Its number.
     pub(crate) step: usize,
-    /// Whether it has ended at the moment that is shown.
     pub(crate) is_done: bool,
 }
 

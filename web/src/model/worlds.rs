@@ -10,7 +10,6 @@ use super::{Model, Notice, Session, Update, WorldKnobs};
 /// So many worlds can be held beside each other in one look.
 pub(crate) const MOST_WORLDS: usize = 4;
 
-/// Another world, or one fewer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WorldMsg {
     /// One more, like this one.
@@ -20,7 +19,6 @@ pub(crate) enum WorldMsg {
 }
 
 impl Model {
-    /// Takes in what is about the number of worlds.
     pub(super) fn change_worlds(&mut self, msg: WorldMsg) -> Update {
         let mut record = self.runs.shown.record().into_owned();
         let worlds = record.worlds.len();

@@ -27,7 +27,6 @@ pub(in crate::components) fn own_card(model: &Model) -> Html {
     }
 }
 
-/// The cards of all lessons, in the order of the course.
 pub(super) fn page(model: &Model, cards: &[Card]) -> Html {
     let lang = model.lang;
     let numbered = (1..).zip(cards).filter(|(_, card)| !card.commands.is_empty());

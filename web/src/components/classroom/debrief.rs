@@ -11,7 +11,6 @@ use crate::components::{sends, with_code};
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::{Model, Msg};
 
-/// The content of the drill's panel once it is finished.
 pub(super) fn debrief(
     model: &Model,
     number: Number,

@@ -10,7 +10,6 @@ use crate::effects::{self, share as files};
 use crate::model::classroom::editor::{Checked, Editor, EditorMsg, Parsed, Source};
 use crate::model::{ClassroomMsg, Model, Msg};
 
-/// The page.
 pub(super) fn page(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
     let (lang, problems) = (model.lang, editor.problems(model.lang));
     let hint = if editor.draft.is_some() { "editor-ends-form" } else { "editor-hint" };
@@ -80,7 +79,6 @@ fn tools(model: &Model, editor: &Editor, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The choice among the lessons that the browser keeps.
 fn lessons(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, shelf) = (model.lang, &model.classroom.shelf);
     let open = shelf.open.clone().unwrap_or_default();

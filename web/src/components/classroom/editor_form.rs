@@ -13,7 +13,6 @@ use crate::effects;
 use crate::model::classroom::editor::{EditorMsg, Field};
 use crate::model::{Model, Msg};
 
-/// The form.
 pub(super) fn form(
     model: &Model,
     draft: &Draft,

@@ -11,7 +11,6 @@ use crate::effects;
 use crate::model::classroom::trainer::{Choice, Trainer, TrainerMsg, newer_text};
 use crate::model::{ClassroomMsg, Model, Msg};
 
-/// The section.
 pub(super) fn hand_out(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
     let (lang, room, link) = (model.lang, &model.classroom, trainer.link(&model.share.page));
     let mut choices = vec![(Choice::All, text!(lang, "trainer-whole-course"))];

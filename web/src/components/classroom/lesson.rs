@@ -19,7 +19,6 @@ use crate::model::classroom::lesson::{
 use crate::model::guide::GuideMsg;
 use crate::model::{Mode, Model, Msg};
 
-/// The panel.
 pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
     let (lang, scenario) = (model.lang, model.run().scenario());
     let stage = model.stage().expect("a lesson is open");

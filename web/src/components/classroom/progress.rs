@@ -40,7 +40,6 @@ pub(super) fn name(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// The learner's name, and the button that changes it.
 pub(super) fn learner(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, name) = (model.lang, model.classroom.learners.name());
     html! {

@@ -12,7 +12,6 @@ use crate::model::classroom::answers::{Answers, Budget};
 use crate::model::classroom::trainer::{RESULTS, Trainer, TrainerMsg};
 use crate::model::{Model, Msg};
 
-/// The page.
 pub(super) fn page(model: &Model, trainer: &Trainer, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     html! {

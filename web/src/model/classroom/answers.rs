@@ -19,7 +19,6 @@ pub(crate) struct Answers {
     /// Whether the table was complete before the page was loaded. One that was not is not begun
     /// again by itself, since one of its answers may have crashed the page.
     pub(super) was_checked: bool,
-    /// Whether the browser has refused to keep them.
     pub(crate) is_unsaved: bool,
 }
 
@@ -59,7 +58,6 @@ impl Answers {
         self.table.as_ref().is_some_and(|table| 0 < table.waiting())
     }
 
-    /// Begins a new table.
     pub(super) fn check(&mut self, lessons: Lessons, budget: Budget) {
         let budget = match budget {
             Budget::Usual => Some(BUDGET),

@@ -28,7 +28,6 @@ impl Checklist {
     }
 }
 
-/// Whether the request begins an online unsafe recovery.
 pub(crate) fn is_unsafe_recovery(request: &Request) -> bool {
     matches!(request, Request::Command(Command::Pd(PdCommand::RemoveFailedStores { .. })))
 }

@@ -9,12 +9,10 @@ use text::Lang;
 
 use crate::model::console::answers;
 
-/// A message of a drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DrillMsg {
     /// The learner takes the drill of this ID for the cause.
     Name(&'static str),
-    /// End the drill, and show the debrief.
     Finish,
     /// Do a slice of the review of the commands.
     Review,
@@ -23,11 +21,9 @@ pub(crate) enum DrillMsg {
     Restart,
 }
 
-/// The state of a drill beside its run.
 pub(crate) struct OnCall {
     pub(crate) drill: Drill,
     pub(crate) opening: Opening,
-    /// The causes to choose from.
     pub(crate) causes: Vec<(&'static str, Text)>,
     pub(crate) debrief: Option<(Debrief, Review)>,
 }

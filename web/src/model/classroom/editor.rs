@@ -20,7 +20,6 @@ const PREVIEW_AFTER_MS: u32 = 400;
 /// The variants that "Check" plays.
 const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
 
-/// A field of the form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Field {
     Title,
@@ -30,13 +29,11 @@ pub(crate) enum Field {
     Hint,
 }
 
-/// A message of the author's page.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum EditorMsg {
     Fill(Field, String),
     /// The steps from this one on are the solution.
     TaskFrom(usize),
-    /// Add this goal, or remove it.
     ToggleGoal(String),
     ToggleVariants,
     SetInput(InputMode),
@@ -45,7 +42,6 @@ pub(crate) enum EditorMsg {
     ToggleSetUp(usize),
     /// Show the text, or else the form.
     ShowText(bool),
-    /// The text was edited.
     Input(String),
     /// Go on with another lesson. This one stays on the shelf.
     Open(Source),
@@ -75,14 +71,12 @@ pub(crate) enum Source {
     Form,
 }
 
-/// The result of "Check" for the present text.
 pub(crate) enum Checked {
     No,
     Running,
     Found(Vec<Flaw>),
 }
 
-/// A text that is a lesson.
 pub(crate) struct Parsed {
     pub(crate) lesson: Lesson,
     pub(crate) title: Text,
@@ -90,7 +84,6 @@ pub(crate) struct Parsed {
     pub(crate) link: Result<String, Text>,
 }
 
-/// The state of the author's page.
 pub(crate) struct Editor {
     /// The form that the lesson was made with.
     pub(crate) draft: Option<Draft>,
@@ -184,7 +177,6 @@ impl Editor {
         Editor::of_item(ids.into_iter().next().ok_or_else(none)?, shelf)
     }
 
-    /// The editor for another lesson.
     fn of(&self, source: Source, shelf: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
         match (source, &self.draft) {
             (Source::Shelf(id), _) => Editor::of_item(id, shelf),

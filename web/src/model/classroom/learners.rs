@@ -95,7 +95,6 @@ fn key_of(learner: &str) -> String {
     format!("{PREFIX}{learner}")
 }
 
-/// One tab's view of the learners.
 #[derive(Debug, Default)]
 pub(crate) struct Learners {
     /// That of the learner who works in this tab.
@@ -124,7 +123,6 @@ impl Learners {
         names.filter(|name| !name.is_empty() && !self.is_named(name))
     }
 
-    /// Whether a name is that of this tab's learner.
     pub(super) fn is_named(&self, name: &str) -> bool {
         learner_key(name) == self.key()
     }

@@ -16,14 +16,11 @@ use crate::model::session::Session;
 /// The ID of the element that holds the current stage, and gets the focus when that changes.
 pub(crate) const STAGE: &str = "stage";
 
-/// A message of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LessonMsg {
-    /// Predict this choice.
     Predict(usize),
     /// Play the step, finish it quickly, or go on to the next.
     Continue,
-    /// Go to the task without the remaining steps.
     ToTask,
     /// Bring the console into view, where the lesson's panel covers it.
     ToConsole,
@@ -31,7 +28,6 @@ pub(crate) enum LessonMsg {
     Tick(usize),
     /// Take the drill of this ID for the cause of a task that is played like one.
     Name(&'static str),
-    /// Show the picture of a task that hides it.
     Reveal,
     Restart,
 }

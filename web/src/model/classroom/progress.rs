@@ -15,7 +15,6 @@ pub(crate) const QUESTION: &str = "progress-question";
 /// The ID of the heading that gets the focus after the answer.
 pub(crate) const HEADING: &str = "progress-title";
 
-/// A message about the learner's name or progress.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ProgressMsg {
     AskName,
@@ -31,7 +30,6 @@ pub(crate) enum ProgressMsg {
     LoadAsMine,
     AskReset,
     Reset,
-    /// Leave the question unanswered.
     Cancel,
 }
 

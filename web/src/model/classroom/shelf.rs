@@ -29,7 +29,6 @@ const LEGACY: [&str; 2] = ["regionscope.lesson-draft-before", "regionscope.lesso
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Item {
     pub(crate) id: String,
-    /// Its file.
     pub(crate) text: String,
     /// See [`course::author::Draft::stored`]; empty if it has no form.
     pub(crate) form: String,
@@ -86,7 +85,6 @@ impl Item {
         }
     }
 
-    /// The download of its file.
     pub(crate) fn download(&self) -> Effect {
         let name = file_name(&self.id, if self.is_course() { ".txt" } else { ".scn" });
         Effect::Save { name, kind: "text/plain", text: self.text.clone() }
@@ -98,7 +96,6 @@ pub(super) fn file_name(id: &str, ending: &str) -> String {
     format!("{}{ending}", id.chars().take(40).collect::<String>())
 }
 
-/// One tab's view of the own lessons and courses.
 #[derive(Debug, Default)]
 pub(crate) struct Shelf {
     /// The last changed first.
@@ -140,7 +137,6 @@ impl Shelf {
         if item.seen.is_some() { Some(&item.id) } else { None }
     }
 
-    /// An ID that nothing else has.
     pub(super) fn new_id(&mut self, is_course: bool) -> String {
         self.entropy = mix(self.entropy.wrapping_add(1));
         format!("{}-{:010x}", if is_course { "course" } else { "lesson" }, self.entropy >> 24)

@@ -21,9 +21,7 @@ pub(crate) enum Choice {
     /// The built-in course.
     #[default]
     All,
-    /// The built-in lesson of this ID.
     Lesson(String),
-    /// The drill of this number.
     Drill(Number),
     /// The lesson or course of this ID on the shelf.
     Own(String),
@@ -75,7 +73,6 @@ impl Own {
     }
 }
 
-/// The state of the trainer's page.
 #[derive(Default)]
 pub(crate) struct Trainer {
     /// What is handed out, unless `own` is. The shelf knows the ID of that.

@@ -9,14 +9,11 @@ use view::why::refused::{Instead, full_width, question, right};
 
 use crate::model::inspect::Asked;
 
-/// A line and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Entry {
-    /// What was typed.
     pub(crate) line: String,
     /// Which world answered; `None` if it is the same for all it was for.
     pub(crate) world: Option<usize>,
-    /// What was answered.
     pub(crate) text: String,
     /// The filter that jq has yet to apply to it.
     pub(crate) filter: Option<String>,
@@ -24,27 +21,22 @@ pub(crate) struct Entry {
     pub(crate) then: Vec<LineFilter>,
     /// Whether the console shows its beginning, and not its end, where it does not fit.
     pub(crate) is_read_from_top: bool,
-    /// Whether it was refused.
     pub(crate) kind: EntryKind,
     /// Where the line is wrong, in characters from 1.
     pub(crate) wrong_at: Option<usize>,
     /// What to ask so that the causes of a refusal are told.
     pub(crate) asked: Option<Asked>,
-    /// What would be right instead.
     pub(crate) right: Option<Instead>,
 }
 
-/// How a line was taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum EntryKind {
-    /// It was carried out.
     Done,
     /// It was refused: nothing has changed.
     Refused,
 }
 
 impl Entry {
-    /// What a world said.
     pub(crate) fn answered(world: usize, line: &str, (kind, text): (EntryKind, String)) -> Entry {
         Entry {
             line: line.to_owned(),

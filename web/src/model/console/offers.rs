@@ -7,17 +7,14 @@ use view::ClusterView;
 use super::Console;
 use crate::model::overlays::Go;
 
-/// What the word being typed can become.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Offers {
     /// The words, the command and what stands next.
     pub(crate) completion: Completion,
-    /// The word pointed at.
     pub(crate) active: Option<usize>,
 }
 
 impl Console {
-    /// Takes in what was typed.
     pub(super) fn type_in(&mut self, line: String, names: &Names) {
         self.recalled = None;
         self.offers =

@@ -21,14 +21,12 @@ use crate::model::{Model, Update};
 pub(crate) struct Acting {
     /// Its inputs that follow a wait.
     pending: Vec<RunInput>,
-    /// How many of its inputs have not been carried out.
     unanswered: usize,
     /// Where it was chosen, and so where a refusal appears.
     place: Place,
 }
 
 impl Acting {
-    /// Whether commands follow the current wait.
     pub(crate) fn is_pending(&self) -> bool {
         !self.pending.is_empty()
     }

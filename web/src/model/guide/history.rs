@@ -11,14 +11,12 @@ use crate::model::session::Session;
 
 /// An action of the user, or a step of the scenario.
 pub(crate) struct Taken {
-    /// When its first command ran.
     pub(crate) at: Millis,
     pub(crate) label: String,
     /// Its commands, as they are typed.
     pub(crate) lines: Vec<String>,
     /// For each cluster, the commands that earlier actions carried out at that same moment.
     pub(crate) commands_before: Vec<usize>,
-    /// The step that it is.
     pub(crate) step: Option<usize>,
 }
 
@@ -51,7 +49,6 @@ impl History {
         true
     }
 
-    /// The last step that had begun at a moment.
     pub(crate) fn last_step_at(&self, moment: Millis) -> Option<usize> {
         self.taken.iter().rev().filter(|taken| taken.at <= moment).find_map(|taken| taken.step)
     }

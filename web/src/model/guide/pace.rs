@@ -43,7 +43,6 @@ const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
 const PATIENCE_MS: u64 = 5 * MINUTE;
 
-/// What sets the speed.
 #[derive(Default)]
 pub(crate) struct Pace {
     /// What happens next without any action.

@@ -8,18 +8,14 @@ use view::words::clock::Elapsed;
 /// How long a name may be, in characters.
 const LONGEST_NAME: usize = 60;
 
-/// Something about bookmarks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum BookmarkMsg {
     /// Put one at the moment that is shown, or take it away again.
     Toggle,
-    /// Give the one of this moment another name.
     Name(Millis, String),
-    /// Take away the one of this moment.
     Remove(Millis),
 }
 
-/// A named moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Bookmark {
     pub(crate) at: Millis,

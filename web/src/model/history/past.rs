@@ -42,7 +42,6 @@ impl Replaying {
 }
 
 impl Past {
-    /// The run, once it is there.
     pub(crate) fn ready(&self) -> Option<&Run> {
         let past = self.0.as_ref()?;
         past.is_ready.then_some(&past.run)

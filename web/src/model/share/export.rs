@@ -13,10 +13,8 @@ use view::words::narration::Names;
 use super::{ShareRequest, Shared, file_name};
 use crate::model::Effect;
 
-/// What a world can be exported as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Export {
-    /// The picture as a vector image.
     Svg,
     /// The scene on the screen with its words, as a slide.
     Png,

@@ -58,7 +58,6 @@ impl Model {
         }
     }
 
-    /// Opens a trainer's file as the trainer's link would.
     fn open_handout(&mut self, text: FileText) -> Vec<Effect> {
         let address = match self.classroom.take_file(text, &self.share.page) {
             Ok(address) => address,
@@ -121,7 +120,6 @@ impl Model {
         self.viewing.release_distance();
     }
 
-    /// Whether the page belongs to the course.
     pub(crate) fn is_in_course(&self) -> bool {
         self.classroom.page.is_some()
     }

@@ -92,7 +92,6 @@ impl Model {
         Update { redraw: true, effects }
     }
 
-    /// Performs an input that has been kept.
     pub(crate) fn carry_out(&mut self, input: RunInput) -> Update {
         if self.playback.cursor.is_some() || self.runs.shown.is_replaying() {
             return self.perform(input);

@@ -36,7 +36,6 @@ impl Model {
         Update { redraw: true, effects: self.follow_lesson() }
     }
 
-    /// The learner's place, if a lesson is open.
     pub(crate) fn stage(&self) -> Option<Stage> {
         Some(self.classroom.sitting()?.stage_in(&self.runs.shown))
     }
@@ -57,7 +56,6 @@ impl Model {
         matches!(self.stage(), Some(Stage::Before(_) | Stage::After(_) | Stage::End))
     }
 
-    /// Whether a step of a lesson is playing.
     pub(crate) fn is_in_step(&self) -> bool {
         matches!(self.stage(), Some(Stage::Playing(_)))
     }

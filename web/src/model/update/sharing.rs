@@ -61,7 +61,6 @@ impl Model {
         self.runs.shown.saved(self.playback.cursor)
     }
 
-    /// Takes in what is about the page's address.
     pub(crate) fn use_address(&mut self, msg: AddressMsg) -> Update {
         let mut effects = Vec::new();
         match msg {
