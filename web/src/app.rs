@@ -166,7 +166,8 @@ impl Component for App {
         if let Some(id) = self.focus.take() {
             effects::focus(&id);
         }
-        self.model.course_title().inspect(|title| effects::set_title(title));
+        let title = self.model.classroom.title(self.model.run().scenario(), self.model.lang);
+        title.inspect(|title| effects::set_title(title));
         if let Some(line) = self.line.take() {
             editor::select_line(line);
         }
@@ -298,7 +299,7 @@ impl App {
                 Effect::SetBarHeight(height) => screen::set_bar_height(height),
                 Effect::OpenTab(address) => screen::open_tab(&address),
                 Effect::Remember(..) if self.storage.is_none() => {}
-                Effect::Remember(name, value) => storage::remember(name, &value),
+                Effect::Remember(what, value) => storage::remember(what.name(), &value),
                 Effect::SetLang(lang) => effects::set_lang(lang),
                 Effect::SetTheme(theme) => effects::set_theme(theme),
                 Effect::SetContrast(more) => effects::set_contrast(more),

@@ -4,13 +4,12 @@ use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::{sends, with_code};
-use crate::model::hunt::{HUNT, Hunt, HuntMsg, NEXT, Phase};
+use crate::model::hunt::{HUNT, Hunt, HuntMsg, NEXT, Phase, is_wait};
 use crate::model::{Model, Msg};
 
 /// The most tries that have a dot. Earlier ones go a page at a time, so that none moves.
 const MOST_DOTS: usize = 600;
 
-/// The button that begins a search.
 pub(crate) fn hunt_button(model: &Model, class: &'static str, send: &Callback<Msg>) -> Html {
     html! {
         <button type="button" {class} data-testid="find-difference"
@@ -18,7 +17,6 @@ pub(crate) fn hunt_button(model: &Model, class: &'static str, send: &Callback<Ms
     }
 }
 
-/// The dialog; it is filled while there is a search.
 pub(crate) fn hunt_dialog(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <dialog id={HUNT} class="hunt" aria-labelledby="hunt-title" data-testid="hunt"
@@ -44,7 +42,7 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
     let action = match hunt.phase {
         Phase::Found(_) => Some(("hunt-play", HuntMsg::Play)),
         Phase::Nothing => Some(("hunt-again", HuntMsg::Begin)),
-        Phase::Trying | Phase::Shrinking | Phase::Failed => None,
+        _ => None,
     };
     let dots = hunt.tries.chunks(MOST_DOTS).last().unwrap_or_default();
     let causes = if let Phase::Found(story) = &hunt.phase { &story.causes[..] } else { &[] };
@@ -72,7 +70,7 @@ fn content(model: &Model, hunt: &Hunt, send: &Callback<Msg>) -> Html {
                 <h3 id="hunt-lines">{ text!(lang, "hunt-lines", count = left, all) }</h3>
                 <ol>{ for hunt.lines.iter().map(|(line, is_kept)| html! {
                     <li class={classes!((!is_kept).then_some("gone"),
-                            line.starts_with("wait ").then_some("wait"))}
+                            is_wait(line).then_some("wait"))}
                         aria-hidden={(!is_kept).then_some("true")}>{ line }</li>
                 }) }</ol>
             </section>

@@ -8,8 +8,7 @@ use view::words::clock::Elapsed;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;
-use crate::model::branches::BranchRow;
-use crate::model::session::Bookmark;
+use crate::model::history::{Bookmark, BranchRow};
 use crate::model::side_texts::MarkLabel;
 use crate::model::{BranchMsg, Msg, Seek};
 
@@ -22,7 +21,6 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-/// The row of buttons.
 pub(crate) struct TimeMarks;
 
 impl Component for TimeMarks {
@@ -45,7 +43,6 @@ impl Component for TimeMarks {
     }
 }
 
-/// A branch as a button, to be shown.
 fn branch(row: &BranchRow, send: &Callback<Msg>) -> Html {
     let number = row.number;
     let title = format!("{} {}", Elapsed(row.from), row.name);

@@ -19,16 +19,13 @@ use acting::Acting;
 use history::{History, Taken};
 use pace::Pace;
 
-/// A message of the guide.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum GuideMsg {
     /// Let the cluster run by itself.
     Start,
     /// The button of this `data-touch` was pressed. Its menu opens at the point, or at the button.
     Press(String, Option<(i32, i32)>),
-    /// Skip what the clusters wait for.
     Skip,
-    /// Let the events set the speed.
     FollowEvents,
 }
 
@@ -51,7 +48,6 @@ pub(crate) struct Guide {
 }
 
 impl Guide {
-    /// The verdict on a cluster at the moment that is shown.
     pub(crate) fn verdict(&self, world: usize) -> &Verdict {
         &self.verdicts[world]
     }
@@ -87,7 +83,7 @@ impl Model {
         self.follow_tour();
         // The Raft logs of an earlier moment need a replay, which the scene before may not have.
         if layers != self.viewing.scene.layers {
-            self.follow_history();
+            self.follow_past();
         }
 
         // Words stay until they can have been read, unless they would be wrong about the verdict.
@@ -154,7 +150,7 @@ impl Model {
             }
             return (headline, sentence, why);
         };
-        let step = self.step_of(staged);
+        let step = staged.step_in(self.runs.on_screen());
         if step.has_title() {
             headline = step.title.get(lang).to_owned();
         }
@@ -164,7 +160,7 @@ impl Model {
                 sentence.clear();
             }
         } else if staged.is_done {
-            let releases = self.releases();
+            let releases = self.runs.on_screen().releases();
             let all =
                 if self.has_switch() { (0..releases.len()).collect() } else { self.shown_worlds() };
             let looks = all.into_iter().filter_map(|at| staging::look_for(step, releases[at]));
@@ -205,7 +201,6 @@ impl Model {
         (shown[narration.cluster], narration)
     }
 
-    /// The filled button.
     pub(crate) fn suggested(&self) -> Option<Suggested> {
         let (lang, steps) = (self.lang, &self.runs.on_screen().run().scenario().steps);
         let act =

@@ -10,19 +10,15 @@ use view::words::narration::Names;
 use view::{EntityRef, Lang};
 
 use super::advice::Fix;
-use super::history::History;
 use super::side_texts::{LogEntry, connection_log};
 use super::{Effect, Mode, Model, Seek, Update};
 
 /// How often an inspector is made anew while time passes, in milliseconds of the page.
 const EVERY_MS: f64 = 200.0;
 
-/// Something in the side panel.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum SideMsg {
-    /// Open an inspector.
     Open(Tab),
-    /// Show the lab's further tools, or put them away.
     ToggleTools,
     /// Keep the inspector open whatever is held, or no longer.
     Pin,
@@ -30,7 +26,6 @@ pub(crate) enum SideMsg {
     RequestKind(Asked, String),
     /// Ask the same in another world.
     AskIn(usize),
-    /// Enough of causes.
     Close,
     /// Go to a moment, and hold what it is about.
     Visit(Millis, Option<EntityRef>),
@@ -43,7 +38,6 @@ pub(crate) struct Asked {
     pub(crate) question: Question,
 }
 
-/// The causes that are shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Answer {
     pub(crate) asked: Asked,
@@ -53,7 +47,6 @@ pub(crate) struct Answer {
     pub(crate) summary: Option<Summary>,
     /// How it came to be.
     pub(crate) path: Option<Path>,
-    /// What would fix it, where it is broken.
     pub(crate) fix: Option<Fix>,
     /// The log lines about the address, if the question is about an address cache.
     pub(crate) log: Option<Vec<LogEntry>>,
@@ -62,12 +55,9 @@ pub(crate) struct Answer {
     opener: String,
 }
 
-/// The side panel.
 #[derive(Default)]
 pub(crate) struct Side {
-    /// The inspector that is open.
     pub(crate) tab: Tab,
-    /// Whether it stays open.
     pub(crate) pinned: bool,
     /// Whether the lab shows its further tools: behaviors, views, the filter and those of time.
     pub(crate) shows_tools: bool,
@@ -75,10 +65,7 @@ pub(crate) struct Side {
     pub(crate) blocks: Rc<Vec<SharedBlock>>,
     /// The moment of which it speaks.
     pub(crate) of: Millis,
-    /// The causes that are shown.
     pub(crate) answer: Option<Rc<Answer>>,
-    /// The run at the moment looked at.
-    pub(super) history: Option<History>,
     /// The inspector that was open before a thing was held.
     before: Option<Tab>,
     made_from: Option<(Tab, Focus, Lang, Vec<u64>)>,
@@ -89,7 +76,6 @@ impl Side {
     /// Forgets what was said of another run.
     pub(super) fn renew(&mut self) {
         (self.answer, self.made_from) = (None, None);
-        self.history = None;
     }
 
     /// Closes the causes; the focus returns to where it was.
@@ -163,7 +149,6 @@ impl Model {
         self.inspect();
     }
 
-    /// Lets the page's time pass.
     pub(super) fn pass_at_side(&mut self, ms: f64) {
         self.side.waited_ms += ms;
     }
@@ -197,7 +182,7 @@ impl Model {
     /// Makes the open inspector. What is drawn from the recorded views needs none.
     pub(super) fn inspect(&mut self) {
         self.answer_again();
-        self.follow_history();
+        self.follow_past();
         if self.mode == Mode::Lab && !matches!(self.side.tab, Tab::Story | Tab::Log) {
             self.make_inspector();
         }
@@ -210,14 +195,11 @@ impl Model {
         }
         self.side.waited_ms = 0.0;
         let (tab, focus, lang) = (self.side.tab, self.inspected(), self.lang);
-        let run = match &self.side.history {
-            None => self.runs.on_screen().run(),
-            Some(history) => match history.ready() {
-                Some(run) => run,
-                // What was said before stays until that moment is there.
-                None => return,
-            },
-        };
+        if self.past.is_under_way() {
+            // What was said before stays until that moment is there.
+            return;
+        }
+        let run = self.past.ready().unwrap_or(self.runs.on_screen().run());
         let (worlds, of) = (run.worlds(), run.now());
         let prints = worlds.iter().map(|world| world.cluster.fingerprint()).collect();
         let from = Some((tab, focus, lang, prints));
@@ -237,7 +219,11 @@ impl Model {
         let events = self.runs.on_screen().events(asked.world);
         let upto = self.frame.worlds[asked.world].events.min(events.len());
         let event = asked.question.answer(&events[..upto]);
-        let fix = self.begin_fix(asked);
+        let run = match self.playback.cursor {
+            None => Some(self.runs.on_screen().run()),
+            Some(_) => self.past.ready(),
+        };
+        let fix = self.advice.begin_fix(asked, run);
         self.tell_causes(asked, event, fix, opener);
     }
 

@@ -22,11 +22,10 @@ use std::rc::Rc;
 use scenario::{Opened, Saved, Text, migration};
 use sim::Millis;
 
+use super::history::{Bookmark, Bookmarks};
 use super::runs::{RunKind, SavedRun};
-use super::session::Bookmark;
 use super::share::{both, word};
 
-/// The name of a downloaded journal.
 pub(crate) const FILE_NAME: &str = "regionscope-runs.txt";
 
 /// The version mark. The previous format had none, and no lines for the kind of a run.
@@ -47,7 +46,7 @@ pub(crate) struct Section {
 impl Section {
     pub(super) fn of(run: &SavedRun) -> Section {
         let mut body = kind_line(run.kind).to_owned();
-        for Bookmark { at, name } in &run.bookmarks {
+        for Bookmark { at, name } in run.bookmarks.iter() {
             body.push_str(&format!("{BOOKMARK}{} {name}\n", at.0));
         }
         body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
@@ -66,7 +65,6 @@ impl fmt::Display for Section {
     }
 }
 
-/// A section that is damaged, or needs a newer version.
 #[derive(Debug, PartialEq)]
 pub(super) struct Unreadable {
     pub(super) section: Section,
@@ -81,7 +79,6 @@ fn kind_line(kind: RunKind) -> &'static str {
     }
 }
 
-/// Whether a file is a downloaded journal.
 pub(super) fn is_journal(text: &str) -> bool {
     text.lines().next() == Some(HEADER)
 }
@@ -145,7 +142,7 @@ fn read_one(section: &Section) -> Result<SavedRun, Text> {
         kind: RunKind::of(&scenario, &record, &bookmarks, kind == RunKind::Viewed),
         scenario: Rc::new(scenario),
         record,
-        bookmarks,
+        bookmarks: Bookmarks(bookmarks),
         notices,
         end: None,
         file: file.into(),
@@ -169,7 +166,7 @@ mod tests {
         let file =
             format!("{text}\nrun\n seed 7\n cluster 8.5.2\n cluster 8.5.8\n {inputs} until 99s\n");
         let mut run = read_one(&Section { number, body: file }).expect("it is a run");
-        run.bookmarks.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
+        run.bookmarks.0.push(Bookmark { at: Millis(7), name: "before all of it".to_owned() });
         run
     }
 

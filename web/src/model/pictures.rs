@@ -13,7 +13,6 @@ use view::state::timeline::Frame;
 
 use super::{Mode, Model, ViewForm};
 
-/// One frame of the scene.
 #[derive(Clone, Default)]
 pub(crate) struct Shown {
     pub(crate) drawing: Rc<Drawing>,
@@ -26,13 +25,10 @@ impl PartialEq for Shown {
     }
 }
 
-/// The picture on the screen, and its movement.
 #[derive(Default)]
 pub(crate) struct Pictures {
     picture: Option<Picture>,
-    /// The drawing of `picture`.
     target: Rc<Drawing>,
-    /// The frame that is on the screen.
     shown: Rc<Drawing>,
     movement: Option<Movement>,
     traffic: Vec<Traffic>,
@@ -93,7 +89,6 @@ impl Pictures {
         (self.picture, self.target) = (Some(picture), drawing);
     }
 
-    /// The frame after `wall_ms` more of the viewer's time.
     fn advance(&mut self, wall_ms: f64) -> Rc<Drawing> {
         if let Some(movement) = &mut self.movement {
             movement.age_ms += wall_ms;
@@ -229,8 +224,12 @@ impl Model {
                 detail.hold_back(region, in_flight);
             }
         }
-        let (scenario, releases) = (self.runs.on_screen().run().scenario(), self.releases());
-        let step = self.staged().filter(|staged| staged.is_done).map(|staged| self.step_of(staged));
+        let (scenario, releases) =
+            (self.runs.on_screen().run().scenario(), self.runs.on_screen().releases());
+        let step = self
+            .staged()
+            .filter(|staged| staged.is_done)
+            .map(|staged| staged.step_in(self.runs.on_screen()));
         let side = |(&cluster, detail)| {
             let look = step.and_then(|step| staging::look_for(step, releases[cluster]));
             let mut heading = staging::heading(scenario, look, releases[cluster], self.lang);
@@ -274,7 +273,7 @@ impl Model {
     fn run_at(&self, moment: Millis) -> Option<&Run> {
         match self.playback.cursor {
             None => Some(self.runs.on_screen().run()),
-            Some(_) => self.side.history.as_ref()?.ready().filter(|run| run.now() == moment),
+            Some(_) => self.past.ready().filter(|run| run.now() == moment),
         }
     }
 }

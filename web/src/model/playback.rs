@@ -38,7 +38,6 @@ pub(crate) struct Playback {
     /// The step that was asked for again, while the cursor is there: some take no time, and share
     /// their moment with others.
     pub(super) step: Option<usize>,
-    /// What one steps by.
     pub(crate) unit: Unit,
     /// How far the frame under way goes.
     pub(super) goal: Millis,
@@ -60,22 +59,20 @@ impl Playback {
 impl Model {
     /// Whether the run on the screen is being replayed, or an earlier moment of it.
     pub(crate) fn is_replaying(&self) -> bool {
-        self.runs.shown.is_replaying() || self.is_replaying_history()
+        self.runs.shown.is_replaying() || self.is_replaying_past()
     }
 
-    /// Whether frames are wanted.
     pub(crate) fn wants_frames(&self) -> bool {
         self.has_work() || self.pictures.is_moving()
     }
 
     /// Whether no movement, replay or search for advice is under way. The clock may run.
     pub(crate) fn is_at_rest(&self) -> bool {
-        !self.pictures.is_moving() && !self.is_replaying() && self.searches.is_empty()
+        !self.pictures.is_moving() && !self.is_replaying() && !self.advice.is_at_work()
     }
 
-    /// Whether a frame has anything to simulate.
     pub(crate) fn has_work(&self) -> bool {
-        self.playback.clock.is_playing() || self.is_replaying() || !self.searches.is_empty()
+        self.playback.clock.is_playing() || self.is_replaying() || self.advice.is_at_work()
     }
 
     /// Sets how far this frame goes, and starts the next step where all are played through.
@@ -200,9 +197,9 @@ impl Model {
             self.echo_steps();
             return self.replay();
         }
-        if self.is_replaying_history() {
+        if self.is_replaying_past() {
             // The next move of the hand would throw the replay away.
-            return self.playback.rest_due_ms <= 0.0 && self.work_on_history();
+            return self.playback.rest_due_ms <= 0.0 && self.work_on_past();
         }
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.
@@ -230,6 +227,13 @@ impl Model {
             return false;
         }
         more || self.work_on_advice()
+    }
+
+    fn work_on_advice(&mut self) -> bool {
+        if self.advice.work(&mut self.console, self.side.answer.as_mut(), self.lang) {
+            self.playback.redraw();
+        }
+        self.advice.is_at_work()
     }
 
     /// Ends a frame: shows what came of it. What was not done in time is not owed.

@@ -9,8 +9,9 @@ use view::state::timeline::Frame;
 
 use super::clock::Playing;
 use super::exercise::Exercise;
+use super::history::{Bookmark, Bookmarks, Past};
 use super::journal::Section;
-use super::session::{Bookmark, OnReady, Session, WorldKnobs, contrasted, is_begun};
+use super::session::{OnReady, Session, WorldKnobs, contrasted, is_begun};
 use super::side_texts::SideTexts;
 use super::viewing::Split;
 use super::{Effect, Graph, Model, Notice, Update, journal};
@@ -37,7 +38,7 @@ pub(crate) struct Runs {
 }
 
 /// How much the user would lose with a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RunKind {
     /// A scenario of the library at its beginning.
     Untouched,
@@ -66,19 +67,17 @@ impl RunKind {
     }
 }
 
-/// A run that is not on the screen.
 #[derive(Clone)]
 pub(crate) struct SavedRun {
     pub(crate) number: u32,
     pub(crate) scenario: Rc<Scenario>,
     pub(crate) record: Record,
-    pub(crate) bookmarks: Vec<Bookmark>,
+    pub(crate) bookmarks: Bookmarks,
     pub(super) kind: RunKind,
     /// Notices of migration, for when the run is shown.
     pub(super) notices: Vec<Text>,
     /// The views of its newest moment, if it was on the screen since the page was opened.
     pub(crate) end: Option<Rc<Frame>>,
-    /// The text of its file.
     pub(super) file: Rc<str>,
 }
 
@@ -98,16 +97,13 @@ impl SavedRun {
 
     /// Takes the place of a run that is within this one.
     fn absorb(&mut self, other: SavedRun) {
-        self.kind = self.kind.max(other.kind);
-        merge_bookmarks(&mut self.bookmarks, other.bookmarks);
+        self.kind = match (self.kind, other.kind) {
+            (RunKind::Own, _) | (_, RunKind::Own) => RunKind::Own,
+            (RunKind::Viewed, _) | (_, RunKind::Viewed) => RunKind::Viewed,
+            (RunKind::Untouched, RunKind::Untouched) => RunKind::Untouched,
+        };
+        self.bookmarks.merge(other.bookmarks);
     }
-}
-
-/// Adds the bookmarks of moments that have none yet.
-fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>, more: Vec<Bookmark>) {
-    bookmarks.extend(more);
-    bookmarks.sort_by_key(|bookmark| bookmark.at);
-    bookmarks.dedup_by_key(|bookmark| bookmark.at);
 }
 
 impl Runs {
@@ -118,7 +114,6 @@ impl Runs {
         Runs { shown, before: None, saved: Vec::new(), unreadable: Vec::new(), unkept_ms: 0.0 }
     }
 
-    /// The run that is on the screen just now.
     pub(crate) fn on_screen(&self) -> &Session {
         self.before.as_ref().unwrap_or(&self.shown)
     }
@@ -141,7 +136,6 @@ impl Runs {
         groups
     }
 
-    /// A saved run.
     pub(crate) fn saved(&self, number: u32) -> Option<&SavedRun> {
         self.saved.iter().find(|run| run.number == number)
     }
@@ -151,7 +145,6 @@ impl Runs {
         self.saved.iter().rfind(|run| is_wanted(run)).map(|run| run.number)
     }
 
-    /// The runs that are not on the screen.
     pub(super) fn all_saved(&self) -> impl Iterator<Item = &SavedRun> {
         self.saved.iter()
     }
@@ -244,7 +237,6 @@ impl Runs {
         self.put_on_screen(session);
     }
 
-    /// Keeps a copy of the run on the screen as a branch.
     pub(super) fn keep_copy(&mut self) {
         self.saved.push(SavedRun { number: self.free_number(), ..self.save(&[]) });
     }
@@ -253,7 +245,6 @@ impl Runs {
         number != 0 && number != self.shown.number && self.saved(number).is_none()
     }
 
-    /// The first number that no run has.
     pub(super) fn free_number(&self) -> u32 {
         (1..).find(|number| self.is_free(*number)).expect("there are more numbers than runs")
     }
@@ -281,7 +272,6 @@ impl Runs {
         Some(first)
     }
 
-    /// Shows a saved run.
     pub(super) fn switch(&mut self, number: u32) {
         let Some(at) = self.saved.iter().position(|run| run.number == number) else { return };
         let SavedRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(at);
@@ -291,7 +281,6 @@ impl Runs {
         self.show(session);
     }
 
-    /// Forgets a saved run.
     pub(super) fn delete(&mut self, number: u32) {
         self.saved.retain(|run| run.number != number);
     }
@@ -304,7 +293,7 @@ impl Runs {
         for mut run in std::mem::take(&mut self.saved) {
             if run.is_within(&self.shown.scenario, &shown) {
                 self.shown.is_viewed &= run.kind != RunKind::Own;
-                merge_bookmarks(&mut self.shown.bookmarks, run.bookmarks);
+                self.shown.bookmarks.merge(run.bookmarks);
                 continue;
             }
             // Of two equal runs the later one stays, with its names of bookmarks.
@@ -328,7 +317,6 @@ impl Runs {
 }
 
 impl Model {
-    /// The run on the screen.
     pub(crate) fn run(&self) -> &Run {
         self.runs.shown.run()
     }
@@ -346,6 +334,7 @@ impl Model {
         self.notice = self.notice.filter(|notice| !matches!(notice, Notice::Limit(_)));
         self.console.forget_run(self.run().worlds().len());
         self.side.renew();
+        self.past = Past::default();
         self.guide.forget_run();
         self.tour.is_left = false;
         self.exercise.answer = None;
@@ -373,6 +362,7 @@ impl Model {
             self.side_texts = SideTexts::default();
             self.viewing.split = Split::default();
             self.side.renew();
+            self.past = Past::default();
         }
     }
 
@@ -387,13 +377,11 @@ impl Model {
         Update { redraw: true, effects: vec![self.kept()] }
     }
 
-    /// Begins the scenario anew in these worlds.
     fn begin(&mut self, scenario: Rc<Scenario>, worlds: Vec<WorldKnobs>) -> Update {
         let record = Record { worlds, ..Saved::opening((*scenario).clone()).record };
         self.open_run(Session::open(scenario, record, OnReady::default()))
     }
 
-    /// Begins the same scenario anew in the same worlds.
     pub(super) fn restart(&mut self) -> Update {
         let worlds = self.runs.shown.record().worlds.clone();
         self.selected = None;

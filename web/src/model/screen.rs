@@ -40,7 +40,6 @@ impl Mode {
     }
 }
 
-/// A message about the screen.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ScreenMsg {
     /// A click, a tap or Enter on a part of a cluster's picture, and its point in the window.
@@ -58,7 +57,6 @@ pub(crate) enum ScreenMsg {
     ToggleLab,
     /// Close what is open, or else leave an embedded cluster.
     Escape,
-    /// Leave an embedded cluster.
     Leave,
     /// Continue an embedded run in a new tab.
     OpenInLab,
@@ -66,7 +64,6 @@ pub(crate) enum ScreenMsg {
     MakeLesson,
 }
 
-/// The state of the screen.
 #[derive(Debug, Default)]
 pub(crate) struct Screen {
     /// The Region that the embedding page had open. Escape returns there without closing it first.
@@ -168,7 +165,6 @@ impl Model {
         Some(format!("{}{page}#{link}", self.screen.root.as_ref()?))
     }
 
-    /// Opens the instruments. An embedded cluster has none.
     pub(crate) fn open_lab(&mut self) {
         if self.mode == Mode::Playground {
             self.mode = Mode::Lab;
@@ -180,9 +176,9 @@ impl Model {
     pub(crate) fn has_console(&self) -> bool {
         let is_typed = || self.run().scenario().input == InputMode::Commands;
         self.mode == Mode::Lab
-            || self.on_call().is_some()
+            || self.classroom.on_call().is_some()
             || self.is_finding_out()
-            || self.sitting().is_some() && is_typed()
+            || self.classroom.sitting().is_some() && is_typed()
     }
 
     /// Whether the run is one of the playground's cluster, or of the tour.
@@ -199,11 +195,5 @@ impl Model {
     /// How the Regions are shown. The table and the heatmap are instruments.
     pub(crate) fn view_form(&self) -> ViewForm {
         if self.mode == Mode::Lab { self.settings.view_form } else { ViewForm::Picture }
-    }
-}
-
-impl From<ScreenMsg> for Msg {
-    fn from(msg: ScreenMsg) -> Self {
-        Msg::Screen(msg)
     }
 }

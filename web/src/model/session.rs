@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use scenario::{
     Divergence, Input, Issued, Outcome, Record, RecordedOutcome, Replay, Request, Run, RunInput,
-    Scenario, Text,
+    Saved, Scenario, Text,
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
@@ -17,6 +17,7 @@ use view::words::narration::{Failure, Importance, significance};
 use view::{ClusterView, Projector, Timeline};
 
 use super::clock::Playing;
+use super::history::Bookmarks;
 
 /// How far a world goes in one go, in simulated milliseconds: short enough that a frame of the
 /// page can be kept.
@@ -42,19 +43,11 @@ const LONGEST_QUIET_MS: u64 = 30 * 60_000;
 /// The knobs of one world, and the release they are of.
 pub(crate) type WorldKnobs = (Option<Release>, Knobs);
 
-/// A named moment.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Bookmark {
-    pub(crate) at: Millis,
-    pub(crate) name: String,
-}
-
 /// A run, its recorded views and its marks.
 pub(crate) struct Session {
     /// Its number among all runs, from 1; 0 until it has one.
     pub(crate) number: u32,
-    /// By time.
-    pub(crate) bookmarks: Vec<Bookmark>,
+    pub(crate) bookmarks: Bookmarks,
     /// Whether it was opened from a link, and has had no input since.
     pub(super) is_viewed: bool,
     /// Notices of migration, until the run is shown.
@@ -100,13 +93,11 @@ enum RunState {
 /// What is to be done as soon as a run is ready.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OnReady {
-    /// Inputs that were given during the replay.
     pub(crate) inputs: Vec<RunInput>,
     /// The moment to look at; `None` for the newest.
     pub(crate) look_at: Option<Millis>,
 }
 
-/// The worlds that a scenario contrasts.
 pub(crate) fn contrasted(scenario: &Scenario) -> Vec<WorldKnobs> {
     scenario.releases.into_iter().map(|release| (Some(release), release.knobs())).collect()
 }
@@ -122,7 +113,7 @@ impl Session {
             .expect("a scenario and its record are checked when they are read");
         Session {
             number: 0,
-            bookmarks: Vec::new(),
+            bookmarks: Bookmarks::default(),
             is_viewed: false,
             notices: Vec::new(),
             outcome: None,
@@ -157,6 +148,28 @@ impl Session {
         Cow::Owned(record)
     }
 
+    /// The run as it is kept and shared, with the moment that is looked at.
+    pub(super) fn saved(&self, cursor: Option<Millis>) -> Saved {
+        let record = self.record().into_owned();
+        let looked_at = cursor.filter(|at| *at < record.until);
+        Saved { scenario: (*self.scenario).clone(), record, looked_at }
+    }
+
+    /// The branch that has the first `inputs` of a record and ends at `until`.
+    pub(super) fn branch(
+        &self,
+        record: &Record,
+        inputs: usize,
+        until: Millis,
+        on_ready: OnReady,
+    ) -> Session {
+        let mut record = record.clone();
+        record.inputs.truncate(inputs);
+        record.until = until;
+        let bookmarks = self.bookmarks.until(until);
+        Session { bookmarks, ..Session::open(self.scenario.clone(), record, on_ready) }
+    }
+
     /// How much of the replay is done, in percent; `None` once the run is ready.
     pub(crate) fn replayed(&self) -> Option<u64> {
         match &self.state {
@@ -167,7 +180,6 @@ impl Session {
         }
     }
 
-    /// Whether the run is being replayed.
     pub(crate) fn is_replaying(&self) -> bool {
         self.replayed().is_some()
     }
@@ -300,7 +312,6 @@ impl Session {
         self.mark();
     }
 
-    /// Whether nothing notable has happened for a while.
     fn is_quiet(&self) -> bool {
         self.noticed_at.after(AFTERMATH_MS) < self.run.now()
     }
@@ -420,22 +431,18 @@ impl Session {
         (!differing.is_empty()).then_some(*at)
     }
 
-    /// The log of a world.
     pub(crate) fn log(&self, world: usize) -> &FoldedLog {
         &self.logs[world]
     }
 
-    /// All events of a world.
     pub(crate) fn events(&self, world: usize) -> &[Event] {
         self.run.worlds()[world].cluster.events()
     }
 
-    /// The run.
     pub(crate) fn run(&self) -> &Run {
         &self.run
     }
 
-    /// What was recorded.
     pub(crate) fn timeline(&self) -> &Timeline {
         &self.timeline
     }
@@ -452,7 +459,11 @@ impl Session {
         self.run.first_divergence()
     }
 
-    /// The knobs of each world.
+    /// The release of each world; `None` for a mixture of behaviors.
+    pub(crate) fn releases(&self) -> Vec<Option<Release>> {
+        self.run.worlds().iter().map(|world| world.release).collect()
+    }
+
     pub(crate) fn knobs(&self) -> Vec<WorldKnobs> {
         self.run.worlds().iter().map(|world| (world.release, world.cluster.knobs())).collect()
     }

@@ -5,26 +5,22 @@ use scenario::Input;
 use sim::Release;
 use sim::ids::MINUTE;
 
-use super::exploring::{Task, reports};
-use super::{Effect, Mode, Model, Msg, Update, WorldMsg};
+use super::exploring::{Report, Task};
+use super::{Effect, Mode, Model, Update, WorldMsg};
 
-/// The ID of its section.
 pub(crate) const STRIP: &str = "every-release";
 
 /// Time alone changes an outcome too, as when a store becomes Down. So does a run this much longer.
 const REPLAY_EVERY_MS: u64 = 10 * MINUTE;
 
-/// A message of the strip.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StripMsg {
     Open,
-    /// A batch of the worker's reports.
     Reports(String),
     /// Show this release beside the first cluster.
     Choose(Release),
 }
 
-/// How far the worker is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Work {
     #[default]
@@ -33,7 +29,6 @@ pub(crate) enum Work {
     Failed,
 }
 
-/// The strip's state.
 #[derive(Debug, Default)]
 pub(crate) struct Strip {
     pub(crate) comparison: Comparison,
@@ -59,14 +54,12 @@ impl Model {
                 effects.push(Effect::Focus(STRIP.into()));
             }
             StripMsg::Reports(batch) => {
-                let (word, content) = reports(&batch).last().unwrap_or_default();
-                let comparison = Comparison::parse(content);
-                self.strip.work = match (word, &comparison) {
-                    ("played", Some(_)) => Work::Playing,
-                    ("compared", Some(_)) => Work::Done,
-                    _ => Work::Failed,
+                (self.strip.work, self.strip.comparison) = match Report::all_in(&batch).next_back()
+                {
+                    Some(Report::Played(comparison)) => (Work::Playing, comparison),
+                    Some(Report::Compared(comparison)) => (Work::Done, comparison),
+                    _ => (Work::Failed, Comparison::default()),
                 };
-                self.strip.comparison = comparison.unwrap_or_default();
             }
             StripMsg::Choose(release) => {
                 if self.runs.shown.knobs().len() == 1 {
@@ -101,11 +94,5 @@ impl Model {
         let given = Some((record.scenario.clone(), record.seed, record.inputs.clone(), age));
         self.strip = Strip { given, is_open: self.strip.is_open, ..Strip::default() };
         Some(Effect::Explore(Task::Releases, self.saved().short_file()))
-    }
-}
-
-impl From<StripMsg> for Msg {
-    fn from(msg: StripMsg) -> Self {
-        Msg::Strip(msg)
     }
 }

@@ -1,32 +1,18 @@
-//! What each message changes.
+//! Routes each message to the part of the page that it is for. A part knows nothing of [`Model`]:
+//! it gets what it needs as arguments, and returns a request where others have to act. The modules
+//! here carry out those requests.
+
+mod classroom;
+mod drill;
+mod history;
+mod inputs;
+mod lesson;
+mod sharing;
+mod viewing;
 
 use super::clock::{SPEEDS, Skip};
 use super::viewing::ViewMsg;
-use super::{Effect, LogFilter, Model, Msg, Preference, Seek, Theme, Update, ViewForm};
-
-/// What people have chosen for the page, beside its language.
-pub(crate) struct Settings {
-    pub(crate) theme: Theme,
-    pub(crate) more_contrast: bool,
-    pub(crate) less_motion: bool,
-    pub(crate) log_filter: LogFilter,
-    pub(crate) view_form: ViewForm,
-    /// Whether keys of one character do something.
-    pub(crate) shortcuts: bool,
-}
-
-impl Default for Settings {
-    fn default() -> Settings {
-        Settings {
-            theme: Theme::default(),
-            more_contrast: false,
-            less_motion: false,
-            log_filter: LogFilter::default(),
-            view_form: ViewForm::default(),
-            shortcuts: true,
-        }
-    }
-}
+use super::{Effect, Model, Msg, Preference, Remembered, Seek, Update, ViewForm};
 
 /// A hand on the time line rests once it has not moved for so long.
 const HAND_RESTS_MS: f64 = 100.0;
@@ -66,8 +52,12 @@ impl Model {
             Msg::SetRelease(world, release) => self.set_release(world, release),
             Msg::SetKnob(world, knob, value) => self.set_knob(world, knob, value),
             Msg::World(msg) => self.change_worlds(msg),
-            Msg::Branch(msg) => self.branch(msg),
-            Msg::Bookmark(msg) => self.bookmark(msg),
+            Msg::Branch(msg) => self.use_branches(msg),
+            Msg::Bookmark(msg) => {
+                let shown = self.shown_at();
+                self.runs.shown.bookmarks.update(msg, shown);
+                Update { redraw: true, effects: vec![self.kept()] }
+            }
             Msg::Unit(unit) => {
                 self.playback.unit = unit;
                 Update::redraw()
@@ -109,7 +99,6 @@ impl Model {
         }
     }
 
-    /// Closes the last answer and the causes.
     fn close_panels(&mut self) -> Vec<Effect> {
         self.console.answered_from = None;
         self.side.close_answer().into_iter().collect()
@@ -120,23 +109,25 @@ impl Model {
             Preference::Lang(lang) => {
                 self.lang = lang;
                 self.tell();
-                let mut effects =
-                    vec![Effect::SetLang(lang), Effect::Remember("lang", lang.tag().to_owned())];
+                let mut effects = vec![
+                    Effect::SetLang(lang),
+                    Effect::Remember(Remembered::Lang, lang.tag().to_owned()),
+                ];
                 effects.extend(self.translate_overlays().map(Effect::Then));
                 effects
             }
             Preference::Theme(theme) => {
                 self.settings.theme = theme;
                 let name = theme.name().to_owned();
-                vec![Effect::SetTheme(theme), Effect::Remember("theme", name)]
+                vec![Effect::SetTheme(theme), Effect::Remember(Remembered::Theme, name)]
             }
             Preference::Contrast(more) => {
                 self.settings.more_contrast = more;
-                vec![Effect::SetContrast(more), remember_if("contrast", more, "more")]
+                vec![Effect::SetContrast(more), remember_if(Remembered::Contrast, more, "more")]
             }
             Preference::Motion(less) => {
                 self.settings.less_motion = less;
-                vec![Effect::SetMotion(less), remember_if("motion", less, "less")]
+                vec![Effect::SetMotion(less), remember_if(Remembered::Motion, less, "less")]
             }
             Preference::Log(filter) => {
                 self.settings.log_filter = filter;
@@ -148,11 +139,14 @@ impl Model {
                 if form != ViewForm::Picture {
                     self.open_lab();
                 }
-                vec![Effect::Remember("form", form.name().to_owned())]
+                vec![Effect::Remember(Remembered::ViewForm, form.name().to_owned())]
             }
             Preference::Shortcuts(on) => {
                 self.settings.shortcuts = on;
-                vec![Effect::Remember("shortcuts", if on { "on" } else { "off" }.to_owned())]
+                vec![Effect::Remember(
+                    Remembered::Shortcuts,
+                    if on { "on" } else { "off" }.to_owned(),
+                )]
             }
         };
         Update { redraw: true, effects }
@@ -160,53 +154,6 @@ impl Model {
 }
 
 /// Has it remembered that a preference is `set`, as `word`, or that it is as the system has it.
-fn remember_if(name: &'static str, set: bool, word: &str) -> Effect {
+fn remember_if(name: Remembered, set: bool, word: &str) -> Effect {
     Effect::Remember(name, if set { word } else { "auto" }.to_owned())
-}
-
-impl ViewForm {
-    /// All of them, in the order of the switch.
-    pub(crate) const ALL: [ViewForm; 3] = [ViewForm::Picture, ViewForm::Heat, ViewForm::Table];
-
-    /// Its name in the browser's storage.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            ViewForm::Picture => "picture",
-            ViewForm::Heat => "heat",
-            ViewForm::Table => "table",
-        }
-    }
-
-    /// The text key of its label.
-    pub(crate) fn key(self) -> &'static str {
-        match self {
-            ViewForm::Picture => "view-picture",
-            ViewForm::Heat => "view-heat",
-            ViewForm::Table => "view-table",
-        }
-    }
-
-    /// Reads a stored name. Earlier versions stored `replicas`, `matrix` and `map` for pictures.
-    pub(crate) fn from_name(name: &str) -> ViewForm {
-        ViewForm::ALL.into_iter().find(|form| form.name() == name).unwrap_or_default()
-    }
-}
-
-impl Theme {
-    /// All of them, in the order of the switch.
-    pub(crate) const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
-
-    /// Its name in the document and in what is remembered.
-    pub(crate) fn name(self) -> &'static str {
-        match self {
-            Theme::Auto => "auto",
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        }
-    }
-
-    /// The theme of a name; as the system has it for any other.
-    pub(crate) fn from_name(name: &str) -> Theme {
-        Theme::ALL.into_iter().find(|theme| theme.name() == name).unwrap_or_default()
-    }
 }

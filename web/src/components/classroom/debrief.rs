@@ -11,7 +11,6 @@ use crate::components::{sends, with_code};
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::{Model, Msg};
 
-/// The content of the drill's panel once it is finished.
 pub(super) fn debrief(
     model: &Model,
     number: Number,
@@ -20,7 +19,8 @@ pub(super) fn debrief(
     send: &Callback<Msg>,
 ) -> Html {
     let lang = model.lang;
-    let (class, verdict) = match (debrief.is_passed(), model.is_assisted()) {
+    let (class, verdict) = match (debrief.is_passed(), model.classroom.is_assisted(&model.exercise))
+    {
         (true, false) => ("met", "oncall-passed"),
         (true, true) => ("open", "oncall-assisted"),
         (false, _) => ("bad", "oncall-failed"),

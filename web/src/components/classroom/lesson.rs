@@ -19,7 +19,6 @@ use crate::model::classroom::lesson::{
 use crate::model::guide::GuideMsg;
 use crate::model::{Mode, Model, Msg};
 
-/// The panel.
 pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> Html {
     let (lang, scenario) = (model.lang, model.run().scenario());
     let stage = model.stage().expect("a lesson is open");
@@ -329,7 +328,7 @@ fn link(model: &Model, key: &'static str, send: &Callback<Msg>) -> Html {
 /// the overview.
 pub(in crate::components) fn next_lesson(model: &Model) -> Html {
     let room = &model.classroom;
-    let Some(key) = model.sitting().and_then(|sitting| sitting.key.as_ref()) else {
+    let Some(key) = model.classroom.sitting().and_then(|sitting| sitting.key.as_ref()) else {
         return Html::default();
     };
     if !has_site(model) {

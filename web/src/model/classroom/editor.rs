@@ -9,9 +9,9 @@ use sim::Release;
 use view::Lang;
 
 use super::shelf::{Item, Shelf, file_name, missing};
-use super::{ClassroomMsg, Page};
+use super::{Classroom, Page};
 use crate::model::file::FileText;
-use crate::model::{Effect, Model, Msg, Update};
+use crate::model::{Effect, Update};
 
 /// The lesson that a new author starts from.
 pub(crate) const EXAMPLE: &str = include_str!("example.scn");
@@ -20,7 +20,6 @@ const PREVIEW_AFTER_MS: u32 = 400;
 /// The variants that "Check" plays.
 const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
 
-/// A field of the form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Field {
     Title,
@@ -30,13 +29,11 @@ pub(crate) enum Field {
     Hint,
 }
 
-/// A message of the author's page.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum EditorMsg {
     Fill(Field, String),
     /// The steps from this one on are the solution.
     TaskFrom(usize),
-    /// Add this goal, or remove it.
     ToggleGoal(String),
     ToggleVariants,
     SetInput(InputMode),
@@ -45,7 +42,6 @@ pub(crate) enum EditorMsg {
     ToggleSetUp(usize),
     /// Show the text, or else the form.
     ShowText(bool),
-    /// The text was edited.
     Input(String),
     /// Go on with another lesson. This one stays on the shelf.
     Open(Source),
@@ -75,14 +71,12 @@ pub(crate) enum Source {
     Form,
 }
 
-/// The result of "Check" for the present text.
 pub(crate) enum Checked {
     No,
     Running,
     Found(Vec<Flaw>),
 }
 
-/// A text that is a lesson.
 pub(crate) struct Parsed {
     pub(crate) lesson: Lesson,
     pub(crate) title: Text,
@@ -90,7 +84,6 @@ pub(crate) struct Parsed {
     pub(crate) link: Result<String, Text>,
 }
 
-/// The state of the author's page.
 pub(crate) struct Editor {
     /// The form that the lesson was made with.
     pub(crate) draft: Option<Draft>,
@@ -184,7 +177,6 @@ impl Editor {
         Editor::of_item(ids.into_iter().next().ok_or_else(none)?, shelf)
     }
 
-    /// The editor for another lesson.
     fn of(&self, source: Source, shelf: &mut Shelf, lang: Lang) -> Result<Editor, Text> {
         match (source, &self.draft) {
             (Source::Shelf(id), _) => Editor::of_item(id, shelf),
@@ -324,28 +316,41 @@ impl Editor {
     }
 }
 
-impl Model {
+impl Classroom {
     /// Opens the form for the run in a link, the lesson that the address names, or the last one.
-    pub(super) fn open_editor(&mut self, link: Option<String>, own: Option<String>) -> Update {
-        let shelf = &mut self.classroom.shelf;
+    pub(super) fn open_editor(
+        &mut self,
+        link: Option<String>,
+        own: Option<String>,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Update {
+        let shelf = &mut self.shelf;
         let last = shelf.items().iter().find(|item| !item.is_course());
         let last = last.map(|Item { id, .. }| id.clone());
         let editor = Editor::example(shelf);
-        self.classroom.page = Some(Page::Editor(Box::new(editor)));
+        self.page = Some(Page::Editor(Box::new(editor)));
         let source = link.map(Source::Run).or(own.or(last).map(Source::Shelf));
-        let mut update = self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)));
+        let mut update =
+            self.use_editor(EditorMsg::Open(source.unwrap_or(Source::Example)), copied, lang);
         // If the source does not open, the example stays and needs its preview.
         update.effects.push(Effect::After(0, EditorMsg::Preview(0).into()));
         update
     }
 
-    pub(super) fn use_editor(&mut self, msg: EditorMsg) -> Update {
-        let shelf = &mut self.classroom.shelf;
-        let Some(Page::Editor(editor)) = &mut self.classroom.page else { return Update::nothing() };
+    /// Resets `copied`, the result of the last copying, when the link changes.
+    pub(crate) fn use_editor(
+        &mut self,
+        msg: EditorMsg,
+        copied: &mut Option<bool>,
+        lang: Lang,
+    ) -> Update {
+        let shelf = &mut self.shelf;
+        let Some(Page::Editor(editor)) = &mut self.page else { return Update::nothing() };
         let (revision, is_opening) = (editor.revision, matches!(msg, EditorMsg::Open(_)));
-        let mut effects = editor.update(msg, shelf, self.lang);
+        let mut effects = editor.update(msg, shelf, lang);
         if revision != editor.revision {
-            self.share.copied = None;
+            *copied = None;
             if !is_opening {
                 let form = editor.draft.as_ref().map(Draft::stored).unwrap_or_default();
                 shelf.write(editor.text.clone(), form);
@@ -353,11 +358,5 @@ impl Model {
             }
         }
         Update { redraw: true, effects }
-    }
-}
-
-impl From<EditorMsg> for Msg {
-    fn from(msg: EditorMsg) -> Self {
-        ClassroomMsg::Editor(msg).into()
     }
 }

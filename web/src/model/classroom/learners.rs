@@ -95,7 +95,6 @@ fn key_of(learner: &str) -> String {
     format!("{PREFIX}{learner}")
 }
 
-/// One tab's view of the learners.
 #[derive(Debug, Default)]
 pub(crate) struct Learners {
     /// That of the learner who works in this tab.
@@ -124,13 +123,12 @@ impl Learners {
         names.filter(|name| !name.is_empty() && !self.is_named(name))
     }
 
-    /// Whether a name is that of this tab's learner.
     pub(super) fn is_named(&self, name: &str) -> bool {
         learner_key(name) == self.key()
     }
 
     /// Whether an attempt is neither another learner's nor from before a reset.
-    pub(super) fn may_continue(&self, attempt: u64) -> bool {
+    pub(crate) fn may_continue(&self, attempt: u64) -> bool {
         self.records.owners.get(&attempt).is_none_or(|owner| *owner == Some(self.key()))
     }
 

@@ -14,21 +14,19 @@ use crate::model::console::{Entry, EntryKind};
 use crate::model::inspect::{Asked, SideMsg};
 use crate::model::menu::{Note, Place};
 use crate::model::viewing::ViewMsg;
-use crate::model::{Effect, Model, Update};
+use crate::model::{Model, Update};
 
 /// The action that is being carried out.
 #[derive(Default)]
 pub(crate) struct Acting {
     /// Its inputs that follow a wait.
     pending: Vec<RunInput>,
-    /// How many of its inputs have not been carried out.
     unanswered: usize,
     /// Where it was chosen, and so where a refusal appears.
     place: Place,
 }
 
 impl Acting {
-    /// Whether commands follow the current wait.
     pub(crate) fn is_pending(&self) -> bool {
         !self.pending.is_empty()
     }
@@ -56,7 +54,10 @@ impl Model {
                 [store] => self.open_menu(Some(EntityRef::Store(store)), place),
                 _ => self.open_group_menu(&stores, place),
             },
-            Target::MoreRegions => return self.show_more_regions(),
+            Target::MoreRegions => {
+                self.viewing.toggle_all_regions();
+                return self.use_view(ViewMsg::WholeCluster);
+            }
             Target::Link(store) => return self.explain_link(store, place),
             Target::Entity(entity) => self.open_menu(Some(entity), place),
             Target::Stores(stores) => self.open_group_menu(&stores, place),
@@ -103,7 +104,12 @@ impl Model {
         let Some(&button) = self.guide.bar.buttons.iter().find(|it| it.name() == name) else {
             return Update::nothing();
         };
-        match button.choices(self.world(world), self.opened_region(), self.allowed, self.lang) {
+        match button.choices(
+            self.world(world),
+            self.viewing.scene.region(),
+            self.allowed,
+            self.lang,
+        ) {
             Err(reason) => {
                 self.show_note(button.label(self.lang).to_owned(), Note::plain(reason), place)
             }
@@ -158,7 +164,7 @@ impl Model {
         let unanswered = pending.len();
         let mut update = self.perform_all(take_batch(&mut pending));
         self.guide.acting = Acting { pending, unanswered, place };
-        update.effects.insert(0, Effect::Remember("history", self.console.kept_history()));
+        update.effects.insert(0, self.console.kept_history());
         update
     }
 

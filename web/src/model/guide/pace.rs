@@ -43,7 +43,6 @@ const WRITE_SHOWN_MS: u64 = 5 * SECOND;
 /// Work without a timer is no longer awaited after this long: it may be stuck for good.
 const PATIENCE_MS: u64 = 5 * MINUTE;
 
-/// What sets the speed.
 #[derive(Default)]
 pub(crate) struct Pace {
     /// What happens next without any action.
@@ -180,7 +179,9 @@ impl Model {
     pub(crate) fn time_of_frame(&mut self, ms: f64) -> u64 {
         let (pace, now) = (&self.guide.pace, self.run().now());
         let is_stepping = self.is_in_step() && self.is_live();
-        if is_stepping && self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait() {
+        if is_stepping && self.classroom.sitting().is_some_and(|it| it.is_hurried)
+            || self.is_in_own_wait()
+        {
             return self.playback.clock.pass_at(ms, HURRIED_SPEED);
         }
         if self.is_in_beat() {
@@ -237,7 +238,7 @@ impl Model {
 
     /// The opened Region, if it is about to elect a leader.
     fn watched_election(&self) -> Option<RegionId> {
-        self.opened_region().filter(|region| {
+        self.viewing.scene.region().filter(|region| {
             self.frame.worlds.iter().map(|view| &view.matrix).any(|matrix| {
                 let row = matrix.row(*region);
                 row.is_some_and(|row| !matrix.accepts_writes(row) && matrix.can_elect(row))
@@ -249,7 +250,8 @@ impl Model {
     /// a new highlight, or a vote in the opened Region. Returns whether there is more to do.
     pub(crate) fn work_to_highlight(&mut self, playing: Playing) -> bool {
         let goal = self.playback.goal;
-        let is_hurried = self.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
+        let is_hurried =
+            self.classroom.sitting().is_some_and(|it| it.is_hurried) || self.is_in_own_wait();
         let is_in_beat = self.is_in_beat();
         // Between two steps of the tour, nothing must take the eye from its words.
         let is_calm = self.is_concealed() || self.is_on_tour() && !is_in_beat;

@@ -1,13 +1,12 @@
 //! Menus, the palette, the console and the walk, by their messages.
 
-use scenario::library;
 use sim::StoreId;
 use view::control::actions::Care;
-use view::{EntityRef, Lang};
 
-use super::super::{Preference, Seek, Unit, Way};
 use super::*;
-use crate::model::menu::Item;
+use crate::model::menu::{Item, MenuMsg};
+use crate::model::overlays::Go;
+use crate::model::palette::PaletteMsg;
 
 fn model() -> Model {
     let scenario = library::load("tikv-18440").expect("it is in the library");
@@ -55,7 +54,7 @@ fn an_item_of_the_menu_is_carried_out_as_its_line_in_all_targeted_worlds() {
     let issued = model.run().issued().last().expect("it was carried out");
     assert_eq!(issued.request.to_string(), "stop store 5");
     assert_eq!(issued.outcomes.iter().flatten().count(), 2, "in both worlds");
-    assert!(effects.contains(&Effect::Remember("history", "stop store 5".to_owned())));
+    assert!(effects.contains(&Effect::Remember(Remembered::History, "stop store 5".to_owned())));
     model.update(Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
     assert_eq!(lanes_stopped(&model), 1);
     // The console's history has it.
@@ -210,9 +209,11 @@ fn what_was_chosen_before_comes_first_and_is_kept() {
     assert_eq!(first_found(&mut model, "faults").1, "faults");
     let effects = send(&mut model, PaletteMsg::Choose(Some(1)));
     let chosen = model.overlays.recent[0].clone();
-    assert!(effects.contains(&Effect::Remember("recent", chosen.clone())));
-    let mut later = super::tests::model();
-    later.remember_overlays("stop store 5\nheal", &chosen);
+    assert!(effects.contains(&Effect::Remember(Remembered::Recent, chosen.clone())));
+    let mut later = self::model();
+    later.console.remember("stop store 5");
+    later.console.remember("heal");
+    later.overlays.recent = vec![chosen.clone()];
     send(&mut later, PaletteMsg::Toggle);
     let palette = later.overlays.palette.clone().expect("it is open");
     assert!(palette.found[0].is_recent);
