@@ -243,22 +243,6 @@ fn told(view: &ClusterView, row: &FindingRow) -> Option<Trouble> {
     })
 }
 
-/// Whether a finding matters more than a Region that is down to its last replica. Of those that
-/// leave a cluster available, only the ones about unsafe recovery, PD and TiFlash do.
-fn outranks_last_replica(code: Code) -> bool {
-    match code {
-        Code::RecoveryHangs
-        | Code::RecoveryRunning
-        | Code::RecoveryFailed
-        | Code::PdMemberDown
-        | Code::AddressUnusable
-        | Code::StoreUnregistered
-        | Code::DeadLearner
-        | Code::TiflashMissing => true,
-        _ => code.severity() == Severity::Unavailable,
-    }
-}
-
 /// Learners that a Region lists on a running TiFlash store, although that store has destroyed them.
 pub(super) fn dead_learners(view: &ClusterView) -> impl Iterator<Item = (&RegionRow, StoreId)> {
     view.matrix.rows.iter().flat_map(|row| {
