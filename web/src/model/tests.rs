@@ -65,14 +65,37 @@ fn it_opens_on_the_incident_ready_to_play() {
 }
 
 #[test]
+fn every_incident_opens_in_its_releases_and_begins() {
+    let mut model = page();
+    for id in library::ids() {
+        let scenario = library::load(id).expect("it is in the library");
+        send(&mut model, Msg::Open(id.into()));
+        replay(&mut model);
+        assert_eq!(model.run().scenario().opening, scenario.opening, "{id}");
+        assert_eq!(model.releases(), scenario.releases.map(Some), "{id}");
+        send(&mut model, Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
+        assert!(Millis::ZERO < model.shown_at(), "{id}");
+    }
+}
+
+#[test]
 fn a_refused_line_is_answered_and_changes_nothing() {
     let mut model = page();
     let before = model.world(0).fingerprint;
-    for line in ["stop store 77", "frobnicate", "pd-ctl unsafe remove-failed-stores"] {
+    for (line, answer) in [
+        ("stop store 77", "no store 77 here"),
+        ("ALTER TABLE tpcc.nope SET TIFLASH REPLICA 1;", "Table 'tpcc.nope' doesn't exist"),
+        (
+            "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 3;",
+            "the tiflash replica count: 3 should be less than the total tiflash server count: 2",
+        ),
+        ("pd-ctl unsafe remove-failed-stores", "Failed store ids are not specified"),
+        ("frobnicate", "frobnicate"),
+    ] {
         type_line(&mut model, line);
         let entry = model.console.entries.last().expect("each line is answered");
         assert_eq!(entry.kind, console::EntryKind::Refused, "{line}");
-        assert!(!entry.text.is_empty());
+        assert!(entry.text.contains(answer), "{line}: {}", entry.text);
     }
     assert_eq!(model.world(0).fingerprint, before);
 }

@@ -69,11 +69,18 @@ fn a_link_brings_back_the_moment_that_was_looked_at() {
 
 #[test]
 fn a_wrong_address_is_reported_and_changes_nothing() {
-    for (query, fragment) in [("?incident=x", ""), ("", "v1.AAAA"), ("", "v9.AAAA")] {
+    for (query, fragment, words) in [
+        ("?incident=x", "", "Unknown incident"),
+        ("", "v1.AAAA", "incomplete"),
+        ("", "v1.AAAA!", "incomplete"),
+        ("", "v7.A", "newer"),
+        ("", "v9.AAAA", "newer"),
+    ] {
         let mut model = page();
         let before = model.saved();
         drop(model.update(address(query, fragment)));
-        assert!(model.share.notice.is_some(), "{query}{fragment}");
+        let notice = model.share.notice.clone().expect("it is reported").en;
+        assert!(notice.contains(words), "{query}{fragment}: {notice}");
         assert_eq!(model.saved(), before);
     }
     let mut model = page();

@@ -63,6 +63,16 @@ fn one_comes_back_to_the_run_and_its_branches_after_opening_another_scenario() {
 }
 
 #[test]
+fn going_back_from_a_scenario_in_which_nothing_was_done_leaves_no_notice() {
+    let mut model = with_an_action();
+    let before = prints(&model);
+    send(&mut model, Msg::Open("own-cluster".into()));
+    replay(&mut model);
+    go_back(&mut model);
+    assert_eq!((prints(&model), model.notice), (before, None));
+}
+
+#[test]
 fn a_scenario_that_is_opened_again_begins_anew_beside_what_was_done_in_it() {
     let mut model = with_an_action();
     let before = prints(&model);
