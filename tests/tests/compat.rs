@@ -5,8 +5,9 @@
 use std::fs;
 
 use anyhow::{Context, Result};
-use course::Lesson;
 use course::class::{Assessment, Lessons, Submission, Table, split};
+use course::drill::Number;
+use course::{Drill, Handout, Lesson};
 use scenario::{Opened, Run, RunInput, Saved, Scenario, migration};
 use serde_json::Value;
 use sim::Release;
@@ -18,6 +19,8 @@ const OLD: &str = "55eb78a";
 const RELEASED: &str = "c5760fc";
 /// The first commit with the playground and the course.
 const WITH_COURSE: &str = "89ff3086";
+/// A commit with own courses, tickets and runbooks.
+const WITH_TICKETS: &str = "89868bde";
 
 fn fixture(commit: &str, name: &str) -> String {
     fs::read_to_string(project::root().join("tests/compat").join(commit).join(name)).expect(name)
@@ -42,6 +45,10 @@ fn replay_line(text: &str, index: usize) -> Result<Run> {
 
 fn summaries(run: &Run) -> Vec<WorldSummary> {
     run.worlds().iter().map(|world| WorldSummary::of(&world.cluster, world.release)).collect()
+}
+
+fn releases(run: &Run) -> Vec<&'static str> {
+    summaries(run).iter().filter_map(|cluster| cluster.release).collect()
 }
 
 /// `None` if the first cluster has no such store.
@@ -312,14 +319,13 @@ fn links_of_89ff3086_show_what_its_readme_lists() -> Result<()> {
     let links = fixture(WITH_COURSE, "links.txt");
     let replay = |index| replay_line(&links, index);
     let (playground, own, short, story) = (replay(0)?, replay(1)?, replay(2)?, replay(3)?);
-    for (run, id, releases, seconds) in [
+    for (run, id, names, seconds) in [
         (&playground, "playground", &["8.5.2", "8.5.8"][..], 128),
         (&own, "own-cluster", &["8.5.8"], 34),
         (&short, "pd-9624", &["8.5.2", "8.5.5"], 60),
         (&story, "tikv-18440", &["8.5.2", "8.5.8"], 315),
     ] {
-        let found = Vec::from_iter(summaries(run).iter().filter_map(|cluster| cluster.release));
-        assert_eq!((run.scenario().id.as_str(), found.as_slice()), (id, releases));
+        assert_eq!((run.scenario().id.as_str(), releases(run).as_slice()), (id, names));
         assert_eq!(run.now().0 / 1000, seconds, "{id}");
     }
     let typed = |run: &Run| {
@@ -396,4 +402,134 @@ fn the_own_lesson_of_89ff3086_is_the_same_as_file_and_link() -> Result<()> {
     let row = &table.rows()[0];
     assert_eq!((&*row.name, row.result, row.commands.len()), ("learner-1", Assessment::Solved, 2));
     Ok(())
+}
+
+/// The other tests name most files, but read the snapshot as a folder.
+#[test]
+fn no_file_of_89868bde_is_missing() {
+    fixtures(WITH_TICKETS, "", 50);
+}
+
+#[test]
+fn the_tour_of_89868bde_lacks_a_tiflash_replica_only_with_the_bug() -> Result<()> {
+    let tour = replay_line(&fixture(WITH_TICKETS, "links.txt"), 0)?;
+    assert_eq!((releases(&tour), tour.now().0 / 1000), (vec!["8.5.2", "8.5.8"], 278));
+    for (cluster, lacks_tiflash) in summaries(&tour).iter().zip([true, false]) {
+        let stock = cluster.affected_tables.iter().find(|table| table.name == "shop.stock");
+        let stock = stock.context("shop.stock is affected")?;
+        assert_eq!((0 < stock.lost_writes, stock.waits_for_tiflash), (true, lacks_tiflash));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_runbook_of_89868bde_keeps_its_cluster_name_and_manual_command() -> Result<()> {
+    let run = replay_line(&fixture(WITH_TICKETS, "links.txt"), 1)?;
+    assert_eq!((releases(&run), run.now().0 / 1000), (vec!["8.5.8"], 3630));
+    assert_eq!(is_running(&run, 3), Some(false));
+    let known_to_pd = run.worlds()[0].cluster.pd().stores();
+    assert!(!known_to_pd.contains_key(&sim::StoreId(4)), "store 4 is pruned");
+
+    let parse = |file| Scenario::parse(file, &fixture(WITH_TICKETS, file));
+    for scenario in [run.scenario(), &parse("runbook.scn")?, &parse("runbook-run.scn")?] {
+        assert_eq!((scenario.steps.len(), scenario.cluster_name.as_deref()), (3, Some("pay-prod")));
+        let backup = "br backup full --pd pd-1:2379 --storage local:///backup";
+        assert_eq!(Vec::from_iter(scenario.steps[0].manual_before(1)), [backup]);
+    }
+    Ok(())
+}
+
+#[test]
+fn the_found_scenario_of_89868bde_keeps_its_steps_and_expectations() -> Result<()> {
+    let file = "found-tiflash-missing-3.scn";
+    let scenario = Scenario::parse(file, &fixture(WITH_TICKETS, file))?;
+    assert_eq!((scenario.steps.len(), scenario.expectations.len()), (6, 2));
+    Ok(())
+}
+
+#[test]
+fn files_of_89868bde_hold_the_same_runs_as_their_links() -> Result<()> {
+    for (file, links, index) in [
+        ("playground-run.scn", "links.txt", 0),
+        ("runbook-run.scn", "links.txt", 1),
+        ("hand-in-own-lesson.scn", "hand-ins.txt", 0),
+        ("hand-in-drill.scn", "hand-ins.txt", 2),
+    ] {
+        let saved = Saved::from_file(file, &fixture(WITH_TICKETS, file))?;
+        let link = open_line(&fixture(WITH_TICKETS, links), index);
+        assert_eq!(saved.record, link.record, "{file}");
+        assert_eq!(saved.scenario.setup, link.scenario.setup, "{file}");
+    }
+    Ok(())
+}
+
+#[test]
+fn embed_codes_of_89868bde_hold_the_run_of_the_tour() -> Result<()> {
+    let tour = open_line(&fixture(WITH_TICKETS, "links.txt"), 0);
+    let codes = fixture(WITH_TICKETS, "embed-codes.txt");
+    let addresses = Vec::from_iter(codes.split("https://example.org/live.html").skip(1));
+    assert_eq!(addresses.len(), 2, "one for HTML, and one for Markdown");
+    for address in addresses {
+        let (link, _poster) = address.split_once('&').context("a poster follows the link")?;
+        assert_eq!(Saved::from_link(link)?, tour);
+    }
+    Ok(())
+}
+
+fn handout(file: &str) -> Handout {
+    Handout::read(fixture(WITH_TICKETS, file).trim()).expect(file)
+}
+
+#[test]
+fn own_lessons_and_the_own_course_of_89868bde_open_as_files_and_links() -> Result<()> {
+    let own = "Retire a store: <old> & \"new\"";
+    let lesson = Lesson::parse(&fixture(WITH_TICKETS, "own-lesson.scn"))?.scenario(0)?;
+    assert_eq!(lesson.title.en, own);
+    assert_eq!(handout("own-lesson-link.txt").lessons()[0].scenario(0)?, lesson);
+    let drafted = Lesson::parse(&fixture(WITH_TICKETS, "lesson-from-run.scn"))?;
+    assert_eq!(drafted.scenario(0)?.title.en, "Draft from a run");
+
+    for file in ["own-course.txt", "own-course-link.txt"] {
+        let Handout::Course(course) = handout(file) else { panic!("{file} is no course") };
+        assert_eq!(course.title, "Storage on call: <A> & \"B\" 值班");
+        let ids = Vec::from_iter(course.lessons.iter().map(Lesson::id));
+        assert_eq!(ids, ["majority", "retire-a-store", "scale-out"], "{file}");
+        assert_eq!(course.lessons[1].scenario(0)?, lesson, "{file}");
+    }
+    Ok(())
+}
+
+#[test]
+fn ticket_7_keeps_its_fault_and_its_stores() -> Result<()> {
+    let drill = Drill::new(Number::Ticket(7)).context("it is a drill")?;
+    assert_eq!(drill.scenario.title.en, "Data disks are not mounted");
+    let run = Run::at_task(drill.scenario);
+    assert_eq!([17, 59].map(|id| is_running(&run, id)), [Some(false); 2]);
+    Ok(())
+}
+
+#[test]
+fn answers_of_89868bde_keep_their_results() {
+    let mut answers = split(&fixture(WITH_TICKETS, "hand-ins.txt"));
+    for file in ["hand-in-own-lesson.scn", "hand-in-drill.scn"] {
+        answers.push(Submission::file(file, &fixture(WITH_TICKETS, file)));
+    }
+    let mut table = Table::new(Lessons::WithLibrary(handout("own-course.txt").lessons().to_vec()));
+    for answer in &answers {
+        table.add(answer);
+    }
+    let (own, ticket) = ("Retire a store: <old> & \"new\"", "Data disks are not mounted");
+    let expected = [
+        ("learner-1", own, Assessment::Solved, 2),
+        ("learner-1", ticket, Assessment::NotSolved, 4),
+        ("learner-2", ticket, Assessment::Solved, 3),
+        ("learner-2", own, Assessment::Solved, 2),
+        ("learner-1", own, Assessment::Solved, 2),
+        ("learner-2", ticket, Assessment::Solved, 3),
+    ];
+    let rows = table.rows().iter();
+    let rows = rows.map(|row| (&*row.name, &*row.exercise.en, row.result, row.commands.len()));
+    assert_eq!(Vec::from_iter(rows), expected);
+    let reason = &table.rows()[1].reason.en;
+    assert!(reason.contains("Stores have crashed, and their data is intact"), "{reason}");
 }

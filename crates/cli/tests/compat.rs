@@ -6,7 +6,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
 fn fixtures(commit: &str) -> PathBuf {
@@ -61,20 +61,40 @@ fn shape(output: &[u8], found: &mut BTreeSet<String>) {
     }
 }
 
+/// The shape of a recorded output. A field that had no value may have any.
+fn recorded_shape(path: &Path) -> Result<BTreeSet<String>> {
+    let mut recorded = BTreeSet::new();
+    shape(&fs::read(path).with_context(|| path.display().to_string())?, &mut recorded);
+    recorded.retain(|field| !field.ends_with(" null"));
+    Ok(recorded)
+}
+
 /// What `commands.txt` asks of a call. It lists the fields, or names a file with the output.
 fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<BTreeSet<String>> {
     let mut promised = BTreeSet::new();
     for line in lines {
         if let Some((status, file)) = line.split_once(", output in ") {
             promised.insert(status.to_owned());
-            shape(&fs::read(folder.join(file))?, &mut promised);
-            // A field that had no value may have any.
-            promised.retain(|field| !field.ends_with(" null"));
+            promised.extend(recorded_shape(&folder.join(file))?);
         } else {
             promised.insert(line.to_owned());
         }
     }
     Ok(promised)
+}
+
+/// Runs a command line, and returns a message for each promised status or field that it lacks.
+fn broken_promises(commit: &str, line: &str, promised: &BTreeSet<String>) -> Result<Vec<String>> {
+    let output = call(&fixtures(commit), line)?;
+    let status = format!("exit {}", output.status.code().context("it exits by itself")?);
+    let mut found = BTreeSet::from([status]);
+    shape(&output.stdout, &mut found);
+    let missing = promised.difference(&found);
+    Ok(missing.map(|missing| format!("{commit}: {line}: no `{missing}`")).collect())
+}
+
+fn json_of(folder: &Path, line: &str) -> Result<Value> {
+    serde_json::from_slice(&call(folder, line)?.stdout).with_context(|| line.to_owned())
 }
 
 #[test]
@@ -88,14 +108,30 @@ fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
         for recorded in calls {
             let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
             let line = lines.next().context("a command line")?;
-            let output = call(&folder, line)?;
-            let status = format!("exit {}", output.status.code().context("it exits by itself")?);
-            let mut found = BTreeSet::from([status]);
-            shape(&output.stdout, &mut found);
-            for missing in promised(&folder, lines)?.difference(&found) {
-                faults.push(format!("{commit}: {line}: no `{missing}`"));
-            }
+            faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
         }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+    let folder = fixtures("89868bde");
+    let table = fs::read_to_string(folder.join("commands.tsv"))?;
+    let rows = Vec::from_iter(table.lines().skip(1).map(|row| Vec::from_iter(row.split('\t'))));
+    assert_eq!(rows.len(), 16);
+    let mut faults = Vec::new();
+    for row in rows {
+        let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
+        let mut promised = recorded_shape(&folder.join(file))?;
+        // Text for people may change.
+        if file.ends_with(".txt") {
+            promised.clear();
+        }
+        promised.insert(format!("exit {status}"));
+        let line = command.strip_prefix("regionscope ").context("it calls the program")?;
+        faults.extend(broken_promises("89868bde", line, &promised)?);
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     Ok(())
@@ -109,7 +145,7 @@ fn deprecated_fields_equal_their_replacements() -> Result<()> {
         ("run pd-9624 --until 10m --json", ["/ghost_peers", "/dead_peers"]),
         ("run tikv-9590 --until 10m --json", loops),
     ] {
-        let json: Value = serde_json::from_slice(&call(&fixtures(""), line)?.stdout)?;
+        let json = json_of(&fixtures(""), line)?;
         assert!(json.pointer(&format!("{old}/0")).is_some(), "{line}: {old} is empty");
         assert_eq!(json.pointer(old), json.pointer(new), "{line}");
     }
@@ -178,8 +214,7 @@ fn contrast_takes_the_first_two_clusters_of_a_run() -> Result<()> {
 
 #[test]
 fn a_masked_file_holds_the_same_cluster() -> Result<()> {
-    let output = call(&fixtures("c5760fc"), "plan masked-plan.txt --tikv 8.5.8 --json")?;
-    let plan: Value = serde_json::from_slice(&output.stdout)?;
+    let plan = json_of(&fixtures("c5760fc"), "plan masked-plan.txt --tikv 8.5.8 --json")?;
     assert_eq!(plan["read"]["stores"], 7);
     assert_eq!(plan["read"]["regions"], 70);
     assert_eq!(plan["failed"], json!([1, 4, 5, 6]));
@@ -189,25 +224,42 @@ fn a_masked_file_holds_the_same_cluster() -> Result<()> {
 
 #[test]
 fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
-    let folder = fixtures("89ff3086");
-    for input in ["snapshot", "masked.txt"] {
-        let plan = call(&folder, &format!("plan {input} --json"))?;
-        let plan: Value = serde_json::from_slice(&plan.stdout)?;
-        assert_eq!(plan["read"]["stores"], 5, "{input}");
-        assert_eq!(plan["read"]["regions"], 12, "{input}");
-        assert_eq!(plan["failed"], json!([4, 5]), "{input}");
-        let regained = |store| json!({ "store": store, "regions_regained": 4 });
-        assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{input}");
+    for folder in ["89ff3086", "89868bde"].map(fixtures) {
+        for input in ["snapshot", "masked.txt"] {
+            let place = folder.join(input).display().to_string();
+            let plan = json_of(&folder, &format!("plan {input} --json"))?;
+            assert_eq!(plan["read"]["stores"], 5, "{place}");
+            assert_eq!(plan["read"]["regions"], 12, "{place}");
+            assert_eq!(plan["failed"], json!([4, 5]), "{place}");
+            assert_eq!(plan["regions"]["majority_lost"], 4, "{place}");
+            let regained = |store| json!({ "store": store, "regions_regained": 4 });
+            assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{place}");
 
-        let output = call(&folder, &format!("diagnose {input}"))?;
-        assert_eq!(output.status.code(), Some(1), "{input}");
-        let text = String::from_utf8(output.stdout)?;
-        for part in
-            ["3 tables", "1 placement rule", "Unavailable: Regions have lost their majority"]
-        {
-            assert!(text.contains(part), "{input}: no `{part}` in {text}");
+            let output = call(&folder, &format!("diagnose {input}"))?;
+            assert_eq!(output.status.code(), Some(1), "{place}");
+            let text = String::from_utf8(output.stdout)?;
+            for part in
+                ["3 tables", "1 placement rule", "Unavailable: Regions have lost their majority"]
+            {
+                assert!(text.contains(part), "{place}: no `{part}` in {text}");
+            }
         }
     }
+    Ok(())
+}
+
+#[test]
+fn a_member_of_pd_is_down_in_the_snapshot_and_the_masked_file_of_89868bde() -> Result<()> {
+    let folder = fixtures("89868bde");
+    for (input, has_addresses) in [("snapshot", true), ("masked.txt", false)] {
+        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+        let findings = report["findings"].as_array().context("it lists findings")?;
+        assert!(findings.iter().any(|finding| finding["code"] == "pd-member-down"), "{report}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    }
+    let report = json_of(&folder, "diagnose snapshot --before 'restart host 10.0.1.11' --json")?;
+    assert_eq!(report["before"]["answer"], "unsafe");
+    assert!(report["before"]["reasons"].to_string().contains("1 of its 3 members"), "{report}");
     Ok(())
 }
 
@@ -222,6 +274,52 @@ fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
     ] {
         let output = call(&folder, line)?;
         assert!(output.status.success(), "{line}: {output:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_own_course_and_the_drafted_lesson_of_89868bde_pass_their_checks() -> Result<()> {
+    for (file, lessons) in [("own-course.txt", 3), ("lesson-from-run.scn", 1)] {
+        let output = call(&fixtures("89868bde"), &format!("check {file}"))?;
+        assert!(output.status.success(), "{file}: {output:?}");
+        let text = String::from_utf8(output.stdout)?;
+        assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), lessons, "{text}");
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
+    let (own, ticket) = (r#"Retire a store: <old> & ""new"""#, "Data disks are not mounted");
+    let answers =
+        [("learner-1", own), ("learner-1", ticket), ("learner-2", ticket), ("learner-2", own)];
+    let (unchecked, solved) = (r#""not checked","""#, r#""solved",2"#);
+    for (flags, results) in [
+        ("", [unchecked, r#""not solved",4"#, r#""solved",3"#, unchecked]),
+        ("--exercise own-course.txt", [solved, unchecked, unchecked, solved]),
+    ] {
+        let output =
+            call(&fixtures("89868bde"), &format!("verify {flags} --csv - < hand-ins.txt"))?;
+        let table = String::from_utf8(output.stdout)?;
+        for (number, ((name, exercise), result)) in (1..).zip(answers.into_iter().zip(results)) {
+            let row = format!(r#"{number},"{name}","{exercise}",{result},"#);
+            assert!(table.lines().any(|line| line.starts_with(&row)), "no {row} in {table}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::copy(fixtures("89868bde").join("runbook.scn"), folder.path().join("runbook.scn"))?;
+    for (flags, file, signature) in
+        [("--format png --step 1", "a.png", &b"\x89PNG"[..]), ("--format gif", "a.gif", b"GIF89a")]
+    {
+        let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"))?;
+        assert!(output.status.success(), "{flags}: {output:?}");
+        assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
     }
     Ok(())
 }

@@ -1,10 +1,14 @@
 //! The storage and links of earlier versions open whole.
 
 use course::Status;
+use course::class::Assessment::{NotSolved, Solved};
+use course::drill::Number;
 use view::words::clock::Elapsed;
 
 use super::super::classroom::Page;
+use super::super::classroom::answers::Budget;
 use super::super::classroom::progress::ProgressMsg;
+use super::super::classroom::trainer::TrainerMsg;
 use super::super::storage::Area;
 use super::classroom::{opened, until};
 use super::course_tab::CourseTab;
@@ -141,27 +145,29 @@ fn answers_of_89ff3086_show_their_results_in_the_lab() {
     assert_eq!(Vec::from_iter(results), [(true, 4), (true, 3), (true, 2), (false, 1), (true, 1)]);
 }
 
+/// Opens a link for a class, enters the name that it asks for, and names the page that follows.
+fn page_of_class_link(link: &str) -> String {
+    let request = link.strip_prefix("https://example.org/course/").expect("it is of the course");
+    let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
+    let mut model = opened(query, fragment);
+    assert!(matches!(model.classroom.page, Some(Page::Name)), "{query}");
+    send(&mut model, ProgressMsg::NameInput("learner-1".into()).into());
+    send(&mut model, ProgressMsg::SubmitName.into());
+    until(&mut model, |model| !model.is_replaying());
+    assert_eq!(model.classroom.problem, None);
+    match &model.classroom.page {
+        Some(Page::Overview) => "overview".to_owned(),
+        Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
+        Some(Page::Drill(on_call)) => on_call.drill.number.to_string(),
+        Some(Page::Name | Page::Cards(_) | Page::Trainer(_) | Page::Editor(_)) | None => {
+            panic!("{query}")
+        }
+    }
+}
+
 #[test]
 fn class_links_of_89ff3086_ask_for_a_name_and_then_open_their_page() {
-    let pages = fixture!("compat/89ff3086/class-links.txt").lines().map(|link| {
-        let request =
-            link.strip_prefix("https://example.org/course/").expect("it is of the course");
-        let (query, fragment) = request.split_once('#').unwrap_or((request, ""));
-        let mut model = opened(query, fragment);
-        assert!(matches!(model.classroom.page, Some(Page::Name)), "{query}");
-        send(&mut model, ProgressMsg::NameInput("learner-1".into()).into());
-        send(&mut model, ProgressMsg::SubmitName.into());
-        until(&mut model, |model| !model.is_replaying());
-        assert_eq!(model.classroom.problem, None);
-        match &model.classroom.page {
-            Some(Page::Overview) => "overview".to_owned(),
-            Some(Page::Lesson(_)) => model.run().scenario().id.clone(),
-            Some(Page::Drill(on_call)) => on_call.drill.number.to_string(),
-            Some(Page::Name | Page::Cards(_) | Page::Trainer(_) | Page::Editor(_)) | None => {
-                panic!("{query}")
-            }
-        }
-    });
+    let pages = fixture!("compat/89ff3086/class-links.txt").lines().map(page_of_class_link);
     assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "drill 82025", "own-lesson"]);
 }
 
@@ -175,10 +181,7 @@ fn the_progress_file_of_89ff3086_loads() {
     let lessons = model.classroom.parts.iter().flat_map(|part| &part.lessons);
     assert_eq!(lessons.filter(|it| progress.lesson(&it.id).status == Status::Solved).count(), 3);
     assert_eq!(progress.lesson("rolling-restart").status, Status::Begun);
-    assert_eq!(
-        Vec::from_iter(progress.drills()),
-        [(course::drill::Number::Drill(7), Status::Solved)]
-    );
+    assert_eq!(Vec::from_iter(progress.drills()), [(Number::Drill(7), Status::Solved)]);
 }
 
 #[test]
@@ -202,4 +205,132 @@ fn the_drafts_and_the_progress_of_89ff3086_open_whether_or_not_there_is_room_to_
             assert_eq!(shared.get(&format!("regionscope.{key}")).is_none(), has_room, "{key}");
         }
     }
+}
+
+fn storage_of_89868bde() -> MemoryArea {
+    MemoryArea::from_json(fixture!("compat/89868bde/local-storage.json"))
+}
+
+/// The scenarios of the runs that 89868bde stored, sorted.
+const RUNS_OF_89868BDE: [&str; 6] = [
+    "drill-disks-unmounted",
+    "drill-disks-unmounted",
+    "retire-a-store",
+    "retire-a-store",
+    "retire-node",
+    "tour-replica",
+];
+
+/// Opens each run of a tab except that of its page, and returns their scenarios, sorted.
+fn open_each_run(tab: &mut Tab) -> Vec<String> {
+    let (runs, unreadable) = journal::read(&tab.download());
+    assert!(unreadable.is_empty());
+    let mut ids = Vec::new();
+    for run in runs.iter().filter(|run| run.scenario.id != "tikv-18440") {
+        tab.switch(run.number);
+        ids.push(tab.model.run().scenario().id.clone());
+    }
+    ids.sort();
+    ids
+}
+
+#[test]
+fn the_six_stored_runs_of_89868bde_open() {
+    let mut tab = Tab::new(&storage_of_89868bde());
+    assert_eq!(tab.model.saving.unreadable, None);
+    assert_eq!(open_each_run(&mut tab), RUNS_OF_89868BDE);
+}
+
+#[test]
+fn the_download_of_89868bde_opens_with_the_runbook_and_adds_the_other_runs() {
+    let download = fixture!("compat/89868bde/regionscope-runs.txt");
+    let runs = journal::read(download).0;
+    assert_eq!(runs.len(), 7);
+    assert_eq!((&*runs[1].scenario.id, runs[1].record.inputs.len()), ("playground", 1));
+
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(download);
+    assert_eq!(tab.model.run().scenario().id, "retire-node");
+    assert!(tab.shows("stop store 3"));
+    let mut ids = open_each_run(&mut tab);
+    ids.retain(|id| id != "playground");
+    assert_eq!(ids, RUNS_OF_89868BDE);
+}
+
+#[test]
+fn class_links_of_89868bde_ask_for_a_name_and_then_open_their_page() {
+    let pages = fixture!("compat/89868bde/class-links.txt").lines().map(page_of_class_link);
+    assert_eq!(Vec::from_iter(pages), ["overview", "scale-in", "ticket 5", "ticket 27377"]);
+}
+
+/// A tab with the own course of 89868bde, opened by its link.
+fn own_course_of_89868bde(shared: &MemoryArea) -> CourseTab {
+    let link = fixture!("compat/89868bde/own-course-link.txt").trim();
+    let address = link.strip_prefix("https://example.org/course/").expect("it is of the course");
+    CourseTab::new(shared, address)
+}
+
+/// For each lesson of the tab's course, whether the learner has solved it.
+fn solved_lessons(tab: &CourseTab) -> Vec<bool> {
+    let room = &tab.model.classroom;
+    let lessons = room.parts.iter().flat_map(|part| &part.lessons);
+    lessons.map(|it| room.learners.progress().lesson(&it.id).status == Status::Solved).collect()
+}
+
+/// The learner's drills, each with whether it is solved.
+fn drills(tab: &CourseTab) -> Vec<(Number, bool)> {
+    let drills = tab.model.classroom.learners.progress().drills();
+    drills.map(|(number, status)| (number, status == Status::Solved)).collect()
+}
+
+#[test]
+fn the_progress_file_of_89868bde_loads() {
+    let mut tab = own_course_of_89868bde(&MemoryArea::default());
+    tab.sign_in("learner-2");
+    tab.send(ProgressMsg::Load(Ok(fixture!("compat/89868bde/progress-learner-2.txt").into())));
+    assert_eq!(solved_lessons(&tab), [false, true, false]);
+    assert_eq!(drills(&tab), [(Number::Ticket(7), true)]);
+}
+
+#[test]
+fn both_learners_of_89868bde_keep_their_progress() {
+    let shared = storage_of_89868bde();
+    let mut overview = CourseTab::new(&shared, "");
+    assert_eq!(overview.model.classroom.learners.name(), "learner-2");
+    assert_eq!(drills(&overview), [(Number::Ticket(7), true)]);
+    overview.sign_in("learner-1");
+    assert_eq!(drills(&overview), [(Number::Ticket(7), false)]);
+
+    for name in ["learner-1", "learner-2"] {
+        let mut tab = own_course_of_89868bde(&shared);
+        tab.sign_in(name);
+        assert_eq!(solved_lessons(&tab), [false, true, false], "{name}");
+    }
+}
+
+#[test]
+fn the_own_course_and_lessons_of_89868bde_stay_in_the_browser() {
+    let shared = storage_of_89868bde();
+    let unfinished = "scenario unfinished-draft\ntitle en An unfinished draft\nreleases 8.5.8\n\
+                      store 1,2,3 tik";
+    let drafted = fixture!("compat/89868bde/lesson-from-run.scn");
+    let course = fixture!("compat/89868bde/own-course.txt");
+    let lesson = fixture!("compat/89868bde/own-lesson.scn");
+    assert_eq!(CourseTab::new(&shared, "").texts(), [unfinished, drafted, course, lesson]);
+
+    let tab = CourseTab::new(&shared, "?page=write&own=lesson-181230653d");
+    let editor = tab.editor();
+    assert_eq!(editor.draft.as_ref().map(|form| &*form.title), Some("Draft from a run"));
+    assert!(editor.form_fits && !editor.shows_text);
+}
+
+#[test]
+fn the_trainer_judges_the_answers_of_89868bde() {
+    let mut tab = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+    tab.send(TrainerMsg::Own(Ok(fixture!("compat/89868bde/own-course.txt").into())));
+    tab.send(TrainerMsg::Input(fixture!("compat/89868bde/hand-ins.txt").into()));
+    tab.send(TrainerMsg::Check(Budget::Usual));
+    let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
+    let results = table.rows().iter().map(|row| row.result);
+    assert_eq!(Vec::from_iter(results), [Solved, NotSolved, Solved, Solved]);
 }
