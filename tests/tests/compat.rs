@@ -1,6 +1,7 @@
 //! Links, files and browser storage of earlier versions, in `tests/compat`, open whole.
 //!
-//! `crates/cli/tests/compat.rs` checks the command lines; browser tests check the page addresses.
+//! `crates/cli/tests/program/compat.rs` checks the command lines; browser tests check the page
+//! addresses.
 
 use std::fs;
 

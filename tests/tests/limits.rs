@@ -1,4 +1,4 @@
-//! The limits of a run, and the page that lists all limits. `crates/cli/tests/limits.rs` tests the
+//! The limits of a run, and the page that lists all limits. `crates/cli/tests/program/limits.rs` tests the
 //! refusals through the program.
 
 use scenario::{Outcome, Run, RunLimit, Saved, Scenario, Target, parse};

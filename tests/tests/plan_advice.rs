@@ -1,5 +1,5 @@
 //! The page and the ticket give the same advice as the command line for the files in
-//! `tests/plans`, which `crates/cli/tests/plan_advice.rs` checks in detail.
+//! `tests/plans`, which `crates/cli/tests/program/plan_advice.rs` checks in detail.
 
 use std::fs;
 

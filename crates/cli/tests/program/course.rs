@@ -6,7 +6,8 @@ use anyhow::Result;
 use expect_test::expect_file;
 use scenario::library;
 
-use crate::{CAPS, outcome, regionscope};
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
 
 const ANSWERS: &str = "../../../tests/inputs/answers";
 

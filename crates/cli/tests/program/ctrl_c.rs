@@ -10,7 +10,8 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use scenario::{Request, RunInput, Saved, Target, Wait};
 
-use crate::{CAPS, PROGRAM};
+use crate::PROGRAM;
+use crate::shell::CAPS;
 
 const CTRL_C: &str = "\x03";
 /// The line editor asks for the cursor's position before each prompt, and waits for the answer.

@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::{outcome, regionscope};
+use crate::outcome;
+use crate::shell::regionscope;
 
 const BOTH: &str = "store.json region.json";
 

@@ -5,15 +5,12 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-const TESTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests");
+use crate::{PROGRAM, TESTS, outcome};
 
 /// The exit status and the output of `diagnose` on a case of `tests/reported`.
 fn diagnose(case: &str, flags: &[&str]) -> (Option<i32>, String) {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-    program.args(["diagnose", &format!("{TESTS}/reported/{case}.tar.gz")]).args(flags);
-    let output = program.output().expect("the program starts");
-    let text = [output.stdout, output.stderr].concat();
-    (output.status.code(), String::from_utf8_lossy(&text).into_owned())
+    let file = format!("{TESTS}/reported/{case}.tar.gz");
+    outcome(Command::new(PROGRAM).args(["diagnose", &file]).args(flags))
 }
 
 #[test]

@@ -2,7 +2,8 @@
 
 use serde_json::Value;
 
-use crate::{CAPS, outcome, regionscope};
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
 
 const SCALE_IN: &str = "scenario three\nend 1m\nstore 1,2,3 tikv\ntable a.b\n\
                         step\n    wait 20s\n    pd-ctl store delete 3\n";

@@ -2,7 +2,8 @@
 
 use std::io::{self, PipeWriter};
 
-use crate::{CAPS, outcome, regionscope};
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
 
 /// Calls, and the status of their verdict.
 const CALLS: [(&str, i32); 18] = [

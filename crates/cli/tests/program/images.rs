@@ -2,8 +2,8 @@
 
 use std::fs;
 use std::io::Cursor;
-use std::path::Path;
-use std::process::{Command, Output};
+
+use crate::call;
 
 const STORY: &str = "scenario two
 releases 8.5.8
@@ -23,11 +23,6 @@ look all on 1
     wait 1m
 ";
 
-fn regionscope(folder: &Path, arguments: &str) -> Output {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-    program.args(arguments.split(' ')).current_dir(folder).output().expect("the program starts")
-}
-
 fn folder_with(story: &str) -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("a folder can be made");
     fs::write(folder.path().join("two.scn"), story).expect("a file can be written");
@@ -37,7 +32,7 @@ fn folder_with(story: &str) -> tempfile::TempDir {
 #[test]
 fn each_step_becomes_a_slide_with_its_title() {
     let folder = folder_with(STORY);
-    let output = regionscope(folder.path(), "render two.scn --format png --lang zh --out slides");
+    let output = call(folder.path(), "render two.scn --format png --lang zh --out slides");
     assert_eq!(output.stdout, b"slides/two-1.png\nslides/two-2.png\n", "{output:?}");
     let last = fs::read(folder.path().join("slides/two-2.png")).expect("it was written");
     let mut reader = png::Decoder::new(Cursor::new(&last)).read_info().expect("it is a PNG");
@@ -49,17 +44,17 @@ fn each_step_becomes_a_slide_with_its_title() {
 
     // Its own picture is replaced, and the file of somebody else is not.
     let again = "render two.scn --format png --step 2 --lang zh --out";
-    assert!(regionscope(folder.path(), &format!("{again} slides/two-1.png")).status.success());
+    assert!(call(folder.path(), &format!("{again} slides/two-1.png")).status.success());
     assert!(fs::read(folder.path().join("slides/two-1.png")).is_ok_and(|first| first == last));
-    assert_eq!(regionscope(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
-    let past = regionscope(folder.path(), "render two.scn --format png --step 3");
+    assert_eq!(call(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
+    let past = call(folder.path(), "render two.scn --format png --step 3");
     assert_eq!((past.status.code(), past.stdout.len()), (Some(64), 0));
 }
 
 #[test]
 fn an_animation_moves_between_the_steps_and_rests_on_each() {
     let folder = folder_with(STORY);
-    let output = regionscope(folder.path(), "render two.scn --format gif");
+    let output = call(folder.path(), "render two.scn --format gif");
     let mut decoder = gif::Decoder::new(&output.stdout[..]).expect("it is a GIF");
     assert_eq!((decoder.width(), decoder.height()), (960, 540));
     let mut delays = Vec::new();
@@ -70,16 +65,14 @@ fn an_animation_moves_between_the_steps_and_rests_on_each() {
     assert_eq!(delays, [183, 5, 5, 5, 5, 5, 5, 5, 5, 189]);
 
     let broken = folder_with(&STORY.replace("stop store 1", "stop store 9"));
-    let output = regionscope(broken.path(), "render two.scn --format gif");
+    let output = call(broken.path(), "render two.scn --format gif");
     assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
 }
 
 #[test]
 fn a_strict_run_fails_in_a_release_that_is_not_known() {
     let status = |story: &str, flags: &str| {
-        regionscope(folder_with(story).path(), &format!("run two.scn --until 2m {flags}"))
-            .status
-            .code()
+        call(folder_with(story).path(), &format!("run two.scn --until 2m {flags}")).status.code()
     };
     assert_eq!(status(STORY, "--strict --tikv 8.5.3"), Some(0));
     assert_eq!(status(STORY, "--strict --tikv 8.6.0"), Some(1));
@@ -102,11 +95,11 @@ fn a_runbook_shows_its_commands_also_those_that_are_not_simulated() {
         ["# The next command is not simulated.", "'s3://b/&lt;1&gt;'", "pd-ctl store limit 1 5"];
     let places = places.map(|line| slide.find(line));
     assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
-    assert!(regionscope(folder.path(), "run --strict two.scn").status.success());
+    assert!(call(folder.path(), "run --strict two.scn").status.success());
 }
 
 #[test]
 fn a_file_with_cr_alone_is_refused_for_that_reason() {
-    let output = regionscope(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
+    let output = call(folder_with(&STORY.replace('\n', "\r")).path(), "run two.scn");
     assert!(String::from_utf8_lossy(&output.stderr).contains("only CR"), "{output:?}");
 }

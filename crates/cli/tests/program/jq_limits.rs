@@ -1,6 +1,7 @@
 //! A `--jq` filter stops at a named limit, and the console goes on.
 
-use crate::{CAPS, outcome, regionscope};
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
 
 const TIME: &str = "jq: error: the filter was stopped at the time limit of 5 s";
 const DEPTH: &str = "jq: error: the filter was stopped at the depth limit of 16 MiB of stack";

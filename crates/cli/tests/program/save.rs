@@ -4,7 +4,8 @@ use std::fs;
 
 use anyhow::Result;
 
-use crate::{CAPS, outcome, regionscope};
+use crate::outcome;
+use crate::shell::{CAPS, regionscope};
 
 const SCENARIO: &str = include_str!("../lost.scn");
 

@@ -9,13 +9,14 @@ use std::{env, fs};
 use anyhow::Result;
 use scenario::Scenario;
 
-use crate::{CAPS, PROGRAM, outcome, regionscope};
+use crate::shell::{CAPS, regionscope};
+use crate::{PROGRAM, TESTS, outcome};
 
 #[test]
 fn scenario_files_pass_strictly() -> Result<()> {
     let wanted = env::var("SCENARIOS").unwrap_or_default();
     let (mut runs, mut failures) = (0, String::new());
-    for topic in Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scenarios").read_dir()? {
+    for topic in Path::new(TESTS).join("scenarios").read_dir()? {
         for file in topic?.path().read_dir()? {
             let path = file?.path().display().to_string();
             if !path.ends_with(".scn") || !path.contains(&wanted) {

@@ -42,9 +42,7 @@ impl Folder {
     }
 
     fn command(&self, arguments: &str) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-        command.args(arguments.split(' ')).args(["--site", "dist"]).current_dir(&self.0);
-        command
+        crate::command(self.0.path(), &format!("{arguments} --site dist"))
     }
 
     fn succeeds(&self, arguments: &str) -> Result<()> {

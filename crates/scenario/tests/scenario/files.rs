@@ -1,12 +1,10 @@
 //! Scenario files and links: what they hold, and what is answered to mistakes.
 
-#[path = "../../commands/tests/requests/mod.rs"]
-mod requests;
-
-use requests::requests;
 use scenario::{Input, RunInput, Saved, Scenario, Target, Text, parse, pasted};
 use sim::{Millis, Release};
 use text::Lang;
+
+use crate::requests::requests;
 
 #[test]
 fn every_request_travels_in_a_link_and_in_a_file() {
@@ -40,7 +38,7 @@ fn mistakes_in_files_are_answered_as_recorded() {
 
 #[test]
 fn a_small_scenario_is_read() {
-    let text = include_str!("small.scn");
+    let text = include_str!("../small.scn");
     let scenario = Scenario::parse("small.scn", text).expect("it is right");
     assert_eq!(scenario.title, Text { en: "Small world".into(), zh: "小世界".into() });
     assert_eq!(scenario.opening.en, "One region, then none of its voters.");
@@ -94,7 +92,7 @@ fn a_line_can_define_several_stores_and_tables() {
 /// have.
 #[test]
 fn the_format_is_documented() {
-    let page = include_str!("../../../docs/scenario-format.md");
+    let page = include_str!("../../../../docs/scenario-format.md");
     let examples: Vec<&str> = page.split("```").filter(|part| part.starts_with("text\n")).collect();
     assert!(!examples.is_empty());
     for example in examples {

@@ -2,32 +2,16 @@
 //! prints the notices about old or altered input. `tests/compat/README.md` describes the fixtures.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
 
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-fn fixtures(commit: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat").join(commit)
-}
+use crate::{TESTS, call};
 
-/// Runs `ARGUMENT… [< FILE]` in a folder. An argument with spaces stands in single quotes.
-fn call(folder: &Path, line: &str) -> Result<Output> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-    let (arguments, input) = line.split_once(" < ").unwrap_or((line, ""));
-    if !input.is_empty() {
-        command.stdin(File::open(folder.join(input))?);
-    }
-    for (at, part) in arguments.split('\'').enumerate() {
-        if at % 2 == 1 {
-            command.arg(part);
-        } else {
-            command.args(part.split(' ').filter(|word| !word.is_empty()));
-        }
-    }
-    Ok(command.current_dir(folder).output()?)
+fn fixtures(commit: &str) -> PathBuf {
+    Path::new(TESTS).join("compat").join(commit)
 }
 
 /// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
@@ -85,7 +69,7 @@ fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<B
 
 /// Runs a command line, and returns a message for each promised status or field that it lacks.
 fn broken_promises(commit: &str, line: &str, promised: &BTreeSet<String>) -> Result<Vec<String>> {
-    let output = call(&fixtures(commit), line)?;
+    let output = call(&fixtures(commit), line);
     let status = format!("exit {}", output.status.code().context("it exits by itself")?);
     let mut found = BTreeSet::from([status]);
     shape(&output.stdout, &mut found);
@@ -94,7 +78,7 @@ fn broken_promises(commit: &str, line: &str, promised: &BTreeSet<String>) -> Res
 }
 
 fn json_of(folder: &Path, line: &str) -> Result<Value> {
-    serde_json::from_slice(&call(folder, line)?.stdout).with_context(|| line.to_owned())
+    serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
 }
 
 #[test]
@@ -154,7 +138,7 @@ fn deprecated_fields_equal_their_replacements() -> Result<()> {
 
 #[test]
 fn notices_go_to_standard_error_once() -> Result<()> {
-    let link = include_str!("../../../tests/inputs/ends-differently.link").trim();
+    let link = include_str!("../../../../tests/inputs/ends-differently.link").trim();
     let differs = "Cluster A, exercise solved: was yes, now no.";
     for (line, status, notice) in [
         ("run scenarios/tikv-9590.scn --until 1s --json", 0, "It opens as 5.0.0-rc"),
@@ -165,7 +149,7 @@ fn notices_go_to_standard_error_once() -> Result<()> {
         (&format!("contrast {link} --until 1s"), 0, differs),
         (&format!("render {link} --format svg"), 0, differs),
     ] {
-        let output = call(&fixtures("55eb78a"), line)?;
+        let output = call(&fixtures("55eb78a"), line);
         assert_eq!(output.status.code(), Some(status), "{line}");
         assert_eq!(String::from_utf8(output.stderr)?.matches(notice).count(), 1, "{line}");
         assert!(!String::from_utf8(output.stdout)?.contains(notice), "{line}");
@@ -183,12 +167,12 @@ fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
     let utf16 = |unit: fn(u16) -> [u8; 2]| list.encode_utf16().flat_map(unit).collect();
     for bytes in [list.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         fs::write(folder.path().join("links.txt"), bytes)?;
-        let output = call(folder.path(), "verify - < links.txt")?;
+        let output = call(folder.path(), "verify - < links.txt");
         assert!(output.stderr.is_empty(), "{output:?}");
         let table = String::from_utf8(output.stdout)?;
         assert!(table.lines().count() == 4 && !table.contains("cannot be opened"), "{table}");
     }
-    assert_eq!(call(folder.path(), "verify -")?.status.code(), Some(64), "the list is empty");
+    assert_eq!(call(folder.path(), "verify -").status.code(), Some(64), "the list is empty");
     Ok(())
 }
 
@@ -196,7 +180,7 @@ fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
 fn a_file_may_be_named_like_a_link() -> Result<()> {
     let folder = tempfile::tempdir()?;
     fs::write(folder.path().join("v2.scn"), "scenario own-cluster\n")?;
-    let output = call(folder.path(), "run v2.scn")?;
+    let output = call(folder.path(), "run v2.scn");
     assert!(output.status.success(), "{output:?}");
     Ok(())
 }
@@ -207,7 +191,7 @@ fn contrast_takes_the_first_two_clusters_of_a_run() -> Result<()> {
     let run = "scenario own-cluster\nrun\ncluster 8.5.2\ncluster 8.5.5\ncluster 8.5.8\n\
                at 0s in c stop store 1\nuntil 1s\n";
     fs::write(folder.path().join("three.scn"), run)?;
-    let output = call(folder.path(), "contrast three.scn")?;
+    let output = call(folder.path(), "contrast three.scn");
     assert!(output.status.success(), "{output:?}");
     Ok(())
 }
@@ -235,7 +219,7 @@ fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
             let regained = |store| json!({ "store": store, "regions_regained": 4 });
             assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{place}");
 
-            let output = call(&folder, &format!("diagnose {input}"))?;
+            let output = call(&folder, &format!("diagnose {input}"));
             assert_eq!(output.status.code(), Some(1), "{place}");
             let text = String::from_utf8(output.stdout)?;
             for part in
@@ -272,7 +256,7 @@ fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
         &format!("check {}", link.trim()),
         "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
     ] {
-        let output = call(&folder, line)?;
+        let output = call(&folder, line);
         assert!(output.status.success(), "{line}: {output:?}");
     }
     Ok(())
@@ -281,7 +265,7 @@ fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
 #[test]
 fn the_own_course_and_the_drafted_lesson_of_89868bde_pass_their_checks() -> Result<()> {
     for (file, lessons) in [("own-course.txt", 3), ("lesson-from-run.scn", 1)] {
-        let output = call(&fixtures("89868bde"), &format!("check {file}"))?;
+        let output = call(&fixtures("89868bde"), &format!("check {file}"));
         assert!(output.status.success(), "{file}: {output:?}");
         let text = String::from_utf8(output.stdout)?;
         assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), lessons, "{text}");
@@ -299,8 +283,7 @@ fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
         ("", [unchecked, r#""not solved",4"#, r#""solved",3"#, unchecked]),
         ("--exercise own-course.txt", [solved, unchecked, unchecked, solved]),
     ] {
-        let output =
-            call(&fixtures("89868bde"), &format!("verify {flags} --csv - < hand-ins.txt"))?;
+        let output = call(&fixtures("89868bde"), &format!("verify {flags} --csv - < hand-ins.txt"));
         let table = String::from_utf8(output.stdout)?;
         for (number, ((name, exercise), result)) in (1..).zip(answers.into_iter().zip(results)) {
             let row = format!(r#"{number},"{name}","{exercise}",{result},"#);
@@ -317,7 +300,7 @@ fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
     for (flags, file, signature) in
         [("--format png --step 1", "a.png", &b"\x89PNG"[..]), ("--format gif", "a.gif", b"GIF89a")]
     {
-        let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"))?;
+        let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"));
         assert!(output.status.success(), "{flags}: {output:?}");
         assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
     }

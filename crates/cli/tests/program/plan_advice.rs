@@ -2,12 +2,12 @@
 //! `tests/plans`. Each call is checked as text, as JSON, and through its masked file.
 
 use std::fs;
-use std::process::Command;
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/plans");
+use crate::{TESTS, command};
+
 const BOTH: &str = "store.json region.json";
 
 /// A copy of a case's folder.
@@ -22,7 +22,7 @@ struct Answer {
 impl Case {
     fn new(name: &str) -> Case {
         let copy = TempDir::new().expect("a folder can be made");
-        for file in fs::read_dir(format!("{CASES}/{name}")).expect("the case exists") {
+        for file in fs::read_dir(format!("{TESTS}/plans/{name}")).expect("the case exists") {
             let file = file.expect("the folder can be listed");
             fs::copy(file.path(), copy.path().join(file.file_name())).expect("it can be copied");
         }
@@ -40,10 +40,8 @@ impl Case {
 
     #[track_caller]
     fn run(&self, arguments: &str, status: i32) -> String {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-        command.arg("plan").args(arguments.split_whitespace());
-        command.current_dir(&self.0).env("COLUMNS", "1000");
-        let output = command.output().expect("the program starts");
+        let mut command = command(self.0.path(), &format!("plan {arguments}"));
+        let output = command.env("COLUMNS", "1000").output().expect("the program starts");
         let text = String::from_utf8(output.stdout).expect("it prints text");
         assert_eq!(output.status.code(), Some(status), "{arguments}\n{text}");
         text
@@ -345,8 +343,8 @@ fn a_failed_write_leaves_no_masked_file() {
     let files = || fs::read_dir(&case.0).expect("the copy exists").count();
     let before = files();
     let script = r#"trap '' XFSZ; ulimit -f 1; "$0" plan . --save-masked masked"#;
-    let mut shell = Command::new("sh");
-    shell.args(["-c", script, env!("CARGO_BIN_EXE_regionscope")]).current_dir(&case.0);
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", script, crate::PROGRAM]).current_dir(&case.0);
     let output = shell.output().expect("the shell starts");
     assert_eq!((output.status.code(), files()), (Some(64), before), "{output:?}");
 }

@@ -4,9 +4,10 @@
 //! file of standard input after `<`, as in a shell. With `UPDATE_EXPECT` the answers are recorded
 //! anew.
 
-use std::fs::{self, File};
+use std::fs;
 use std::path::Path;
-use std::process::{Command, Stdio};
+
+use crate::{command, outcome};
 
 #[test]
 fn calls_are_answered_as_recorded() {
@@ -30,22 +31,13 @@ fn calls_are_answered_as_recorded() {
 
 /// What the program prints, first to standard output, then to standard error; and its exit code.
 fn answer(call: &str, folder: &Path) -> String {
-    let (call, input) = call.split_once(" < ").unwrap_or((call, ""));
-    let words: Vec<&str> = call.split_whitespace().collect();
-    let program = words.iter().position(|word| *word == "regionscope").expect("it is called");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-    command.args(&words[program + 1..]).current_dir(folder);
+    let (variables, line) = call.split_once("regionscope").expect("it is called");
+    let mut command = command(folder, line);
     // Not those of the terminal in which the test runs.
     for variable in ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
         command.env_remove(variable);
     }
-    command.envs(words[..program].iter().filter_map(|word| word.split_once('=')));
-    command.stdin(match input {
-        "" => Stdio::null(),
-        file => File::open(folder.join(file)).expect("the input is there").into(),
-    });
-    let output = command.output().expect("the program starts");
-    let text = [output.stdout, output.stderr].concat();
-    let text = String::from_utf8(text).expect("it prints text").replace('\x1b', "ESC");
-    format!("{text}[exit {}]", output.status.code().expect("it exits by itself"))
+    command.envs(variables.split_whitespace().filter_map(|word| word.split_once('=')));
+    let (status, text) = outcome(&mut command);
+    format!("{}[exit {}]", text.replace('\x1b', "ESC"), status.expect("it exits by itself"))
 }

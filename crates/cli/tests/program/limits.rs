@@ -1,35 +1,28 @@
 //! Oversized files and commands are refused with the name of the limit, and long runs stop. The
 //! program runs under a cap on CPU time and memory, so a missing limit fails instead of hanging.
 
-#![cfg(target_os = "linux")]
-
-use std::fs::{self, File};
+use std::fs;
 use std::ops::RangeInclusive;
-use std::process::Command;
 
-/// 120 s of CPU time and 2 GB of address space.
-const CAPPED: &str = "ulimit -t 120 && ulimit -v 2000000 && exec \"$@\" 2>&1";
+use crate::shell::regionscope;
+use crate::{TESTS, outcome};
+
+/// 2 GB of address space and 120 s of CPU time.
+const CAPS: &str = "ulimit -v 2000000; ulimit -t 120";
 
 /// Runs a subcommand on a scenario. Returns whether it succeeded, and all its output.
 fn program(subcommand: &str, scenario: &str, typed: &str) -> (bool, String) {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
-    let (file, input) = (folder.path().join("case.scn"), folder.path().join("typed.txt"));
-    fs::write(&file, scenario).and_then(|()| fs::write(&input, typed)).expect("it is writable");
-    let output = Command::new("sh")
-        .args(["-c", CAPPED, "sh", env!("CARGO_BIN_EXE_regionscope"), subcommand])
-        .arg(file)
-        .stdin(File::open(input).expect("it was just written"))
-        .output()
-        .expect("there is a shell");
-    let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    let has_crashed = output.status.code().is_none_or(|code| code == 101);
-    assert!(!has_crashed, "{}\n{text}", output.status);
-    (output.status.success(), text)
+    fs::write(folder.path().join("case.scn"), scenario).expect("it is writable");
+    let arguments = format!("{subcommand} case.scn 2>&1");
+    let (status, text) = outcome(regionscope(CAPS, &arguments, typed).current_dir(&folder));
+    let has_crashed = status.is_none_or(|code| code == 101);
+    assert!(!has_crashed, "{status:?}\n{text}");
+    (status == Some(0), text)
 }
 
 fn case(name: &str) -> String {
-    let path = format!("{}/../../tests/limits/{name}", env!("CARGO_MANIFEST_DIR"));
-    fs::read_to_string(path).expect("it is part of the project")
+    fs::read_to_string(format!("{TESTS}/limits/{name}")).expect("it is part of the project")
 }
 
 fn ids(range: RangeInclusive<u64>) -> String {

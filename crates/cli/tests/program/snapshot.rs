@@ -15,6 +15,8 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{RootCertStore, ServerConfig, ServerConnection, StreamOwned};
 use serde_json::{Value, json};
 
+use crate::{PROGRAM, outcome};
+
 const RECORDED: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries/14-8.5.2");
 
@@ -184,9 +186,7 @@ fn pd_is_asked_over_tls_with_the_files_that_pd_ctl_takes() {
     let [ca, cert, key] = ["ca.pem", "client.pem", "client-key.pem"].map(file);
     let own = ["--cert", &cert, "--key", &key];
     let snapshot = |files: &[&str]| {
-        let output = regionscope(&[&["snapshot", "--pd", &pd, &folder.path()], files].concat());
-        let text = [output.stdout, output.stderr].concat();
-        (output.status.code(), String::from_utf8_lossy(&text).into_owned())
+        outcome(Command::new(PROGRAM).args(["snapshot", "--pd", &pd, &folder.path()]).args(files))
     };
     for (files, expected) in [
         (vec!["--cacert", &ca], "CertificateRequired"),
@@ -250,8 +250,7 @@ fn free_address() -> String {
 }
 
 fn regionscope(arguments: &[&str]) -> Output {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_regionscope"));
-    program.args(arguments).output().expect("the program starts")
+    Command::new(PROGRAM).args(arguments).output().expect("the program starts")
 }
 
 /// The plan of what was recorded before the recovery.

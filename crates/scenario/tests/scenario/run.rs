@@ -6,7 +6,7 @@ use sim::{Millis, Release};
 const TWO: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 
 fn small() -> Scenario {
-    Scenario::parse("small.scn", include_str!("small.scn")).expect("it is read in tests/grammar.rs")
+    Scenario::parse("small.scn", include_str!("../small.scn")).expect("it is a scenario")
 }
 
 fn two_worlds() -> Run {

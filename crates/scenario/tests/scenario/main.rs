@@ -1,0 +1,6 @@
+//! Scenario files, links and runs, through the crate's public interface.
+
+mod files;
+#[path = "../../../commands/tests/requests/mod.rs"]
+mod requests;
+mod run;
