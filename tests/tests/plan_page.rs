@@ -5,6 +5,7 @@ use std::fs;
 
 use cluster_files::{Reader, RecoveryStage, Snapshot};
 use diagnosis::{Options, Plan, Report};
+use diagnosis_page::Planner;
 use diagnosis_page::live::{self, CureId};
 use diagnosis_page::page::Page;
 use scenario::{Outcome, Run, Saved};
@@ -324,4 +325,53 @@ fn lab_can_open_each_cluster_before_its_recovery_and_a_healthy_one() {
             assert!(saved.scenario.opening.get(Lang::En).contains("Regions"), "{name}");
         }
     }
+}
+
+/// The files do not say how many TiFlash replicas the table wants.
+#[test]
+fn tiflash_replicas_stay_in_the_lab() {
+    let stores = r#"{"count":2,"stores":[
+        {"store":{"id":1,"address":"a:1","state_name":"Up"},"status":{}},
+        {"store":{"id":2,"address":"b:1","state_name":"Up",
+                  "labels":[{"key":"engine","value":"tiflash"}]},"status":{}}]}"#;
+    let regions = r#"{"count":1,"regions":[{"id":10,"end_key":"",
+        "start_key":"7480000000000000FF2D00000000000000F8",
+        "epoch":{"conf_ver":2,"version":1},"peers":[{"id":11,"store_id":1},
+            {"id":12,"store_id":2,"role":1,"role_name":"Learner"}]}]}"#;
+    let mut reader = Reader::default();
+    for text in [stores, regions] {
+        reader.read("pasted", text.as_bytes()).expect("a text can be read");
+    }
+    let snapshot = reader.finish();
+    let report = Report::of(&snapshot, &Options::default());
+    let file = live::cluster(&report).expect("the lab can show it");
+    assert!(file.contains("table 45 db.table_45 tiflash 1 available"), "{file}");
+}
+
+#[test]
+fn ticket_begins_with_the_verdict_and_ends_with_what_is_masked() {
+    let mut planner = Planner::default();
+    let store = br#"{"store":{"id":1,"address":"10.0.0.9:20160","state_name":"Down"}}"#;
+    assert!(!planner.read("paste", b"Is this of any use?"));
+    assert!(planner.read("paste", store), "what was pasted before says nothing of this");
+    planner.finish();
+    let ticket = planner.ticket();
+    assert!(ticket.starts_with("Degraded: "), "{ticket}");
+    let last = ticket.lines().last().expect("it has lines");
+    assert!(last.starts_with("Addresses, names and keys are masked"), "{ticket}");
+    assert!(!ticket.contains("10.0.0.9"), "{ticket}");
+}
+
+#[test]
+fn a_plan_for_the_loss_of_every_store_comes_to_an_end() {
+    let mut planner = Planner::default();
+    let store = br#"{"count":1,"stores":[{"store":{"id":1,"address":"a:20160","version":"8.5.7",
+        "state_name":"Up"}}]}"#;
+    let region = br#"{"count":1,"regions":[{"id":2,"start_key":"","end_key":"",
+        "epoch":{"conf_ver":1,"version":1},"peers":[{"id":3,"store_id":1}]}]}"#;
+    planner.read("store.json", store);
+    planner.read("region.json", region);
+    planner.finish();
+    planner.set_failed("1");
+    assert!(planner.ticket().contains("WHAT IF THESE STORES STOPPED: 1"), "{}", planner.ticket());
 }

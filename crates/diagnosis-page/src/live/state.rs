@@ -187,30 +187,3 @@ fn tables(report: &Report<'_>) -> Vec<TableSetup> {
     });
     tables.collect()
 }
-
-#[cfg(test)]
-mod tests {
-    use cluster_files::Reader;
-    use diagnosis::{Options, Report};
-
-    /// The files do not say how many TiFlash replicas the table wants.
-    #[test]
-    fn tiflash_replicas_stay_in_the_lab() {
-        let stores = r#"{"count":2,"stores":[
-            {"store":{"id":1,"address":"a:1","state_name":"Up"},"status":{}},
-            {"store":{"id":2,"address":"b:1","state_name":"Up",
-                      "labels":[{"key":"engine","value":"tiflash"}]},"status":{}}]}"#;
-        let regions = r#"{"count":1,"regions":[{"id":10,"end_key":"",
-            "start_key":"7480000000000000FF2D00000000000000F8",
-            "epoch":{"conf_ver":2,"version":1},"peers":[{"id":11,"store_id":1},
-                {"id":12,"store_id":2,"role":1,"role_name":"Learner"}]}]}"#;
-        let mut reader = Reader::default();
-        for text in [stores, regions] {
-            reader.read("pasted", text.as_bytes()).expect("a text can be read");
-        }
-        let snapshot = reader.finish();
-        let report = Report::of(&snapshot, &Options::default());
-        let file = crate::live::cluster(&report).expect("the lab can show it");
-        assert!(file.contains("table 45 db.table_45 tiflash 1 available"), "{file}");
-    }
-}

@@ -1,6 +1,5 @@
 //! What is said of a recovery while PD carries it out, on PD's own words.
 
-use cluster_files::{Reader, Snapshot};
 use diagnosis::Progress;
 use diagnosis::recovery::progress::Departure;
 use sim::event::RecoveryStage;
@@ -8,29 +7,14 @@ use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 use text::Lang;
 
-const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
-
-fn read(texts: &[String]) -> Snapshot {
-    let mut reader = Reader::default();
-    for text in texts {
-        reader.read("pasted", text.as_bytes()).expect("a text can be read");
-    }
-    reader.finish()
-}
-
-fn recorded(folder: &str, file: &str) -> String {
-    let path = format!("{RECORDED}/{folder}/{file}");
-    std::fs::read_to_string(path).expect("each recovery has its three files")
-}
+use crate::{pasted, recorded, recoveries};
 
 #[test]
 fn recorded_recoveries_went_as_planned() {
-    for folder in std::fs::read_dir(RECORDED).expect("they are part of the project") {
-        let folder = folder.expect("a folder can be listed").file_name();
-        let folder = folder.to_string_lossy();
+    for folder in recoveries() {
         let files =
             ["store.json", "region.json", "commands.txt"].map(|file| recorded(&folder, file));
-        let progress = Progress::of(&read(&files)).expect("it was shown");
+        let progress = Progress::of(&pasted(&files)).expect("it was shown");
         assert_eq!(progress.stage, RecoveryStage::Finished, "{folder}");
         assert_eq!(progress.departures, [], "{folder}");
         let save_again = "The files are from before it. To see what is left to do, save them again";
@@ -52,7 +36,7 @@ fn a_dead_store_that_was_not_named_is_noticed() {
         {"info":"Collecting reports from alive stores(0/2)","time":"2026-12-18 00:00:45.596",
          "details":["Stores that have not dispatched plan: 5","Stores that have reported to PD: ",
                     "Stores that have not reported to PD: 1"]}]"#;
-    let progress = Progress::of(&read(&[stores, shown].map(str::to_owned))).expect("it was shown");
+    let progress = Progress::of(&pasted(&[stores, shown])).expect("it was shown");
     assert_eq!(progress.stage, RecoveryStage::CollectReport);
     assert_eq!(progress.failed, [StoreId(4)].into());
     assert_eq!((progress.unheard, progress.busy), (vec![StoreId(5)], vec![StoreId(1)]));
@@ -70,7 +54,7 @@ fn a_failed_recovery_names_its_error() {
          "details":["triggered by error: Exceeds timeout 10:45"]},
         {"info":"Unsafe recovery Failed: Exceeds timeout 10:45","time":"2026-12-17 10:47:29.067",
          "details":["no newly created empty regions"]}]"#;
-    let progress = Progress::of(&read(&[shown.to_owned()])).expect("it was shown");
+    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
     assert_eq!(progress.lines(Lang::En), ["The recovery has failed: Exceeds timeout 10:45"]);
 }
 
@@ -82,7 +66,7 @@ fn a_recovery_that_is_being_stopped_is_not_taken_for_a_success() {
          "time":"2026-12-17 10:45:07.924"},
         {"info":"Unsafe recovery enters exit force leader stage","time":"2026-12-17 10:55:07.924",
          "details":["Exceeds timeout 2026-12-17 10:55"]}]"#;
-    let progress = Progress::of(&read(&[shown.to_owned()])).expect("it was shown");
+    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
     let stopped = "The recovery is being stopped: Exceeds timeout 2026-12-17 10:55";
     assert_eq!(progress.lines(Lang::En), [stopped]);
 }
@@ -90,7 +74,7 @@ fn a_recovery_that_is_being_stopped_is_not_taken_for_a_success() {
 #[test]
 fn the_middle_of_a_stage_shows_the_stage() {
     let shown = r#"  "region 10 demotes peers { id:11 store_id:1 }, { id:12 store_id:2 }","#;
-    let progress = Progress::of(&read(&[shown.to_owned()])).expect("it was shown");
+    let progress = Progress::of(&pasted(&[shown])).expect("it was shown");
     assert_eq!(progress.stage, RecoveryStage::DemoteFailedVoter);
 }
 
@@ -98,7 +82,7 @@ fn the_middle_of_a_stage_shows_the_stage() {
 #[test]
 fn files_from_after_the_recovery_are_not_compared_with_it() {
     let files = ["store.json", "region.json", "commands.txt"];
-    let mut snapshot = read(&files.map(|file| recorded("14-8.5.2", file)));
+    let mut snapshot = pasted(&files.map(|file| recorded("14-8.5.2", file)));
     for id in Progress::of(&snapshot).expect("it was shown").failed {
         let store = snapshot.stores.get_mut(&id).expect("it was recorded");
         store.status = Some(StoreStatus::Tombstone);
@@ -117,6 +101,6 @@ fn regions_without_a_leader_are_missed() {
     let [stores, regions, shown] =
         ["store.json", "region.json", "commands.txt"].map(|file| recorded("14-8.5.2", file));
     let shown = shown.replace("regions: 34, 44", "regions: 44");
-    let progress = Progress::of(&read(&[stores, regions, shown])).expect("it was shown");
+    let progress = Progress::of(&pasted(&[stores, regions, shown])).expect("it was shown");
     assert_eq!(progress.departures, [Departure::NotLed(vec![RegionId(34)])]);
 }

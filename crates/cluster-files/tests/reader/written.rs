@@ -2,19 +2,15 @@
 
 use cluster_files::Snapshot;
 
-use crate::shapes::{self, PEERS, REGIONS, RULES, SHOW, STORES, TABLES, WITNESS};
-use crate::{read, summary};
-
-pub(crate) fn written(snapshot: &Snapshot) -> String {
-    let mut text = Vec::new();
-    snapshot.write(&mut text).expect("memory can be written");
-    String::from_utf8(text).expect("it is text")
-}
+use crate::samples::shapes::{self, PEERS, REGIONS, RULES, SHOW, STORES, TABLES};
+use crate::samples::{facts, logs, read, written};
+use crate::shapes::{WITNESS, region};
+use crate::summary;
 
 #[test]
 fn a_snapshot_is_read_again_as_it_was_written() {
     let every = shapes::all().join("\n");
-    for text in [format!("{STORES}{REGIONS}"), every, shapes::region(WITNESS)] {
+    for text in [format!("{STORES}{REGIONS}"), every, region(WITNESS)] {
         let mut snapshot = read(&[("store-2.txt", text.as_bytes())]);
         let mut again = read(&[("again", written(&snapshot).as_bytes())]);
         // What was left out is not missing from what is left.
@@ -33,7 +29,7 @@ fn stand_ins_hide_addresses_keys_and_names_and_keep_the_rest() {
     let secrets = ["10.0.1.", "pd-host", "z1", "shop", "orders", "carts", "bank", "42414E4B"];
     let regions = REGIONS.replace("7480000000000000FF2D00000000000000F8", key);
     let show = SHOW.replace("54, 64", &format!("54, start_key:\\\"{key}\\\" on 10.0.1.2:20160"));
-    let more = [&crate::facts::ALL[..], &crate::logs::ALL].concat().join("\n");
+    let more = [&facts::ALL[..], &logs::ALL].concat().join("\n");
     let text = [STORES, &regions, PEERS, TABLES, RULES, &show, &more].join("\n");
     let snapshot = read(&[("/home/bank/it", text.as_bytes()), ("/home/bank-log", b"what?")]);
     let masked = snapshot.clone().masked();
@@ -63,8 +59,7 @@ fn a_masked_file_keeps_its_notices_and_facts() {
 
 #[test]
 fn a_masked_file_that_is_cut_is_never_complete() {
-    let whole =
-        read(&[("it", [STORES, REGIONS, TABLES, crate::facts::CONFIG].concat().as_bytes())]);
+    let whole = read(&[("it", [STORES, REGIONS, TABLES, facts::CONFIG].concat().as_bytes())]);
     assert!(whole.is_complete() && whole.has_tiflash_replicas);
     let text = written(&whole);
     for (at, _) in text.match_indices('\n').filter(|(at, _)| at + 1 < text.len()) {

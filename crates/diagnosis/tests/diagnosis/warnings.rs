@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster_files::{Reader, Snapshot};
+use cluster_files::Snapshot;
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::recovery::rehearsal::TiflashRepair;
 use diagnosis::recovery::warning::Warning;
@@ -11,6 +11,9 @@ use sim::health::recovery::Obstacle;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 use sim::{PeerId, RegionId, Release, StoreId, TableId};
+
+use crate::pasted;
+use crate::samples::read;
 
 /// Stores by their states and how many seconds ago PD last heard from them. A Region has voters on
 /// stores 1, 2 and 3, another one on 4.
@@ -30,11 +33,7 @@ fn snapshot(stores: &[(&str, u64)]) -> Snapshot {
         {"id":20,"start_key":"7480000000000000FF2D00000000000000F8","end_key":"",
             "epoch":{"conf_ver":1,"version":1},"leader":{"id":21},
             "peers":[{"id":21,"store_id":4}]}]}"#;
-    let mut reader = Reader::default();
-    for text in [&format!(r#"{{"stores":[{stores}]}}"#), regions] {
-        reader.read("pasted", text.as_bytes()).expect("a text can be read");
-    }
-    reader.finish()
+    pasted(&[format!(r#"{{"stores":[{stores}]}}"#).as_str(), regions])
 }
 
 /// What is warned of, and what the plan comes to.
@@ -161,7 +160,6 @@ fn a_plan_is_made_for_the_clusters_release_and_the_latest() {
 
 #[test]
 fn a_table_is_checked_once_and_not_by_its_partitions() {
-    let mut reader = Reader::default();
     let stores = r#"{"stores":[{"store":{"id":1,"address":"a:1","state_name":"Down"}},
         {"store":{"id":2,"address":"b:1","state_name":"Up"}}]}"#;
     let regions = r#"{"regions":[{"id":10,"start_key":"7480000000000000FF2D00000000000000F8",
@@ -170,10 +168,7 @@ fn a_table_is_checked_once_and_not_by_its_partitions() {
         "epoch":{"conf_ver":1,"version":1},"peers":[{"id":21,"store_id":2}]}]}"#;
     let tables = "TABLE_SCHEMA\tTABLE_NAME\tPARTITION_NAME\tTIDB_PARTITION_ID\n\
         shop\tmy orders\tp0\t46\nshop\tmy orders\tp1\t47\nshop\tcarts\tNULL\t48\n";
-    for text in [stores, regions, tables] {
-        reader.read("pasted", text.as_bytes()).expect("a text can be read");
-    }
-    let snapshot = reader.finish();
+    let snapshot = pasted(&[stores, regions, tables]);
     let steps = PlannedCommand::all(&snapshot, &Plan::of(&snapshot, None), None);
     let checks = steps.iter().filter(|step| matches!(step, PlannedCommand::CheckTable(_)));
     let checks: Vec<String> = checks.map(PlannedCommand::command).collect();
@@ -259,9 +254,7 @@ fn tiflash_replicas_of_a_table_with_a_placement_policy_are_not_promised() {
             r#"{{"group_id":"{group}","id":"{id}","start_key":"{start}","end_key":"",
                 "role":"voter","count":3}}"#
         );
-        let mut reader = Reader::default();
-        reader.read("rule", text.as_bytes()).expect("a text can be read");
-        reader.finish().rules
+        read(&[("rule", text.as_bytes())]).rules
     };
     for (group, id, start, is_simulated) in [
         ("pd", "default", "", true),

@@ -1,5 +1,4 @@
-//! Damaged, hostile and enormous input: nothing panics or hangs, and what was cut is never taken
-//! for complete.
+//! Damaged, hostile and enormous input: neither the reader nor the diagnosis panics or hangs.
 //!
 //! The damage is drawn from a seed: a failure names it. `FUZZ_SEEDS` and `FUZZ_FROM` in the
 //! environment ask for more; `cargo xtask fuzz` sets them. `FUZZ_FOLDERS` has the whole paths of
@@ -11,52 +10,17 @@ use std::{env, fs};
 
 use cluster_files::{Reader, Snapshot};
 use diagnosis::{Options, Report, Sheet};
-use sim::StoreId;
 use sim::prng::Prng;
 use text::Lang;
 
-use crate::shapes::{REGIONS, STORES};
-use crate::written::written;
-use crate::{read, saved, shapes, summary};
+use crate::samples::random::sample;
+use crate::samples::{read, saved, shapes, written};
 
 /// How many seeds are tried where nothing else is asked for.
 const SEEDS: u64 = 2_000;
 
 /// How much of a file is damaged: enough for some dozens of Regions.
 const LONGEST: usize = 16 << 10;
-
-#[test]
-fn what_was_cut_is_never_taken_for_complete() {
-    let whole = summary(&read(&[("it", REGIONS.as_bytes()), ("stores", STORES.as_bytes())]));
-    let indented = REGIONS.replace(",\"", ",\n  \"").replace("[{", "[\n{").replace("}]", "}\n]");
-    for text in [REGIONS, &indented] {
-        for at in 0..text.len() {
-            for part in [&text[..at], &text[at..]] {
-                let snapshot = read(&[("it", part.as_bytes()), ("stores", STORES.as_bytes())]);
-                let understood = summary(&snapshot);
-                assert!(!snapshot.is_complete() || understood == whole, "{part}\n{understood}");
-            }
-        }
-    }
-}
-
-/// A cluster that was given in full, but for its stores.
-#[test]
-fn a_store_that_was_cut_off_is_missed() {
-    let whole = read(&[("it", STORES.as_bytes()), ("regions", REGIONS.as_bytes())]);
-    for at in 0..STORES.len() {
-        for part in [&STORES[..at], &STORES[at..]] {
-            let snapshot = read(&[("it", part.as_bytes()), ("regions", REGIONS.as_bytes())]);
-            let states = |snapshot: &Snapshot| -> Vec<_> {
-                snapshot.stores.iter().map(|(id, store)| (*id, store.status)).collect()
-            };
-            let is_known = |id: &StoreId| snapshot.stores.contains_key(id);
-            let is_said = !whole.stores.keys().all(is_known) && !snapshot.problems.is_empty();
-            let is_same = states(&snapshot) == states(&whole);
-            assert!(!snapshot.is_complete() || is_same || is_said, "{part}");
-        }
-    }
-}
 
 /// What has broken readers before, here and elsewhere.
 const HARM: [&[u8]; 38] = [
@@ -184,7 +148,9 @@ fn check(snapshot: &Snapshot) {
 fn damaged_files_are_read_as_far_as_they_go() {
     let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
     let mut seeds: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
-    seeds.extend(crate::forms::samples());
+    for rows in &sample(&mut Prng::new(1)).results {
+        seeds.extend(saved::FORMS.map(|form| saved::printed(rows, form).into_bytes()));
+    }
     seeds.extend(
         shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
     );

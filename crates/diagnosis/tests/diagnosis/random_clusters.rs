@@ -7,12 +7,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use cluster_files::Reader;
 use diagnosis::Plan;
 use sim::prng::Prng;
 use sim::region::{Key, PeerRole};
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
+
+use crate::pasted;
 
 /// What cargo test looks at.
 const SEEDS: Range<u64> = 0..150;
@@ -30,11 +31,8 @@ fn the_judge_agrees_about_every_cluster() {
     let (mut lost, mut judged) = (0, 0);
     for seed in seeds {
         let cluster = Cluster::of(seed);
-        let mut reader = Reader::default();
-        for text in cluster.files(&mut Prng::new(seed)) {
-            reader.read("pasted", text.as_bytes()).expect("a text can be read");
-        }
-        let plan = Plan::of(&reader.finish(), cluster.named.as_ref());
+        let snapshot = pasted(&cluster.files(&mut Prng::new(seed)));
+        let plan = Plan::of(&snapshot, cluster.named.as_ref());
         lost += usize::from(0 < plan.regions.lost());
         judged += usize::from(cluster.judge(&plan, seed));
     }

@@ -2,24 +2,15 @@
 //! fit.
 
 use std::collections::BTreeSet;
-use std::fs;
 
-use cluster_files::{Reader, Snapshot};
+use cluster_files::Snapshot;
 use diagnosis::Plan;
 use diagnosis::recovery::tolerance::{self, Loss, Mislabeled};
 use sim::StoreId;
 
-const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
-
 /// Nine TiKV in two zones.
 fn snapshot() -> Snapshot {
-    let mut reader = Reader::default();
-    for file in ["store.json", "region.json"] {
-        let text = fs::read(format!("{RECORDED}/06-8.5.7/{file}"));
-        let text = text.expect("it is part of the project");
-        reader.read(file, &text[..]).expect("a text can be read");
-    }
-    reader.finish()
+    crate::before("06-8.5.7")
 }
 
 #[test]

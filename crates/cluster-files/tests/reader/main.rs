@@ -5,24 +5,15 @@ mod damage;
 mod facts;
 mod forms;
 mod logs;
-mod saved;
+mod samples;
 mod shapes;
 mod written;
 
-use cluster_files::{Problem, Reader, Snapshot};
+use cluster_files::{Problem, Snapshot};
 use sim::PeerId;
 use sim::region::{Peer, PeerRole, Region};
 use sim::store::Engine;
 use text::Lang;
-
-/// What is understood of some files, each with its name.
-fn read(files: &[(&str, &[u8])]) -> Snapshot {
-    let mut reader = Reader::default();
-    for (name, text) in files {
-        reader.read(name, *text).expect("a text in memory can be read");
-    }
-    reader.finish()
-}
 
 /// A snapshot in short lines: what a test compares.
 fn summary(snapshot: &Snapshot) -> String {

@@ -1,25 +1,12 @@
 //! The files in `tests/plans` that are about reading.
 
-use std::fs;
-
 use cluster_files::problem::Cause;
 use cluster_files::{Message, Problem, Snapshot};
-use diagnosis::Plan;
-use diagnosis::recovery::tables::TableIds;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 
-use crate::written::written;
-use crate::{read, summary};
-
-fn bytes(path: &str) -> Vec<u8> {
-    let path = format!("{}/../../tests/{path}", env!("CARGO_MANIFEST_DIR"));
-    fs::read(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
-
-fn text(path: &str) -> String {
-    String::from_utf8(bytes(path)).expect("it is UTF-8")
-}
+use crate::samples::{bytes, read, text, written};
+use crate::summary;
 
 /// What some files of a case say; `files` has spaces between them.
 fn case(folder: &str, files: &str) -> Snapshot {
@@ -104,35 +91,6 @@ fn compute_nodes_are_no_tikv_stores() {
     let snapshot = case("compute-nodes", "store.json region.json");
     let compute: Vec<_> = snapshot.stores.values().filter(|store| store.is_compute).collect();
     assert_eq!(compute.iter().map(|it| it.meta.engine).collect::<Vec<_>>(), [Engine::TiFlash; 2]);
-}
-
-#[test]
-fn tables_are_known_in_keyspaces_also_when_masked() {
-    let one = text("plans/keyspaces/region.json");
-    let two = one
-        .replace("7800000174800000FF0000000066", "7800000274800000FF0000000065")
-        .replace("7800000174800000FF0000000067", "7800000274800000FF0000000067");
-    let tables = |snapshot: &Snapshot| -> Vec<_> {
-        let ids = TableIds::of(snapshot);
-        let of_regions = snapshot.regions.iter().map(|region| ids.of_region(region).to_vec());
-        of_regions.flatten().map(|id| snapshot.keyspace_of(id)).collect()
-    };
-    for (regions, second) in [(&one, (Some(1), TableId(102))), (&two, (Some(2), TableId(101)))] {
-        let snapshot = read(&[("it", regions.as_bytes())]);
-        let found = tables(&snapshot);
-        assert_eq!(found[..11], [[(Some(1), TableId(101)); 7].as_slice(), &[second; 4]].concat());
-        let again = read(&[("ticket", written(&snapshot.clone().masked()).as_bytes())]);
-        assert_eq!((tables(&again), &again.problems), (found, &snapshot.problems));
-        assert_eq!(again.table_names, snapshot.table_names);
-    }
-    let snapshot =
-        read(&[("it", two.as_bytes()), ("stores", &bytes("plans/keyspaces/store.json"))]);
-    let plan = Plan::of(&snapshot, Some(&[StoreId(1)].into()));
-    let names: Vec<_> = plan.tables.iter().map(|table| &snapshot.table_names[&table.id]).collect();
-    assert_eq!(
-        names,
-        ["keyspace 1 / table 101", "keyspace 2 / table 101", "keyspace 2 / table 103"]
-    );
 }
 
 /// PD 8.5 shows too few Regions on each store for a while after a recovery.

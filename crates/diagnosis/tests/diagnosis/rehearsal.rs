@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use cluster_files::{LogPosition, Reader, Snapshot, Store};
+use cluster_files::{LogPosition, Snapshot, Store};
 use diagnosis::recovery::rehearsal::{
     Chance, Condition, Outlook, Rehearsal, TiflashRepair, rehearse,
 };
@@ -20,6 +20,9 @@ use sim::{
     Cluster, Command, EventKind, Millis, PdCommand, PeerId, RecoveryOptions, RegionId, Release,
     Setup, StoreId, TableId,
 };
+
+use crate::samples::read;
+use crate::{before, pasted, recorded, recoveries};
 
 /// What cargo test looks at.
 const SEEDS: Range<u64> = 0..40;
@@ -57,22 +60,12 @@ const ERASED: StoreId = StoreId(51);
 /// rehearsal does not say that one always stays.
 #[test]
 fn members_that_always_stay_did_so_in_pd() {
-    const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
     let mut removed = 0;
-    for folder in std::fs::read_dir(RECORDED).expect("they are part of the project") {
-        let folder = folder.expect("a folder can be listed").path();
-        let read = |files: &[&str]| {
-            let mut reader = Reader::default();
-            for file in files {
-                let text = std::fs::read(folder.join(file)).expect("each recovery has its files");
-                reader.read(file, &*text).expect("a text can be read");
-            }
-            reader.finish()
-        };
-        let before = read(&["store.json", "region.json"]);
-        let after = read(&["region-after.json"]);
+    for name in recoveries() {
+        let before = before(&name);
+        let after = recorded(&name, "region-after.json");
+        let after = read(&[("region-after.json", after.as_bytes())]);
         let failed = before.unheard();
-        let name = folder.display().to_string();
         let release = name.rsplit('-').next().and_then(Release::from_name);
         let release = release.expect("a folder is named after its release");
         let rehearsal = rehearse(&before, &failed, release).expect("PD accepted the command");
@@ -104,11 +97,7 @@ fn tiflash_replicas_come_back_from_8_5_5_on() {
     let regions = r#"{"count":1,"regions":[{"id":10,"start_key":"","end_key":"",
         "epoch":{"conf_ver":4,"version":1},"peers":[{"id":11,"store_id":1},{"id":12,"store_id":2},
             {"id":13,"store_id":3},{"id":14,"store_id":4,"role":1,"role_name":"Learner"}]}]}"#;
-    let mut reader = Reader::default();
-    for text in [stores, regions] {
-        reader.read("pasted", text.as_bytes()).expect("a text can be read");
-    }
-    let snapshot = reader.finish();
+    let snapshot = pasted(&[stores, regions]);
     let failed = snapshot.unheard();
     let rehearse = |release| rehearse(&snapshot, &failed, release).expect("PD accepts it");
     let if_ahead = Chance::Sometimes(Condition::TiflashAhead(vec![StoreId(4)]));

@@ -2,15 +2,13 @@
 //! made of the two files that an operator could save before.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::{Path, PathBuf};
 
-use cluster_files::{Problem, Reader, Snapshot};
+use cluster_files::{Problem, Snapshot};
 use diagnosis::Plan;
 use sim::region::{Key, Region};
 use sim::{RegionId, TableId};
 
-const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/recoveries");
+use crate::{before, recorded, recoveries, stores_and_regions};
 
 /// What PD did, as `unsafe remove-failed-stores show` told it.
 struct Playthrough {
@@ -22,18 +20,11 @@ struct Playthrough {
 
 #[test]
 fn the_plan_names_what_pd_then_did() {
-    let mut folders: Vec<PathBuf> = fs::read_dir(RECORDED)
-        .expect("they are part of the project")
-        .map(|entry| entry.expect("a folder can be listed").path())
-        .collect();
-    folders.sort();
-    assert!(!folders.is_empty());
-    for folder in folders {
-        let name = folder.display();
-        let snapshot = snapshot(&folder);
+    for name in recoveries() {
+        let snapshot = before(&name);
         assert_eq!(snapshot.problems, [], "{name}");
         let plan = Plan::of(&snapshot, None);
-        let course = Playthrough::read(&text(&folder, "commands.txt"));
+        let course = Playthrough::read(&recorded(&name, "commands.txt"));
 
         let lost: BTreeSet<RegionId> =
             plan.majority_lost.iter().chain(&plan.all_voters_lost).copied().collect();
@@ -56,40 +47,17 @@ fn the_plan_names_what_pd_then_did() {
 
 #[test]
 fn files_of_two_clusters_or_moments_are_not_believed() {
-    let read = |stores: &str, regions: &str| {
-        let mut reader = Reader::default();
-        for (folder, file) in [(stores, "store.json"), (regions, "region.json")] {
-            let text = text(&Path::new(RECORDED).join(folder), file);
-            reader.read(file, text.as_bytes()).expect("a text can be read");
-        }
-        reader.finish()
-    };
     for (stores, regions) in [("12-7.1.6", "14-8.5.2"), ("12-7.1.6", "01-8.5.7")] {
-        let snapshot = read(stores, regions);
+        let snapshot =
+            stores_and_regions(&recorded(stores, "store.json"), &recorded(regions, "region.json"));
         assert!(!snapshot.is_complete(), "{stores} and {regions}: {:?}", snapshot.problems);
     }
     // The list of stores was saved before they failed.
-    let folder = Path::new(RECORDED).join("14-8.5.2");
-    let stores = text(&folder, "store.json").replace("Disconnected", "Up").replace("Down", "Up");
-    let mut reader = Reader::default();
-    for (file, text) in [("store.json", stores), ("region.json", text(&folder, "region.json"))] {
-        reader.read(file, text.as_bytes()).expect("a text can be read");
-    }
-    let stale = reader.finish();
+    let stores = recorded("14-8.5.2", "store.json");
+    let stores = stores.replace("Disconnected", "Up").replace("Down", "Up");
+    let stale = stores_and_regions(&stores, &recorded("14-8.5.2", "region.json"));
     let is_outdated = |problem: &Problem| matches!(problem, Problem::ReportedDown { .. });
     assert!(stale.problems.iter().any(is_outdated), "{:?}", stale.problems);
-}
-
-fn text(folder: &Path, file: &str) -> String {
-    fs::read_to_string(folder.join(file)).expect("each recovery has its three files")
-}
-
-fn snapshot(folder: &Path) -> Snapshot {
-    let mut reader = Reader::default();
-    for file in ["store.json", "region.json"] {
-        reader.read(file, text(folder, file).as_bytes()).expect("a text can be read");
-    }
-    reader.finish()
 }
 
 /// The ranges that these Regions cover, each as wide as it can be.
