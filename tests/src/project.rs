@@ -1,12 +1,14 @@
-//! Where the project's files are.
+//! The project's files and packages.
 
 use std::{
     collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
+    process::Command,
 };
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
 
 /// The folder of the workspace's Cargo.toml.
 pub fn root() -> &'static Path {
@@ -65,4 +67,19 @@ pub fn test_names() -> Result<BTreeSet<String>> {
         }
     }
     Ok(names)
+}
+
+/// The answer of `cargo metadata`: all packages, with their dependencies and targets.
+pub fn metadata() -> Result<Value> {
+    let answer = cargo(&["metadata", "--format-version", "1"])?;
+    serde_json::from_slice(&answer).context("cargo metadata is not JSON")
+}
+
+/// The standard output of a Cargo command in the workspace.
+pub fn cargo(arguments: &[&str]) -> Result<Vec<u8>> {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(arguments).arg("--locked").current_dir(root());
+    let output = cargo.output().context("cargo does not start")?;
+    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    Ok(output.stdout)
 }

@@ -1,10 +1,10 @@
 //! What depends on what: the crates' own order, and what may come from outside.
 
-use std::{collections::BTreeSet, process::Command};
+use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
-use tests::project;
+use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
 const MAY_KNOW: [(&str, &[&str]); 20] = [
@@ -147,20 +147,6 @@ fn wasm_bindgen_is_bound_by_its_own_version() -> Result<()> {
     };
     assert_eq!(version("wasm-bindgen"), version("wasm-bindgen-cli-support"));
     Ok(())
-}
-
-fn metadata() -> Result<Value> {
-    let answer = cargo(&["metadata", "--format-version", "1"])?;
-    serde_json::from_slice(&answer).context("cargo metadata is not JSON")
-}
-
-/// What cargo answers.
-fn cargo(arguments: &[&str]) -> Result<Vec<u8>> {
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(arguments).arg("--locked").current_dir(project::root());
-    let output = cargo.output().context("cargo does not start")?;
-    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    Ok(output.stdout)
 }
 
 fn packages(metadata: &Value) -> impl Iterator<Item = &Value> {

@@ -1,8 +1,10 @@
 //! How our sources read: what style asks for and a program can see.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use anyhow::{Context, Result};
+use serde_json::Value;
 use tests::{
     project::{self, File},
     source::{code_only, functions, string_literals},
@@ -212,6 +214,38 @@ fn each_class_is_defined_in_a_style_sheet() -> Result<()> {
         }
     }
     none_of("a class is in no style sheet beside it", &faults);
+    Ok(())
+}
+
+/// Cargo compiles and links each test program, even an empty one. It also leaves out, without a
+/// word, the unit tests of a target with `test = false`.
+#[test]
+fn each_crate_has_the_test_programs_that_it_needs_and_no_others() -> Result<()> {
+    let mut faults = Vec::new();
+    let metadata = project::metadata()?;
+    let packages = metadata["packages"].as_array().context("no packages")?;
+    for package in packages.iter().filter(|package| package["source"].is_null()) {
+        let name = &package["name"];
+        let targets = package["targets"].as_array().context("no targets")?;
+        let programs = targets.iter().filter(|target| target["kind"][0] == "test").count();
+        if 1 < programs && name != "tests" {
+            faults.push(format!("{name} has {programs} integration-test programs; use modules"));
+        }
+
+        let manifest = package["manifest_path"].as_str().context("no manifest")?;
+        let src = Path::new(manifest).with_file_name("src");
+        let has_unit_tests = src.is_dir() && {
+            let files = project::files(&src.to_string_lossy(), ".rs")?;
+            files.iter().any(|file| code_only(&file.text).contains("#[test]"))
+        };
+        let is_tested = |target: &Value| target["kind"][0] != "test" && target["test"] == true;
+        match (has_unit_tests, targets.iter().any(is_tested)) {
+            (true, false) => faults.push(format!("{name} has unit tests; remove `test = false`")),
+            (false, true) => faults.push(format!("{name} has no unit tests; set `test = false`")),
+            (true, true) | (false, false) => {}
+        }
+    }
+    none_of("a crate has the wrong test programs", &faults);
     Ok(())
 }
 
