@@ -1,5 +1,5 @@
-//! The limits of a run, and the page that lists all limits. `crates/cli/tests/program/limits.rs` tests the
-//! refusals through the program.
+//! The limits of a run, and the page that lists all limits. `crates/cli/tests/program/limits.rs`
+//! tests the refusals through the program.
 
 use scenario::{Outcome, Run, RunLimit, Saved, Scenario, Target, parse};
 use sim::limits::{MAX_HISTORY_BYTES, MAX_RUN_MS};

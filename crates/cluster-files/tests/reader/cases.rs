@@ -5,7 +5,7 @@ use cluster_files::{Message, Problem, Snapshot};
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 
-use crate::samples::{bytes, read, text, written};
+use crate::samples::{bytes, read, text};
 use crate::summary;
 
 /// What some files of a case say; `files` has spaces between them.

@@ -61,8 +61,11 @@ ID              Role     Host      Ports                       OS/Arch       Sta
 Total nodes: 3
 ";
 
-pub(crate) const TIFLASH: &str = r#"{"store": {"id": 71, "address": "10.0.1.8:13930", "version": "v8.5.2",
+pub(crate) const TIFLASH: &str = concat!(
+    r#"{"store": {"id": 71, "address": "10.0.1.8:13930", "#,
+    r#""version": "v8.5.2",
   "labels": [{"key": "engine", "value": "tiflash"}], "peer_address": "10.0.1.8:21170",
   "start_timestamp": 1797504352, "last_heartbeat": 1797504390000000000, "state_name": "Up"},
   "status": {"capacity": "500GiB", "available": "499.4GiB", "used_size": "595MiB"}}
-"#;
+"#,
+);
