@@ -27,9 +27,6 @@ pub mod project;
 
 pub mod source;
 
-mod seeds;
-pub use seeds::seeds;
-
 #[cfg(feature = "browser")]
 pub mod browser;
 

@@ -7,10 +7,11 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 20] = [
+const MAY_KNOW: [(&str, &[&str]); 21] = [
     ("server", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
+    ("seeds", &[]),
     ("text", &[]),
     ("sim", &[]),
     ("commands", &["sim", "text"]),
@@ -21,8 +22,8 @@ const MAY_KNOW: [(&str, &[&str]); 20] = [
     ("site", &["explore", "figure", "scenario", "sim", "text", "view"]),
     ("figure", &["explore", "scenario", "sim", "text", "view"]),
     ("cluster-files", &["sim", "text"]),
-    ("diagnosis", &["cluster-files", "commands", "sim", "text"]),
-    ("sim-checks", &["explore", "scenario", "sim"]),
+    ("diagnosis", &["cluster-files", "commands", "seeds", "sim", "text"]),
+    ("sim-checks", &["explore", "scenario", "seeds", "sim"]),
     (
         "regionscope",
         &[
@@ -60,6 +61,7 @@ const MAY_KNOW: [(&str, &[&str]); 20] = [
             "cluster-files",
             "diagnosis",
             "scenario",
+            "seeds",
             "server",
             "sim",
             "sim-checks",

@@ -9,8 +9,8 @@ use tests::golden;
 
 /// Seeds whose fingerprints are compared, also natively with wasm.
 const COMPARED: std::ops::Range<u64> = 0..200;
-/// Seeds whose invariants are looked at. `cargo xtask sweep` looks at many more.
-const CHECKED: std::ops::Range<u64> = 0..200;
+/// The number of seeds whose invariants are looked at. `cargo xtask sweep` looks at many more.
+const CHECKED: u64 = 500;
 
 #[test]
 fn runs_are_as_recorded() {
@@ -26,7 +26,7 @@ fn runs_are_as_recorded() {
 
 #[test]
 fn no_seed_breaks_an_invariant() {
-    for seed in CHECKED {
+    for seed in seeds::range(30, CHECKED) {
         let outcome = random_run(seed);
         assert!(outcome.broken.is_empty(), "{}\n{:?}", Plan::of(seed), outcome.broken);
         assert!(0 < outcome.events, "seed {seed}: nothing happened");
@@ -35,7 +35,7 @@ fn no_seed_breaks_an_invariant() {
 
 #[test]
 fn how_time_is_sliced_changes_nothing() {
-    for seed in COMPARED.step_by(5) {
+    for seed in seeds::range(40, COMPARED.end).step_by(5) {
         let plan = Plan::of(seed);
         let whole = plan.run(u64::MAX);
         for slice_ms in [9, 130, 16_667] {
@@ -46,7 +46,7 @@ fn how_time_is_sliced_changes_nothing() {
 
 #[test]
 fn seeds_tell_runs_apart() {
-    let seeds = COMPARED.step_by(5);
+    let seeds = seeds::range(40, COMPARED.end).step_by(5);
     let all: std::collections::BTreeSet<u64> =
         seeds.clone().map(|seed| random_run(seed).fingerprint).collect();
     assert_eq!(all.len(), seeds.count());

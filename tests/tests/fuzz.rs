@@ -6,13 +6,14 @@
 //! --seeds N` (or `FUZZ_SEEDS` and `FUZZ_FROM` in the environment) as many as are asked for.
 
 use std::fs;
+use std::ops::Range;
 
 use scenario::{Request, Run, Saved, Scenario, library, parse};
 use sim::prng::Prng;
 use sim::{Cluster, Millis, Release};
 use tests::project;
 
-/// How many seeds are tried where nothing else is asked for.
+/// The number of seeds in CI.
 const SEEDS: u64 = 2_000;
 
 /// What has broken readers before, here and elsewhere.
@@ -197,11 +198,15 @@ fn try_cases(text: &str) {
 }
 
 /// Tries what each seed makes of a corpus; `share` of the seeds, since some tries cost more.
-fn fuzz(corpus: &[String], share: u64, mut attempt: impl FnMut(&str)) {
+fn fuzz(corpus: &[String], share: u64, attempt: impl FnMut(&str)) {
+    let Range { start, end } = seeds::range(400, SEEDS);
+    try_seeds(start..start + (end - start).div_ceil(share), corpus, attempt);
+}
+
+fn try_seeds(seeds: Range<u64>, corpus: &[String], mut attempt: impl FnMut(&str)) {
     assert!(!corpus.is_empty(), "there is nothing to damage");
     corpus.iter().for_each(|text| attempt(text));
-    let seeds = tests::seeds(SEEDS);
-    for seed in seeds.start..seeds.start + (seeds.end - seeds.start).div_ceil(share) {
+    for seed in seeds {
         let mut prng = Prng::new(seed);
         let base = prng.one_of(corpus);
         let text = damaged(&base, corpus, &mut prng);
@@ -250,7 +255,7 @@ fn planted_defects_are_found() {
     let lines: Vec<String> = lines().into_iter().filter(is_harmless).collect();
     for defect in [Planted::NumberTooLarge, Planted::PlaceInBytes, Planted::WrittenOtherwise] {
         lines.iter().for_each(|line| try_with_planted(defect, line));
-        let hunt = || fuzz(&lines, 1, |line| try_with_planted(defect, line));
+        let hunt = || try_seeds(0..SEEDS, &lines, |line| try_with_planted(defect, line));
         let caught = std::panic::catch_unwind(std::panic::AssertUnwindSafe(hunt));
         assert!(caught.is_err(), "{defect:?} was not found");
     }

@@ -19,7 +19,7 @@ const REPORTED: Release = Release::V8_5_2;
 /// The tables that were being written when zone one failed.
 const WRITTEN: [&str; 2] = ["tpcc.stock", "tpcc.order_line"];
 /// The number of seeds beside the scenario's own, for what must not hang on one.
-const SEEDS: u64 = 4;
+const SEEDS: u64 = 20;
 const REGION: RegionId = RegionId(52973);
 const LOST_TIFLASH: StoreId = StoreId(502);
 const LIVE_TIFLASH: StoreId = StoreId(503);
@@ -294,7 +294,7 @@ fn pd_says_what_keeps_it_from_repairing_52973() {
 
 /// The scenario's own seed, and others.
 fn seeds() -> impl Iterator<Item = Option<u64>> {
-    std::iter::once(None).chain(tests::seeds(SEEDS).map(|seed| Some(seed + 1)))
+    std::iter::once(None).chain(seeds::range(1, SEEDS).map(|seed| Some(seed + 1)))
 }
 
 fn incident() -> Scenario {

@@ -8,8 +8,8 @@ use scenario::{Line, Request, Run, Scenario, Step, Wait, library};
 use sim::{EventKind, Release};
 use tests::golden;
 
-/// Seeds that every expectation is held against, beside the scenario's own.
-const SEEDS: [u64; 3] = [1, 2, 3];
+/// The number of seeds that every expectation is held against, beside the scenario's own.
+const SEEDS: u64 = 3;
 
 fn scenarios() -> impl Iterator<Item = Scenario> {
     library::ids().map(|id| library::load(id).expect("the id is one of the list"))
@@ -37,7 +37,8 @@ fn every_incident_says_what_it_expects_before_and_after_its_fix() {
 fn what_is_expected_comes_about_whatever_the_seed() {
     for scenario in scenarios() {
         for expected in &scenario.expectations {
-            for seed in std::iter::once(None).chain(SEEDS.map(Some)) {
+            let others = seeds::range(0, SEEDS).map(|seed| Some(seed + 1));
+            for seed in std::iter::once(None).chain(others) {
                 let run = played(&scenario, expected.release, seed);
                 let (_, met) = run.expectation(0).expect("this release is one of them");
                 for (check, met) in expected.checks.iter().zip(met) {

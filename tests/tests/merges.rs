@@ -104,7 +104,7 @@ fn random_faults(seed: u64) {
 
 #[test]
 fn splits_and_merges_end_well_under_random_faults() {
-    (1..=20).for_each(random_faults);
+    seeds::range(3, 20).for_each(|seed| random_faults(seed + 1));
 }
 
 #[test]

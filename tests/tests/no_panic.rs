@@ -25,7 +25,7 @@ const SEEDS: u64 = 100;
 #[test]
 fn random_sessions_do_not_panic() {
     let rules = Rules::read();
-    let seeds = tests::seeds(SEEDS);
+    let seeds = seeds::range(20, SEEDS);
     let mut reached = BTreeSet::new();
     let mut panics: BTreeMap<String, (Vec<u64>, String)> = BTreeMap::new();
     for seed in seeds.clone() {
@@ -47,7 +47,7 @@ fn random_sessions_do_not_panic() {
     assert!(panics.is_empty(), "{}", report.collect::<String>());
 
     // Another range may be too short to reach everything.
-    if seeds.start == 0 && SEEDS <= seeds.end {
+    if seeds::include_all(&seeds, SEEDS) {
         let missing: Vec<String> = required().filter(|fact| !reached.contains(fact)).collect();
         assert!(missing.is_empty(), "the sessions never reached: {missing:#?}");
     }

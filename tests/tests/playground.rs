@@ -397,8 +397,10 @@ fn offers(view: &ClusterView, allowed: Allowed) -> Vec<Vec<Choice>> {
 
 #[test]
 fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions() {
+    const SEEDS: u64 = 24;
+    let seeds = seeds::range(4, SEEDS);
     let (mut marks, mut healths, mut causes) = (Vec::new(), Vec::new(), 0);
-    for seed in 0..24 {
+    for seed in seeds.clone() {
         let (mut visit, mut random) = (Visit::of(library::PLAYGROUND), Prng::new(seed));
         for _ in 0..12 {
             let views = Vec::from_iter(&visit.views);
@@ -439,6 +441,9 @@ fn picture_verdict_and_headline_agree_with_the_simulation_after_random_actions()
                 check_any_scene(&visit, &mut random, &context);
             }
         }
+    }
+    if !seeds::include_all(&seeds, SEEDS) {
+        return;
     }
     assert!(causes > 50, "only {causes} headlines named an action");
     use Mark::{

@@ -13,7 +13,8 @@ use view::Lang;
 
 type Files = Vec<(String, String)>;
 
-const SEEDS: std::ops::Range<u64> = 1_000..1_024;
+const SEEDS: u64 = 24;
+const FIRST_SEED: u64 = 1_000;
 const COMMANDS: [&str; 4] = [
     "stop store 1",
     "pd-ctl store delete 2",
@@ -110,7 +111,8 @@ fn remove(json: &mut serde_json::Value, field: &str) {
 #[test]
 fn less_input_never_reassures() {
     let (mut wrong, mut faulty) = (Vec::new(), 0);
-    for seed in SEEDS {
+    let seeds = seeds::range(8, SEEDS);
+    for seed in seeds.clone().map(|seed| FIRST_SEED + seed) {
         let (case, mut prng) = (Case::of(seed), Prng::new(seed));
         let files = operator::files(&mut case.run());
         let whole = outcome(&files);
@@ -143,6 +145,8 @@ fn less_input_never_reassures() {
             );
         }
     }
-    assert!(faulty > 10, "only {faulty} clusters have a fault");
+    if seeds::include_all(&seeds, SEEDS) {
+        assert!(faulty > 10, "only {faulty} clusters have a fault");
+    }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

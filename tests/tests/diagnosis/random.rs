@@ -1,13 +1,14 @@
 //! Random clusters with a fault or none. `cargo xtask exam` runs many more seeds, and with
 //! `--seeds 1` prints the case as a scenario.
 
-use std::ops::Range;
-
 use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::{self, Score, busy, gate, truth};
 use tests::operator::cluster;
+
+/// A rate is checked only among at least so many seeds.
+const SEEDS: u64 = 200;
 
 /// The promises whose rates are checked.
 const PROMISES: [&str; 6] = [
@@ -22,18 +23,23 @@ const PROMISES: [&str; 6] = [
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_simulation_examines_the_diagnosis() {
-    let Range { start: from, end } = tests::seeds(200);
-    let seeds = end - from;
+    let seeds = seeds::range(20, SEEDS);
+    let count = seeds.end - seeds.start;
     let mut score = Score::default();
-    (from..end).for_each(|seed| examine_seed(seed, &mut score));
-    if seeds == 1 {
-        println!("{}", Case::of(from).script());
+    seeds.clone().for_each(|seed| examine_seed(seed, &mut score));
+    if count == 1 {
+        println!("{}", Case::of(seeds.start).script());
     }
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
     for promise in PROMISES {
         // The gate is strict on purpose. The other promises allow no exception among CI's seeds.
-        let least = if promise == PROMISES[1] || seeds > 200 { 95 } else { 100 };
+        let allows_exceptions = promise == PROMISES[1] || SEEDS < count;
+        // A few seeds give no rate, and may not test every promise.
+        if count < SEEDS && (allows_exceptions || !score.rates.contains_key(promise)) {
+            continue;
+        }
+        let least = if allows_exceptions { 95 } else { 100 };
         assert!(score.percent(promise) >= least, "{promise}\n{score}");
     }
 }
@@ -41,13 +47,13 @@ fn the_simulation_examines_the_diagnosis() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
-    let Range { start: from, end } = tests::seeds(200);
-    let seeds = end - from;
+    let seeds = seeds::range(40, SEEDS);
+    let count = seeds.end - seeds.start;
     let mut score = Score::default();
-    (from..end).for_each(|seed| busy::examine(seed, &mut score));
+    seeds.for_each(|seed| busy::examine(seed, &mut score));
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
-    assert!(seeds < 200 || score.percent(busy::HEALTHY) >= 99, "{score}");
+    assert!(count < SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
 }
 
 /// Rare cases: the only Region with a majority on Up stores has not reported to a new leader.

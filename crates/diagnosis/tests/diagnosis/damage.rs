@@ -16,9 +16,6 @@ use text::Lang;
 use crate::samples::random::sample;
 use crate::samples::{read, saved, shapes, written};
 
-/// How many seeds are tried where nothing else is asked for.
-const SEEDS: u64 = 2_000;
-
 /// How much of a file is damaged: enough for some dozens of Regions.
 const LONGEST: usize = 16 << 10;
 
@@ -65,25 +62,25 @@ const HARM: [&[u8]; 38] = [
 ];
 
 /// Adds the beginning of each file in a folder, and in its folders.
-fn add_files(folder: &Path, seeds: &mut Vec<Vec<u8>>) {
+fn add_files(folder: &Path, corpus: &mut Vec<Vec<u8>>) {
     let entries = fs::read_dir(folder).unwrap_or_else(|e| panic!("{}: {e}", folder.display()));
     let entries = entries.map(|entry| entry.expect("a folder can be listed").path());
     let mut paths: Vec<_> = entries.collect();
     paths.sort();
     for path in paths {
         if path.is_dir() {
-            add_files(&path, seeds);
+            add_files(&path, corpus);
         } else {
             let mut text = fs::read(&path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
             text.truncate(LONGEST);
-            seeds.push(text);
+            corpus.push(text);
         }
     }
 }
 
 /// A text with a few things gone wrong in it.
-fn damaged(seeds: &[Vec<u8>], prng: &mut Prng) -> Vec<u8> {
-    let mut text = seeds[prng.below(seeds.len())].clone();
+fn damaged(corpus: &[Vec<u8>], prng: &mut Prng) -> Vec<u8> {
+    let mut text = corpus[prng.below(corpus.len())].clone();
     for _ in 0..=prng.below(6) {
         let (a, b) = (prng.below(text.len() + 1), prng.below(text.len() + 1));
         let (from, to) = (a.min(b), a.max(b).min(a.min(b) + 80));
@@ -99,7 +96,7 @@ fn damaged(seeds: &[Vec<u8>], prng: &mut Prng) -> Vec<u8> {
                 drop(text.splice(from..from, harm.iter().copied()));
             }
             4 => {
-                let other = &seeds[prng.below(seeds.len())];
+                let other = &corpus[prng.below(corpus.len())];
                 let at = prng.below(other.len() + 1);
                 drop(text.splice(from..to, other[at..].iter().take(400).copied()));
             }
@@ -146,22 +143,20 @@ fn check(snapshot: &Snapshot) {
 
 #[test]
 fn damaged_files_are_read_as_far_as_they_go() {
-    let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
-    let mut seeds: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
+    let mut corpus: Vec<Vec<u8>> = shapes::all().into_iter().map(String::into_bytes).collect();
     for rows in &sample(&mut Prng::new(1)).results {
-        seeds.extend(saved::FORMS.map(|form| saved::printed(rows, form).into_bytes()));
+        corpus.extend(saved::FORMS.map(|form| saved::printed(rows, form).into_bytes()));
     }
-    seeds.extend(
+    corpus.extend(
         shapes::all().iter().map(|it| written(&read(&[("it", it.as_bytes())])).into_bytes()),
     );
     for folder in env::var_os("FUZZ_FOLDERS").iter().flat_map(env::split_paths) {
-        add_files(&folder, &mut seeds);
+        add_files(&folder, &mut corpus);
     }
-    let from = number("FUZZ_FROM").unwrap_or(0);
-    for seed in from..from + number("FUZZ_SEEDS").unwrap_or(SEEDS) {
+    for seed in seeds::range(400, 2_000) {
         let mut prng = Prng::new(seed);
         let files = [(); 2].map(|()| {
-            let text = damaged(&seeds, &mut prng);
+            let text = damaged(&corpus, &mut prng);
             match prng.below(40) {
                 0 => damaged(&[saved::packed(&[("it", &text)], &mut prng)], &mut prng),
                 1 => damaged(

@@ -1,11 +1,7 @@
 //! The plan beside a judge that counts in another way, on random clusters. Each is written as PD
 //! prints it, and read.
-//!
-//! To search further:
-//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-diagnosis --test random_clusters`.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
 use diagnosis::Plan;
 use sim::prng::Prng;
@@ -15,28 +11,25 @@ use sim::{RegionId, StoreId, TableId};
 
 use crate::pasted;
 
-/// What cargo test looks at.
-const SEEDS: Range<u64> = 0..150;
+const SEEDS: u64 = 150;
 
 /// The judge tries that many sets of stores to find the smallest ones; then it has no opinion.
 const TRIED: usize = 20_000;
 
 #[test]
 fn the_judge_agrees_about_every_cluster() {
-    let asked = std::env::var("PLAN_SEEDS").ok();
-    let seeds = asked.map_or(SEEDS, |seeds| {
-        let (from, to) = seeds.split_once("..").expect("PLAN_SEEDS=FROM..TO");
-        from.parse().expect("a number")..to.parse().expect("a number")
-    });
+    let seeds = seeds::range(50, SEEDS);
     let (mut lost, mut judged) = (0, 0);
-    for seed in seeds {
+    for seed in seeds.clone() {
         let cluster = Cluster::of(seed);
         let snapshot = pasted(&cluster.files(&mut Prng::new(seed)));
         let plan = Plan::of(&snapshot, cluster.named.as_ref());
         lost += usize::from(0 < plan.regions.lost());
         judged += usize::from(cluster.judge(&plan, seed));
     }
-    assert!(0 < lost && 0 < judged, "the clusters show nothing: {lost} {judged}");
+    if SEEDS <= seeds.end - seeds.start {
+        assert!(0 < lost && 0 < judged, "the clusters show nothing: {lost} {judged}");
+    }
 }
 
 /// A cluster as it is, before PD describes it.

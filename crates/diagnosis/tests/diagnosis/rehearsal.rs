@@ -1,10 +1,7 @@
 //! The rehearsal beside recoveries of whole clusters in the simulation: of random ones, with random
 //! logs. What it calls "never" must not happen there, and what it calls "always" must.
-//!
-//! `PLAN_SEEDS=1000..20000 cargo test -p regionscope-diagnosis --test rehearsal` searches further.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
 use cluster_files::{LogPosition, Snapshot, Store};
 use diagnosis::recovery::rehearsal::{
@@ -24,9 +21,6 @@ use sim::{
 use crate::samples::read;
 use crate::{before, pasted, recorded, recoveries};
 
-/// What cargo test looks at.
-const SEEDS: Range<u64> = 0..40;
-
 const RELEASES: [Release; 6] = [
     Release::V6_5_5,
     Release::V7_1_2,
@@ -38,13 +32,8 @@ const RELEASES: [Release; 6] = [
 
 #[test]
 fn whole_clusters_fare_as_rehearsed() {
-    let asked = std::env::var("PLAN_SEEDS").ok();
-    let seeds = asked.map_or(SEEDS, |seeds| {
-        let (from, to) = seeds.split_once("..").expect("PLAN_SEEDS=FROM..TO");
-        from.parse().expect("a number")..to.parse().expect("a number")
-    });
     let mut seen = BTreeMap::new();
-    for seed in seeds {
+    for seed in seeds::range(10, 40) {
         let case = Case::of(seed);
         let rehearsal = rehearse(&case.snapshot, &case.failed, case.release)
             .unwrap_or_else(|| panic!("seed {seed}: PD accepts the command"));

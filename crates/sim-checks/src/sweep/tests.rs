@@ -1,5 +1,7 @@
 //! Plans can be carried out, are the seed's, and what fails is named and shortened.
 
+use std::sync::LazyLock;
+
 use sim::sorted::SortedSet;
 
 use scenario::{Run, Scenario};
@@ -37,13 +39,11 @@ fn plans_are_the_seed_s_and_differ_between_seeds() {
     assert_eq!((old.setup, old.actions), (new.setup, new.actions));
 }
 
-/// Seeds that are tried under 8.5.8 here; `cargo xtask sweep` tries thousands.
-const TRIED: std::ops::Range<u64> = 0..60;
-
+/// `cargo xtask sweep` tries thousands of seeds.
 #[test]
 fn nothing_fails_under_8_5_8_but_what_is_listed() {
     let mut summary = Summary::new(Release::V8_5_8);
-    for seed in TRIED {
+    for seed in seeds::range(10, 60) {
         let plan = Plan::under(seed, Release::V8_5_8);
         summary.count(seed, &SweepRun::of(&plan).found);
     }
@@ -52,7 +52,7 @@ fn nothing_fails_under_8_5_8_but_what_is_listed() {
 
 #[test]
 fn dead_learners_are_found_under_8_5_2_and_not_under_8_5_8() {
-    let (seed, finding) = (first(Anomaly::DeadLearner, Release::V8_5_2), Anomaly::DeadLearner);
+    let (seed, finding) = (*DEAD_LEARNER_IN_8_5_2, Anomaly::DeadLearner);
     let comes_to = |release| {
         let found = SweepRun::of(&Plan::under(seed, release)).found;
         found.iter().any(|found| found.finding == finding)
@@ -101,6 +101,10 @@ fn a_tombstone_that_is_newer_than_the_recovered_region_is_named() {
     assert!(found.iter().all(is_known), "{found:?}");
 }
 
+/// The search for this seed is slow, so its tests share it.
+static DEAD_LEARNER_IN_8_5_2: LazyLock<u64> =
+    LazyLock::new(|| first(Anomaly::DeadLearner, Release::V8_5_2));
+
 /// The first seed that comes to a finding, which has to be one of the first few hundred.
 fn first(finding: Anomaly, release: Release) -> u64 {
     let finds = |seed: &u64| {
@@ -113,7 +117,7 @@ fn first(finding: Anomaly, release: Release) -> u64 {
 #[test]
 fn a_failing_seed_is_shortened_and_its_scenario_comes_to_the_same_end() {
     let (finding, release) = (Anomaly::DeadLearner, Release::V8_5_2);
-    let plan = Plan::under(first(finding, release), release);
+    let plan = Plan::under(*DEAD_LEARNER_IN_8_5_2, release);
     let short = shrink(&plan, finding);
     assert!(short.actions.len() < plan.actions.len(), "{short}");
     assert!(short.setup.stores.len() <= plan.setup.stores.len());
@@ -147,7 +151,7 @@ fn every_drawn_setup_is_read_as_it_was_written() {
 
 #[test]
 fn every_drawn_command_is_read_as_it_was_written() {
-    for seed in 0..300 {
+    for seed in seeds::range(60, 300) {
         for plan in [Plan::of(seed), Plan::under(seed, Release::V8_5_8)] {
             for action in &plan.actions {
                 let Action::Command(command) = action else { continue };

@@ -1,0 +1,28 @@
+//! The seeds of the random tests: a few in a quick run, all in CI, and any number on request.
+//!
+//! | Environment | Seeds |
+//! |---|---|
+//! | | A few, from 0 |
+//! | `ALL_SEEDS=1` | All, from 0 |
+//! | `FUZZ_SEEDS=N` | N, whatever `ALL_SEEDS` says |
+//! | `FUZZ_FROM=S` | The same number, from S |
+
+use std::env;
+use std::ops::Range;
+
+/// The seeds that a test tries. Choose `few` so that it takes a few seconds at most.
+pub fn range(few: u64, all: u64) -> Range<u64> {
+    let usual = if setting("ALL_SEEDS") == Some(1) { all } else { few };
+    let from = setting("FUZZ_FROM").unwrap_or(0);
+    from..from + setting("FUZZ_SEEDS").unwrap_or(usual)
+}
+
+/// Whether `seeds` include `0..all`. Only then may a test assert that they reach every case.
+pub fn include_all(seeds: &Range<u64>, all: u64) -> bool {
+    seeds.start == 0 && all <= seeds.end
+}
+
+fn setting(name: &str) -> Option<u64> {
+    let value = env::var(name).ok()?;
+    Some(value.parse().unwrap_or_else(|_| panic!("{name}={value} is not a number")))
+}
