@@ -2,7 +2,6 @@
 
 use std::path::{Path, PathBuf};
 
-/// The folder of the recorded files.
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("scripts")
 }

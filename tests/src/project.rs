@@ -17,11 +17,9 @@ pub fn root() -> &'static Path {
         .expect("the package `tests` lies directly below the workspace's root")
 }
 
-/// A file of the project with its content.
 pub struct File {
     /// Its path from the project's root.
     pub path: String,
-    /// What it says.
     pub text: String,
 }
 

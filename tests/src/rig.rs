@@ -20,7 +20,6 @@ region 10 table test.t rows .. leader 1 voters 1 2 3 learners 7
 
 /// A cluster that is asked for things in the words people type.
 pub struct Rig {
-    /// The cluster itself.
     pub cluster: Cluster,
 }
 
@@ -53,7 +52,6 @@ impl Rig {
         self.try_ask(line).unwrap_or_else(|refusal| panic!("{line}: {refusal}"));
     }
 
-    /// Lets milliseconds pass.
     #[track_caller]
     pub fn wait(&mut self, ms: u64) {
         pass(&mut self.cluster, ms);
@@ -68,7 +66,6 @@ impl Rig {
         assert!(comes_true(&mut self.cluster, ms, 1, is_so), "it is still not so after {ms} ms");
     }
 
-    /// Whether such an event has happened.
     pub fn has_seen(&self, is_it: impl Fn(&EventKind) -> bool) -> bool {
         self.cluster.events().iter().any(|event| is_it(&event.kind))
     }

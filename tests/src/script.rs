@@ -69,7 +69,6 @@ fn check(File { path, text }: &File) {
 /// An event may name dozens of regions.
 const MOST_CHARACTERS: usize = 200;
 
-/// A script as it is read.
 struct Script<'a> {
     path: &'a str,
     /// The worlds it is played in, by what is written in brackets.
@@ -84,7 +83,6 @@ struct Script<'a> {
     asked: &'a str,
 }
 
-/// A line of the record.
 struct Line {
     /// How many lines of the script had been asked.
     after: usize,

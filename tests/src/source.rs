@@ -88,7 +88,6 @@ fn raw_string_length(rest: &[char]) -> Option<usize> {
 
 /// A function with a body.
 pub struct Function {
-    /// What it is called.
     pub name: String,
     /// Its place in the characters of the source.
     pub characters: Range<usize>,

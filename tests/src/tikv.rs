@@ -16,22 +16,19 @@ use sim::{Cluster, Knobs, PeerId, Refusal, RegionId, Setup, StoreId};
 
 use crate::rig::{self, command};
 
-/// One election timeout, in milliseconds.
 pub const ELECTION_MS: u64 = ELECTION_TICKS as u64 * TICK_MS;
 
 /// How long anything that has to happen is waited for: their helpers poll for two seconds, which
 /// are eight of their election timeouts.
 const PATIENCE: u64 = 8 * ELECTION_MS;
 
-/// The seeds that each of these tests is run with.
 pub const SEEDS: std::ops::RangeInclusive<u64> = 1..=5;
 
 /// The region that everything is about.
 pub const REGION: RegionId = RegionId(1);
 
-/// See the module. The peer of store N has the id 10 + N.
+/// The peer of store N has the id 10 + N.
 pub struct TikvCluster {
-    /// The cluster itself.
     pub cluster: Cluster,
     /// The step of the next plan: each report then tells which plan it answers.
     next_step: u64,
@@ -103,7 +100,6 @@ impl TikvCluster {
         answer
     }
 
-    /// Lets time pass.
     #[track_caller]
     pub fn wait(&mut self, ms: u64) {
         rig::pass(&mut self.cluster, ms);
@@ -333,13 +329,11 @@ impl TikvCluster {
         self.plan(store, &format!("demote {REGION} {}", peers.join(",")))
     }
 
-    /// Stops stores.
     #[track_caller]
     pub fn stop(&mut self, stores: &[u64]) {
         self.tell(&format!("stop store {}", list(stores)));
     }
 
-    /// Starts stores.
     #[track_caller]
     pub fn start(&mut self, stores: &[u64]) {
         self.tell(&format!("start store {}", list(stores)));

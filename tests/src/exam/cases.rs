@@ -26,9 +26,7 @@ pub struct Case {
     pub name: String,
     /// The codes of which one has to be reported. Empty if no fault was injected.
     pub expected: &'static [Code],
-    /// The TiKV stores.
     pub tikv: Vec<u64>,
-    /// The TiFlash stores.
     pub tiflash: Vec<u64>,
     /// The tables, each with the TiFlash replicas that it has at the start.
     pub tables: Vec<(String, u64)>,

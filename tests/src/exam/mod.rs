@@ -81,7 +81,6 @@ pub fn report(input: &Snapshot) -> Report<'_> {
     Report::of(input, &Options { releases, ..Options::default() })
 }
 
-/// The codes of findings, for a message.
 pub fn codes(findings: &[Finding]) -> Vec<&'static str> {
     findings.iter().map(|finding| finding.code.name()).collect()
 }
@@ -186,7 +185,6 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
     finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
 }
 
-/// Whether a step changes the cluster.
 pub fn changes(step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckMount, CheckTable, FindRegion, Save, ShowOperators};
     step.until().is_none()
