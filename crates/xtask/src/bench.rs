@@ -61,8 +61,9 @@ const BUDGETS: [Budget; 23] = [
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     page::build(workspace, Build::RELEASE)?;
-    let mut measured = native(workspace, "regionscope-sim-checks", "bench")?;
-    measured.extend(native(workspace, "regionscope-diagnosis", "plan_bench")?);
+    let mut measured =
+        native(workspace, &["-p", "regionscope-sim-checks", "-F", "sweep"], "bench")?;
+    measured.extend(native(workspace, &["-p", "regionscope-diagnosis"], "plan_bench")?);
     measured.extend(in_the_page(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {
@@ -79,9 +80,13 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
 }
 
 /// What an example of a crate has measured, by row.
-fn native(workspace: &Workspace, package: &str, example: &str) -> Result<BTreeMap<String, String>> {
-    let mut cargo = workspace.cargo(&["run", "--release", "--package", package]);
-    rows(cargo.args(["--example", example]))
+fn native(
+    workspace: &Workspace,
+    package: &[&str],
+    example: &str,
+) -> Result<BTreeMap<String, String>> {
+    let mut cargo = workspace.cargo(&["run", "--release", "--example", example]);
+    rows(cargo.args(package))
 }
 
 /// What the test `page_bench` measures in a browser, by row.

@@ -12,7 +12,30 @@ use crate::workspace::{self, Workspace};
 const SLOW: &[&str] = &[];
 
 /// Parts of the names of the tests that call `seeds::range`. CI runs them again with all seeds.
-const RANDOM: &[&str] = &[];
+const RANDOM: &[&str] = &[
+    "advice::advice_in_random_runs",
+    "damage::damaged_files",
+    "determinism::how_time_is_sliced",
+    "determinism::no_seed_breaks",
+    "determinism::seeds_tell",
+    "diagnosis::one_source::a_simulated_cluster",
+    "diagnosis::properties::less_input",
+    "diagnosis::random::the_",
+    "fuzz::",
+    "incident::from_8_5_5_on",
+    "incident::in_8_5_2_some",
+    "incident::the_worlds_part",
+    "incident::with_a_black_list",
+    "incident::with_a_quiet_retry",
+    "library::what_is_expected_comes",
+    "merges::splits_and_merges_end_well",
+    "no_panic::random_sessions",
+    "playground::picture_verdict",
+    "random_clusters::the_judge",
+    "rehearsal::whole_clusters",
+    "sweep::tests::every_drawn_command",
+    "sweep::tests::nothing_fails",
+];
 
 /// Compiles all native test programs. xtask is selected apart, as it is for running it: among the
 /// others, its large dependencies would be built again.

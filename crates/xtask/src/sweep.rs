@@ -9,5 +9,5 @@ use crate::workspace::{self, Workspace};
 /// `--scripts` and `--table FILE`. Errors if something failed that is no known limit.
 pub(crate) fn run(workspace: &Workspace, arguments: &[&str]) -> Result<()> {
     let mut cargo = workspace.cargo(&["run", "--release", "--package", "regionscope-sim-checks"]);
-    workspace::run(cargo.args(["--example", "sweep", "--"]).args(arguments))
+    workspace::run(cargo.args(["--features", "sweep", "--example", "sweep", "--"]).args(arguments))
 }

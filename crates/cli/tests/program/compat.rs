@@ -1,0 +1,308 @@
+//! Command lines of earlier versions keep their exit statuses and JSON fields, and the program
+//! prints the notices about old or altered input. `tests/compat/README.md` describes the fixtures.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, bail};
+use serde_json::{Value, json};
+
+use crate::{TESTS, call};
+
+fn fixtures(commit: &str) -> PathBuf {
+    Path::new(TESTS).join("compat").join(commit)
+}
+
+/// Collects `PATH TYPE` for each value. Keys that are data, such as store IDs, become `*`.
+fn fields(value: &Value, path: &str, found: &mut BTreeSet<String>) {
+    let kind = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "boolean",
+        Value::Number(_) => "number",
+        Value::String(_) => "string",
+        Value::Array(items) => {
+            items.iter().for_each(|item| fields(item, &format!("{path}[]"), found));
+            "array"
+        }
+        Value::Object(members) => {
+            for (key, member) in members {
+                let is_data = key.contains([' ', '.']) || key.parse::<u64>().is_ok();
+                fields(member, &format!("{path}.{}", if is_data { "*" } else { key }), found);
+            }
+            "object"
+        }
+    };
+    found.extend([format!("{path} {kind}"), format!("{path} any")]);
+}
+
+/// Collects what has to stay of an output: the fields of JSON, or the heading of a CSV table.
+fn shape(output: &[u8], found: &mut BTreeSet<String>) {
+    if let Ok(json) = serde_json::from_slice(output) {
+        fields(&json, "", found);
+    } else if let Some(heading) = String::from_utf8_lossy(output).lines().next() {
+        found.insert(heading.to_owned());
+    }
+}
+
+/// The shape of a recorded output. A field that had no value may have any.
+fn recorded_shape(path: &Path) -> Result<BTreeSet<String>> {
+    let mut recorded = BTreeSet::new();
+    shape(&fs::read(path).with_context(|| path.display().to_string())?, &mut recorded);
+    recorded.retain(|field| !field.ends_with(" null"));
+    Ok(recorded)
+}
+
+/// What `commands.txt` asks of a call. It lists the fields, or names a file with the output.
+fn promised<'a>(folder: &Path, lines: impl Iterator<Item = &'a str>) -> Result<BTreeSet<String>> {
+    let mut promised = BTreeSet::new();
+    for line in lines {
+        if let Some((status, file)) = line.split_once(", output in ") {
+            promised.insert(status.to_owned());
+            promised.extend(recorded_shape(&folder.join(file))?);
+        } else {
+            promised.insert(line.to_owned());
+        }
+    }
+    Ok(promised)
+}
+
+/// Runs a command line, and returns a message for each promised status or field that it lacks.
+fn broken_promises(commit: &str, line: &str, promised: &BTreeSet<String>) -> Result<Vec<String>> {
+    let output = call(&fixtures(commit), line);
+    let status = format!("exit {}", output.status.code().context("it exits by itself")?);
+    let mut found = BTreeSet::from([status]);
+    shape(&output.stdout, &mut found);
+    let missing = promised.difference(&found);
+    Ok(missing.map(|missing| format!("{commit}: {line}: no `{missing}`")).collect())
+}
+
+fn json_of(folder: &Path, line: &str) -> Result<Value> {
+    serde_json::from_slice(&call(folder, line).stdout).with_context(|| line.to_owned())
+}
+
+#[test]
+fn command_lines_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+    let mut faults = Vec::new();
+    for (commit, least) in [("55eb78a", 21), ("c5760fc", 21), ("89ff3086", 10)] {
+        let folder = fixtures(commit);
+        let recorded = fs::read_to_string(folder.join("commands.txt"))?;
+        let calls: Vec<&str> = recorded.split("$ regionscope ").skip(1).collect();
+        assert!(calls.len() >= least, "{commit}");
+        for recorded in calls {
+            let mut lines = recorded.lines().filter(|l| !l.is_empty() && !l.starts_with('#'));
+            let line = lines.next().context("a command line")?;
+            faults.extend(broken_promises(commit, line, &promised(&folder, lines)?)?);
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn command_lines_of_89868bde_keep_their_exit_statuses_and_json_fields() -> Result<()> {
+    let folder = fixtures("89868bde");
+    let table = fs::read_to_string(folder.join("commands.tsv"))?;
+    let rows = Vec::from_iter(table.lines().skip(1).map(|row| Vec::from_iter(row.split('\t'))));
+    assert_eq!(rows.len(), 16);
+    let mut faults = Vec::new();
+    for row in rows {
+        let [command, status, file] = row[..] else { bail!("not three columns: {row:?}") };
+        let mut promised = recorded_shape(&folder.join(file))?;
+        // Text for people may change.
+        if file.ends_with(".txt") {
+            promised.clear();
+        }
+        promised.insert(format!("exit {status}"));
+        let line = command.strip_prefix("regionscope ").context("it calls the program")?;
+        faults.extend(broken_promises("89868bde", line, &promised)?);
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn deprecated_fields_equal_their_replacements() -> Result<()> {
+    let loops = ["/resolves/1/needless_loops", "/resolves/1/orphaned_resolve_loops"];
+    for (line, [old, new]) in [
+        ("contrast pd-9624 --until 1s --json", ["/worlds", "/clusters"]),
+        ("run pd-9624 --until 10m --json", ["/ghost_peers", "/dead_peers"]),
+        ("run tikv-9590 --until 10m --json", loops),
+    ] {
+        let json = json_of(&fixtures(""), line)?;
+        assert!(json.pointer(&format!("{old}/0")).is_some(), "{line}: {old} is empty");
+        assert_eq!(json.pointer(old), json.pointer(new), "{line}");
+    }
+    Ok(())
+}
+
+#[test]
+fn notices_go_to_standard_error_once() -> Result<()> {
+    let link = include_str!("../../../../tests/inputs/ends-differently.link").trim();
+    let differs = "Cluster A, exercise solved: was yes, now no.";
+    for (line, status, notice) in [
+        ("run scenarios/tikv-9590.scn --until 1s --json", 0, "It opens as 5.0.0-rc"),
+        ("run tikv-9590 --tikv 4.0.16 --until 1s", 0, "It opens as 5.0.0-rc"),
+        ("run #v1.DQL_CAACKDgAAAD1GgA --until 1s", 0, "revision 1 of tikv-18440"),
+        (&format!("verify {link}"), 1, differs),
+        (&format!("run {link} --json"), 0, differs),
+        (&format!("contrast {link} --until 1s"), 0, differs),
+        (&format!("render {link} --format svg"), 0, differs),
+    ] {
+        let output = call(&fixtures("55eb78a"), line);
+        assert_eq!(output.status.code(), Some(status), "{line}");
+        assert_eq!(String::from_utf8(output.stderr)?.matches(notice).count(), 1, "{line}");
+        assert!(!String::from_utf8(output.stdout)?.contains(notice), "{line}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_list_of_links_may_come_from_mail_or_windows() -> Result<()> {
+    let links = fs::read_to_string(fixtures("c5760fc").join("solved-links.txt"))?;
+    let (front, back) = links.lines().next().context("a link")?.split_at(72);
+    let short = "https://example.org/lab/?lang=en&amp;incident=pd%2D10350&at=700000&cure=2";
+    let list = format!("\u{feff}<{front}\r\n{back}>.\r\n{short}\r\n{front} {back}。\r\n");
+    let folder = tempfile::tempdir()?;
+    let utf16 = |unit: fn(u16) -> [u8; 2]| list.encode_utf16().flat_map(unit).collect();
+    for bytes in [list.as_bytes().to_vec(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+        fs::write(folder.path().join("links.txt"), bytes)?;
+        let output = call(folder.path(), "verify - < links.txt");
+        assert!(output.stderr.is_empty(), "{output:?}");
+        let table = String::from_utf8(output.stdout)?;
+        assert!(table.lines().count() == 4 && !table.contains("cannot be opened"), "{table}");
+    }
+    assert_eq!(call(folder.path(), "verify -").status.code(), Some(64), "the list is empty");
+    Ok(())
+}
+
+#[test]
+fn a_file_may_be_named_like_a_link() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::write(folder.path().join("v2.scn"), "scenario own-cluster\n")?;
+    let output = call(folder.path(), "run v2.scn");
+    assert!(output.status.success(), "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn contrast_takes_the_first_two_clusters_of_a_run() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    let run = "scenario own-cluster\nrun\ncluster 8.5.2\ncluster 8.5.5\ncluster 8.5.8\n\
+               at 0s in c stop store 1\nuntil 1s\n";
+    fs::write(folder.path().join("three.scn"), run)?;
+    let output = call(folder.path(), "contrast three.scn");
+    assert!(output.status.success(), "{output:?}");
+    Ok(())
+}
+
+#[test]
+fn a_masked_file_holds_the_same_cluster() -> Result<()> {
+    let plan = json_of(&fixtures("c5760fc"), "plan masked-plan.txt --tikv 8.5.8 --json")?;
+    assert_eq!(plan["read"]["stores"], 7);
+    assert_eq!(plan["read"]["regions"], 70);
+    assert_eq!(plan["failed"], json!([1, 4, 5, 6]));
+    assert_eq!(plan["regions"]["majority_lost"], 38);
+    Ok(())
+}
+
+#[test]
+fn a_snapshot_and_its_masked_file_hold_the_same_cluster() -> Result<()> {
+    for folder in ["89ff3086", "89868bde"].map(fixtures) {
+        for input in ["snapshot", "masked.txt"] {
+            let place = folder.join(input).display().to_string();
+            let plan = json_of(&folder, &format!("plan {input} --json"))?;
+            assert_eq!(plan["read"]["stores"], 5, "{place}");
+            assert_eq!(plan["read"]["regions"], 12, "{place}");
+            assert_eq!(plan["failed"], json!([4, 5]), "{place}");
+            assert_eq!(plan["regions"]["majority_lost"], 4, "{place}");
+            let regained = |store| json!({ "store": store, "regions_regained": 4 });
+            assert_eq!(plan["alone"], json!([regained(4), regained(5)]), "{place}");
+
+            let output = call(&folder, &format!("diagnose {input}"));
+            assert_eq!(output.status.code(), Some(1), "{place}");
+            let text = String::from_utf8(output.stdout)?;
+            for part in
+                ["3 tables", "1 placement rule", "Unavailable: Regions have lost their majority"]
+            {
+                assert!(text.contains(part), "{place}: no `{part}` in {text}");
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_member_of_pd_is_down_in_the_snapshot_and_the_masked_file_of_89868bde() -> Result<()> {
+    let folder = fixtures("89868bde");
+    for (input, has_addresses) in [("snapshot", true), ("masked.txt", false)] {
+        let report = json_of(&folder, &format!("diagnose {input} --json"))?;
+        let findings = report["findings"].as_array().context("it lists findings")?;
+        assert!(findings.iter().any(|finding| finding["code"] == "pd-member-down"), "{report}");
+        assert_eq!(report.to_string().contains("10.0."), has_addresses, "{report}");
+    }
+    let report = json_of(&folder, "diagnose snapshot --before 'restart host 10.0.1.11' --json")?;
+    assert_eq!(report["before"]["answer"], "unsafe");
+    assert!(report["before"]["reasons"].to_string().contains("1 of its 3 members"), "{report}");
+    Ok(())
+}
+
+#[test]
+fn an_own_lesson_passes_its_check_and_judges_its_answer() -> Result<()> {
+    let folder = fixtures("89ff3086");
+    let link = fs::read_to_string(folder.join("own-lesson-link.txt"))?;
+    for line in [
+        "check own-lesson.scn",
+        &format!("check {}", link.trim()),
+        "verify --exercise own-lesson.scn - < own-lesson-hand-in.txt",
+    ] {
+        let output = call(&folder, line);
+        assert!(output.status.success(), "{line}: {output:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_own_course_and_the_drafted_lesson_of_89868bde_pass_their_checks() -> Result<()> {
+    for (file, lessons) in [("own-course.txt", 3), ("lesson-from-run.scn", 1)] {
+        let output = call(&fixtures("89868bde"), &format!("check {file}"));
+        assert!(output.status.success(), "{file}: {output:?}");
+        let text = String::from_utf8(output.stdout)?;
+        assert_eq!(text.lines().filter(|line| line.starts_with("ok ")).count(), lessons, "{text}");
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_judges_the_answers_of_89868bde_whose_exercise_it_has() -> Result<()> {
+    let (own, ticket) = (r#"Retire a store: <old> & ""new"""#, "Data disks are not mounted");
+    let answers =
+        [("learner-1", own), ("learner-1", ticket), ("learner-2", ticket), ("learner-2", own)];
+    let (unchecked, solved) = (r#""not checked","""#, r#""solved",2"#);
+    for (flags, results) in [
+        ("", [unchecked, r#""not solved",4"#, r#""solved",3"#, unchecked]),
+        ("--exercise own-course.txt", [solved, unchecked, unchecked, solved]),
+    ] {
+        let output = call(&fixtures("89868bde"), &format!("verify {flags} --csv - < hand-ins.txt"));
+        let table = String::from_utf8(output.stdout)?;
+        for (number, ((name, exercise), result)) in (1..).zip(answers.into_iter().zip(results)) {
+            let row = format!(r#"{number},"{name}","{exercise}",{result},"#);
+            assert!(table.lines().any(|line| line.starts_with(&row)), "no {row} in {table}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_runbook_of_89868bde_becomes_a_slide_and_an_animation() -> Result<()> {
+    let folder = tempfile::tempdir()?;
+    fs::copy(fixtures("89868bde").join("runbook.scn"), folder.path().join("runbook.scn"))?;
+    for (flags, file, signature) in
+        [("--format png --step 1", "a.png", &b"\x89PNG"[..]), ("--format gif", "a.gif", b"GIF89a")]
+    {
+        let output = call(folder.path(), &format!("render runbook.scn {flags} --out {file}"));
+        assert!(output.status.success(), "{flags}: {output:?}");
+        assert!(fs::read(folder.path().join(file))?.starts_with(signature), "{file}");
+    }
+    Ok(())
+}

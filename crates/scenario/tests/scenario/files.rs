@@ -1,0 +1,116 @@
+//! Scenario files and links: what they hold, and what is answered to mistakes.
+
+use scenario::{Input, RunInput, Saved, Scenario, Target, Text, parse, pasted};
+use sim::{Millis, Release};
+use text::Lang;
+
+use crate::requests::requests;
+
+#[test]
+fn every_request_travels_in_a_link_and_in_a_file() {
+    let scenario = scenario::library::load("tikv-18440").expect("it is in the library");
+    let mut saved = Saved::opening(scenario);
+    let actions = requests().into_iter().enumerate().map(|(at, request)| {
+        let target = if at % 5 == 4 { Target::One(at % 2) } else { Target::All };
+        Input { at: Millis(at as u64 * 100), action: RunInput::Issue { request, target } }
+    });
+    saved.record.inputs = actions.collect();
+    saved.record.until = Millis(60_000);
+    let link = saved.link();
+    assert_eq!(Saved::from_link(&link).as_ref(), Ok(&saved));
+    assert_eq!(Saved::from_file("run.scn", &saved.file()).as_ref(), Ok(&saved));
+}
+
+/// The same for scenario files, parted by lines of `====`.
+#[test]
+fn mistakes_in_files_are_answered_as_recorded() {
+    let recorded = include_str!("file_mistakes.golden");
+    let answered: String = recorded
+        .split_inclusive("====\n")
+        .map(|case| {
+            let (file, _) = case.split_once("\n----\n").expect("a case has an answer");
+            let error = Scenario::parse("x.scn", file).expect_err(file);
+            format!("{file}\n----\n{error}\n====\n")
+        })
+        .collect();
+    expect_test::expect_file!["file_mistakes.golden"].assert_eq(&answered);
+}
+
+#[test]
+fn a_small_scenario_is_read() {
+    let text = include_str!("../small.scn");
+    let scenario = Scenario::parse("small.scn", text).expect("it is right");
+    assert_eq!(scenario.title, Text { en: "Small world".into(), zh: "小世界".into() });
+    assert_eq!(scenario.opening.en, "One region, then none of its voters.");
+    assert_eq!((scenario.seed, scenario.end.0), (7, 600_000));
+    assert_eq!(scenario.steps.len(), 2);
+    assert!(scenario.steps[1].optional);
+    let lines: Vec<String> =
+        scenario.steps[0].lines.iter().map(|line| line.request.to_string()).collect();
+    assert_eq!(lines, ["stop store 1", "wait 10s"]);
+    assert_eq!(scenario.releases.names(), ["7.5.0", "master"]);
+    let checks: Vec<String> =
+        scenario.expectations[0].checks.iter().map(|check| check.to_string()).collect();
+    assert_eq!(checks, ["not all regions led", "store 1 is Up"]);
+    let peers: Vec<String> =
+        scenario.setup.regions[1].region.peers.iter().map(|peer| peer.to_string()).collect();
+    assert_eq!(peers, ["id:21 store_id:1", "id:30 store_id:2", "id:31 store_id:7 role:Learner"]);
+    let hex = scenario.setup.regions[1].region.start.to_string();
+    assert_eq!(hex, "7480000000000000FF2D5F720000000000FA");
+}
+
+#[test]
+fn a_scenario_has_one_release_or_two() {
+    let (older, newer) = (Release::V8_5_2, Release::V8_5_8);
+    for (line, releases, compared) in [
+        ("releases 8.5.8", &[newer][..], [newer, older]),
+        ("releases 8.5.2 8.5.2", &[older], [older, newer]),
+        ("releases 8.5.8 8.5.2", &[newer, older], [newer, older]),
+        ("", &[older, newer], [older, newer]),
+    ] {
+        let text = format!("scenario own\n{line}\nstore 1,2,3 tikv\ntable t.a\n");
+        let saved = Saved::opening(Scenario::parse("own.scn", &text).expect(line));
+        let Saved { scenario, record, .. } = Saved::from_link(&saved.link()).expect(line);
+        assert_eq!(&*scenario.releases, releases, "{line}");
+        assert_eq!(scenario.releases.compared(), compared, "{line}");
+        assert_eq!(record.worlds.len(), releases.len(), "{line}");
+    }
+}
+
+#[test]
+fn a_line_can_define_several_stores_and_tables() {
+    let text = "scenario several\nstore 1,2 tikv zone z1\ntable 101 t.a,t.b regions 2\ntable t.c\n";
+    let scenario = Scenario::parse("several.scn", text).unwrap_or_else(|error| panic!("{error}"));
+    let tables = scenario.setup.tables.iter().map(|table| (table.id.0, table.name.as_str()));
+    assert_eq!(tables.collect::<Vec<_>>(), [(101, "t.a"), (102, "t.b"), (103, "t.c")]);
+    assert_eq!(scenario.setup.stores.len(), 2);
+    // Two of each of the first two tables, one of the third, what is before them and after them.
+    assert_eq!(scenario.setup.regions.len(), 7);
+}
+
+/// The scenarios in `docs/scenario-format.md` are read, and it names each word that a file may
+/// have.
+#[test]
+fn the_format_is_documented() {
+    let page = include_str!("../../../../docs/scenario-format.md");
+    let examples: Vec<&str> = page.split("```").filter(|part| part.starts_with("text\n")).collect();
+    assert!(!examples.is_empty());
+    for example in examples {
+        let read = Scenario::parse("example.scn", example.strip_prefix("text").unwrap_or(example));
+        let read = read.unwrap_or_else(|error| panic!("{error}:\n{example}"));
+        let again = Scenario::parse("again.scn", &read.to_string()).expect("it was just written");
+        assert_eq!(again.to_string(), read.to_string());
+    }
+    let typed = page.split("```").filter_map(|part| part.strip_prefix("console\n"));
+    let typed: Vec<String> = typed.flat_map(|part| pasted(part.lines())).collect();
+    assert!(!typed.is_empty());
+    for line in typed {
+        assert!(parse(&line).is_ok(), "{line}");
+    }
+    for words in ["expect-header", "expect-store-parts", "expect-region-part", "expect-condition"] {
+        for word in Lang::En.text(words).split('`').skip(1).step_by(2) {
+            let word = word.split(' ').next().unwrap_or(word);
+            assert!(page.contains(word), "docs/scenario-format.md does not explain `{word}`");
+        }
+    }
+}
