@@ -72,7 +72,8 @@ fn every_incident_opens_in_its_releases_and_begins() {
         send(&mut model, Msg::Open(id.into()));
         replay(&mut model);
         assert_eq!(model.run().scenario().opening, scenario.opening, "{id}");
-        assert_eq!(model.releases(), scenario.releases.map(Some), "{id}");
+        let releases = Vec::from_iter(scenario.releases.into_iter().map(Some));
+        assert_eq!(model.runs.shown.releases(), releases, "{id}");
         send(&mut model, Msg::Seek(Seek::Go(Unit::Event, Way::Forth)));
         assert!(Millis::ZERO < model.shown_at(), "{id}");
     }
