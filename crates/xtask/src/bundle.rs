@@ -27,14 +27,24 @@ pub(crate) const PROBES: &str = "probes";
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] for wasm: under a
+    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT`]: under a
     /// name of its own, Cargo would compile all macros and build scripts a second time.
     Quick,
     /// As published: Cargo's profile `page`, then wasm-opt.
     Release,
 }
 
-const QUICK_FLAGS: [&str; 3] = ["-Copt-level=1", "-Cdebug-assertions=off", "-Cstrip=debuginfo"];
+const QUICK_FLAGS: [&str; 2] = ["-Cdebug-assertions=off", "-Cstrip=debuginfo"];
+
+/// The crates that work in each frame, which the quick build optimizes at level 1, and their numbers
+/// of codegen units: fewer are less work in all, and more are less work after an edit.
+const HOT: [(&str, u8); 5] = [
+    ("regionscope-sim", 4),
+    ("regionscope-view", 8),
+    ("regionscope-figure", 8),
+    ("web", 8),
+    ("yew", 8),
+];
 
 /// Builds the bundle into `out`, which is emptied first.
 pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Result<()> {
@@ -84,6 +94,15 @@ pub(crate) fn cargo(workspace: &Workspace, command: &str, profile: Profile) -> R
         Profile::Quick => ("dev", QUICK_FLAGS.map(String::from).into()),
         Profile::Release => ("page", path_flags()),
     };
+    if profile == Profile::Quick {
+        for (package, units) in HOT {
+            let setting = format!("--config=profile.dev.package.{package}");
+            cargo.args([
+                format!("{setting}.opt-level=1"),
+                format!("{setting}.codegen-units={units}"),
+            ]);
+        }
+    }
     // Cargo separates encoded flags by this control character.
     cargo.args(["--profile", name]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\u{1f}"));
     Ok(cargo)
