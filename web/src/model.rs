@@ -175,6 +175,7 @@ pub(crate) enum Unit {
     /// To where something notable happened.
     #[default]
     Event,
+    /// By a second.
     Tick,
     Command,
     /// To where something failed.

@@ -312,8 +312,8 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
             <>
                 <strong>{ solved }</strong>
                 if model.classroom.is_assisted(&model.exercise) {
-                <p>{ lang.text("lesson-assisted") }</p>
-            }
+                    <p>{ lang.text("lesson-assisted") }</p>
+                }
                 if let Some(at) = solution {
                     <p>{ with_code(scenario.steps[at].text.get(lang)) }</p>
                 }

@@ -16,8 +16,10 @@ use super::{Effect, Remembered};
 pub(crate) use entry::{Entry, EntryKind, answers};
 pub(crate) use offers::{Offers, names_in};
 
+/// The number of typed lines that are remembered from visit to visit.
 const REMEMBERED: usize = 100;
 
+/// The number of answers that the console keeps.
 const KEPT: usize = 200;
 
 /// Limits of the output of a filter that is shown. The layout of more would freeze the page.

@@ -7,6 +7,7 @@ use super::{BookmarkMsg, BranchMsg, GraphMsg, Mode, Msg, ScreenMsg, Seek, Sheet,
 pub(crate) struct Keystroke {
     /// The browser's name for it.
     pub(crate) key: String,
+    /// Control, or Command on a Mac.
     pub(crate) with_control: bool,
     pub(crate) with_shift: bool,
     pub(crate) is_full_screen: bool,

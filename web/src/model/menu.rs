@@ -70,6 +70,7 @@ impl Note {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Menu {
+    /// `None` for the menu of the whole cluster.
     pub(crate) thing: Option<EntityRef>,
     pub(crate) name: String,
     /// What it offers: the fitting actions, or under "More" all of them by group.

@@ -165,6 +165,7 @@ impl Model {
         Some(format!("{}{page}#{link}", self.screen.root.as_ref()?))
     }
 
+    /// Opens the instruments. An embedded cluster has none.
     pub(crate) fn open_lab(&mut self) {
         if self.mode == Mode::Playground {
             self.mode = Mode::Lab;

@@ -14,7 +14,9 @@ use super::inspect::Asked;
 use super::{LogFilter, Session};
 use view::state::timeline::{Frame, Mark, MarkKind};
 
+/// The number of events that are listed.
 const ITEMS: usize = 14;
+/// The number of log entries of each world.
 const LOG_ENTRIES: usize = 16;
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -22,6 +22,7 @@ use super::{AddressMsg, Effect, Model, Msg, ScreenMsg, Update};
 pub(crate) struct StoryFrame {
     /// The format of the story's scene, once the story has told it.
     pub(super) size: Option<Size>,
+    /// Whether the reader has taken over.
     pub(super) is_live: bool,
     /// Whether the story has got its answer to the last request.
     has_answered: bool,

@@ -1,6 +1,6 @@
-//! Routes each message to the part of the page that it is for. A part knows nothing of [`Model`]:
-//! it gets what it needs as arguments, and returns a request where others have to act. The modules
-//! here carry out those requests.
+//! Routes each message to the part of the page that it is for. The console, history, viewing,
+//! sharing and classroom know nothing of [`Model`]: they get what they need as arguments, and
+//! return a request where others have to act. The modules here carry out those requests.
 
 mod classroom;
 mod drill;

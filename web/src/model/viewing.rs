@@ -105,6 +105,7 @@ fn is_at_rest(view: &ClusterView) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Staged {
     pub(crate) step: usize,
+    /// Whether the step has ended at the moment that is shown.
     pub(crate) is_done: bool,
 }
 

@@ -19,6 +19,7 @@ pub(crate) struct Answers {
     /// Whether the table was complete before the page was loaded. One that was not is not begun
     /// again by itself, since one of its answers may have crashed the page.
     pub(super) was_checked: bool,
+    /// Whether the browser has refused to keep them.
     pub(crate) is_unsaved: bool,
 }
 

@@ -71,6 +71,7 @@ pub(crate) enum Source {
     Form,
 }
 
+/// The result of "Check" for the present text.
 pub(crate) enum Checked {
     No,
     Running,

@@ -279,7 +279,7 @@ impl Sitting {
         (self.is_at_task, self.is_hurried) = (true, false);
     }
 
-    /// Notes the stage at the end of a frame. `None` if it is the same as before.
+    /// Notes the stage. `None` if it is the same as before.
     pub(crate) fn arrive(&mut self, stage: Stage, scenario: &Scenario) -> Option<Arrival> {
         if self.stage.replace(stage) == Some(stage) {
             return None;

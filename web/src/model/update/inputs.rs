@@ -92,6 +92,7 @@ impl Model {
         Update { redraw: true, effects }
     }
 
+    /// Performs an input that has already been saved, so that a crash cannot lose it.
     pub(crate) fn carry_out(&mut self, input: RunInput) -> Update {
         if self.playback.cursor.is_some() || self.runs.shown.is_replaying() {
             return self.perform(input);
