@@ -21,7 +21,7 @@ use crate::{
 };
 
 /// How long an element or a state of the page is waited for. It only ends a test that has failed.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_secs(180);
 
 /// How often one looks meanwhile.
 const GLANCE: Duration = Duration::from_millis(50);
@@ -84,27 +84,30 @@ impl Browser {
             return Browser::with_own_process();
         }
         let idle = IDLE.lock().expect("nobody panics with the list").pop();
-        let mut browser = Browser::of(idle)?;
+        let mut browser = Browser::of(idle, false)?;
         browser.host = Some(format!("test-{}.localhost", browser.number));
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
-        // These belong to the test before.
+        // They belong to the test before.
         browser.console_errors()?;
-        browser.requests()?;
         Ok(browser)
     }
 
-    /// A newly started browser with its usual settings, for measurements and pictures.
+    /// A newly started browser with its usual settings, for measurements and pictures, and for tests
+    /// of its [requests](Browser::requests).
     pub fn with_own_process() -> Result<Browser> {
-        Browser::of(None)
+        Browser::of(None, true)
     }
 
     /// Errors unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
-    fn of(running: Option<Running>) -> Result<Browser> {
+    fn of(running: Option<Running>, logs_requests: bool) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test browser`")?;
         let (engine, number) = (Engine::asked_for()?, MADE.fetch_add(1, Ordering::Relaxed));
         let folder = target().join("browser").join(format!("{}-{number}", engine.name()));
-        let running = Some(running.map_or_else(|| Running::start(engine, &folder), Ok)?);
+        let running = match running {
+            None => Some(Running::start(engine, &folder, logs_requests)?),
+            reused => reused,
+        };
         let browser =
             Browser { running, number, host: None, address, waits_for_rest: Cell::new(true) };
         browser.resize(1440, 900)?;
@@ -259,12 +262,14 @@ impl Browser {
 
     /// Waits until `holds` says so; `what` completes the sentence "there was never …". If the page
     /// goes to another document meanwhile, that one is asked.
+    #[expect(clippy::disallowed_types, reason = "the time only ends a test that has failed")]
     pub fn wait_until(
         &self,
         what: impl Display,
         mut holds: impl FnMut() -> Result<bool>,
     ) -> Result<()> {
-        for _ in 0..PATIENCE.as_millis() / GLANCE.as_millis() {
+        let began = std::time::Instant::now();
+        while began.elapsed() < PATIENCE {
             match holds() {
                 Ok(true) => return Ok(()),
                 Err(error) if !error.is::<DocumentLeft>() => return Err(error),

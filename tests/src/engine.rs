@@ -89,7 +89,7 @@ impl Engine {
         }
     }
 
-    fn capabilities(self, profile: &Path) -> Result<Value> {
+    fn capabilities(self, profile: &Path, logs_requests: bool) -> Result<Value> {
         let program = self.program()?;
         Ok(match self {
             Engine::Chromium => {
@@ -105,10 +105,11 @@ impl Engine {
                     // The shell's tab crashes where an access outside wasm's memory should trap.
                     flags.push("--js-flags=--wasm-enforce-bounds-checks".to_owned());
                 }
+                let requests = if logs_requests { "ALL" } else { "OFF" };
                 json!({
                     "browserName": if is_shell { "chrome-headless-shell" } else { "chrome" },
                     "goog:chromeOptions": { "binary": program, "args": flags },
-                    "goog:loggingPrefs": { "browser": "ALL", "performance": "ALL" },
+                    "goog:loggingPrefs": { "browser": "ALL", "performance": requests },
                 })
             }
             Engine::Firefox => json!({
@@ -159,15 +160,16 @@ pub struct Running {
 }
 
 impl Running {
-    /// Starts a browser whose files lie in `folder`, which is emptied first.
-    pub fn start(engine: Engine, folder: &Path) -> Result<Running> {
+    /// Starts a browser whose files lie in `folder`, which is emptied first. The log of requests
+    /// slows every page down, and has a copy of each `data:` address.
+    pub fn start(engine: Engine, folder: &Path, logs_requests: bool) -> Result<Running> {
         if folder.exists() {
             fs::remove_dir_all(folder).context("the last run's profile cannot be removed")?;
         }
         fs::create_dir_all(folder).context("no folder for the browser")?;
         let driver = engine.driver(folder)?;
         let profile = folder.join("profile");
-        let session = Session::new(driver.port(), engine.capabilities(&profile)?)?;
+        let session = Session::new(driver.port(), engine.capabilities(&profile, logs_requests)?)?;
         Ok(Running { engine, session, driver })
     }
 
@@ -201,7 +203,7 @@ impl Running {
         }
     }
 
-    /// The addresses that pages have asked for since the last call. Only Chromium tells them.
+    /// The addresses that pages have asked for since the last call. Only Chromium logs them.
     pub fn requests(&self) -> Result<Vec<String>> {
         let mut asked = Vec::new();
         for entry in self.log("performance")? {

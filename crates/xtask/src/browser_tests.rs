@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use crate::test_program::{Counts, TESTED, TestProgram};
 use crate::{browsers, bundle::Profile, folder, page, workspace::Workspace};
@@ -47,6 +47,7 @@ impl Visit<'_> {
             tests.env("AXE_LOOKS", "all");
         }
         let counts = Counts::of(&mut tests, "running browser tests")?;
+        ensure!(counts != Counts::default(), "no browser test matches {:?}", self.filters);
 
         for name in &counts.failed {
             println!("\nFAILED {name}");

@@ -27,6 +27,7 @@ const RANDOM: &[&str] = &[
     "incident::the_worlds_part",
     "incident::with_a_black_list",
     "incident::with_a_quiet_retry",
+    "incident::with_both_membership",
     "library::what_is_expected_comes",
     "merges::splits_and_merges_end_well",
     "no_panic::random_sessions",

@@ -204,8 +204,7 @@ fn branches_and_runs_that_were_left_are_switched_to_by_the_sheet() -> Result<()>
     in_the_lab(|page| {
         three_seconds(&page.browser)?;
         let old = state(&page.browser)?;
-        page.choose("step-unit", "1")?;
-        page.press_id("step-back")?;
+        page.browser.press(',')?;
         page.wait_for_time("2000")?;
         page.browser.type_all("console-input", "stop store 5")?;
         page.focus("[data-testid=console-input]")?;

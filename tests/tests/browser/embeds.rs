@@ -84,7 +84,13 @@ fn journey_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() ->
         browser.wait_for_rest()?;
         ensure!(!has_loaded_wasm(&browser)?, "the simulation loads before a touch");
         offers_only_writes()?;
+        // Other pages register a service worker some seconds after their start.
+        let hasten = "const later = setTimeout;
+            window.setTimeout = (work, ms) => later(work, ms < 10000 ? 0 : ms);
+            navigator.serviceWorker.register = async () => (window.registers = true);";
+        browser.execute(hasten, &[])?;
         click_on_poster(&browser, 1)?;
+        ensure!(browser.execute("return 'registers' in window", &[])? == false, "it has a worker");
         browser.find(&switch(1, false))?;
         ensure!(has_loaded_wasm(&browser)?, "the test does not see downloads");
         offers_only_writes()

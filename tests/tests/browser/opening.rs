@@ -31,7 +31,8 @@ fn has_native_fingerprints(browser: &Browser) -> Result<()> {
 
 #[test]
 fn the_incident_plays_without_a_request_and_ends_as_on_the_command_line() -> Result<()> {
-    let browser = Browser::open()?;
+    let browser = Browser::with_own_process()?;
+    tests::page::open_lab(&browser)?;
     ensure!(elapsed(&browser)? == "0", "the incident has begun by itself");
     crate::alone::without_requests(&browser, play_to_the_end)?;
     has_native_fingerprints(&browser)?;

@@ -20,6 +20,10 @@ const SIZES: [(u32, u32); 3] = [(1280, 800), (700, 420), (390, 844)];
 /// The live cluster or the lab, while it covers the story.
 const OVER_THE_STORY: &str = "[data-detour=shown], dialog.lab[open]";
 
+/// Keeps the hidden frame from getting its address. The story is then never at rest after a step.
+const NO_SIMULATION: &str =
+    "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
+
 /// What is shown of the story: its headline, and the number of releases in its scene.
 fn shown(browser: &Browser) -> Result<Value> {
     let script = "const seen = all => [...document.querySelectorAll(all)]
@@ -34,22 +38,19 @@ fn press(browser: &Browser, button: &str) -> Result<()> {
     browser.find(&format!(".steps {button}"))?.click()
 }
 
-/// A static step is there at once, while the hidden frame may replay for much longer.
+/// A static step is there at once, whatever the hidden frame does.
 fn turn_page(browser: &Browser, key: char) -> Result<()> {
     browser.without_waiting(|| browser.press(key))
 }
 
 #[test]
 fn story_is_stepped_through_without_webassembly() -> Result<()> {
-    let browser = Browser::blank()?;
-    browser.requests()?;
+    let browser = Browser::with_own_process()?;
     browser.visit(STORY)?;
     browser.find(".live")?;
     let wasm = Vec::from_iter(browser.requests()?.into_iter().filter(|url| url.ends_with(".wasm")));
     ensure!(wasm.is_empty(), "the page fetched {wasm:?} before the first action");
-    // The frame with the simulation never gets an address.
-    let no_frames = "Object.defineProperty(HTMLIFrameElement.prototype, 'src', { set() {} })";
-    browser.execute(no_frames, &[])?;
+    browser.execute(NO_SIMULATION, &[])?;
     browser.without_waiting(|| {
         let outcome = shown(&browser)?;
         press(&browser, ".go")?;
@@ -102,9 +103,10 @@ fn no_step_scrolls_or_has_small_text_in_a_frame() -> Result<()> {
     let browser = Browser::blank()?;
     for page in ["../embed/tikv-18440.html", "../zh/embed/tikv-18440.html"] {
         for (width, height) in [(700, 420), (320, 760)] {
-            browser.resize(width, height)?;
+            browser.without_waiting(|| browser.resize(width, height))?;
             browser.visit(page)?;
             browser.find(".live")?;
+            browser.execute(NO_SIMULATION, &[])?;
             for step in 0..=8 {
                 let over = "const page = document.documentElement;
                     return [page.scrollWidth - innerWidth, page.scrollHeight - innerHeight];";
@@ -151,6 +153,7 @@ fn every_incident_can_be_read_on_a_stage() -> Result<()> {
     for page in library::ids().flat_map(|id| ["", "zh/"].map(|own| format!("{own}incidents/{id}")))
     {
         browser.visit(&format!("../{page}.html"))?;
+        browser.execute(NO_SIMULATION, &[])?;
         browser.without_waiting(|| browser.find(".live .stage")?.click())?;
         let is_full = "return document.fullscreenElement !== null";
         browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;

@@ -144,7 +144,6 @@ pub(super) enum Anchor {
 /// The colours of `tokens.css`. Indigo is TiKV and violet is TiFlash. Green, amber and red mean
 /// only good, at risk and broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "each is the token of its name")]
 pub enum Color {
     Paper,
     Sunk,
