@@ -432,7 +432,8 @@ fn the_runbook_of_89868bde_keeps_its_cluster_name_and_manual_command() -> Result
     assert!(!known_to_pd.contains_key(&sim::StoreId(4)), "store 4 is pruned");
 
     let parse = |file| Scenario::parse(file, &fixture(WITH_TICKETS, file));
-    for scenario in [run.scenario(), &parse("runbook.scn")?, &parse("runbook-run.scn")?] {
+    let saved = Saved::from_file("run", &fixture(WITH_TICKETS, "runbook-run.scn"))?;
+    for scenario in [run.scenario(), &parse("runbook.scn")?, &saved.scenario] {
         assert_eq!((scenario.steps.len(), scenario.cluster_name.as_deref()), (3, Some("pay-prod")));
         let backup = "br backup full --pd pd-1:2379 --storage local:///backup";
         assert_eq!(Vec::from_iter(scenario.steps[0].manual_before(1)), [backup]);
