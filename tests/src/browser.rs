@@ -92,8 +92,8 @@ impl Browser {
         Ok(browser)
     }
 
-    /// A newly started browser with its usual settings, for measurements and pictures, and for tests
-    /// of its [requests](Browser::requests).
+    /// A newly started browser with its usual settings, for measurements and pictures, and for
+    /// tests of its [requests](Browser::requests).
     pub fn with_own_process() -> Result<Browser> {
         Browser::of(None, true)
     }
@@ -418,7 +418,7 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // A test's error is not known here, so each leaves its last screen. Its thread has its name.
+        // A test's error is not known here, so each leaves its last screen, under its name.
         let test = thread::current().name().unwrap_or_default().replace("::", ".");
         let shown = self.save_screenshot("browser", &format!("{test}-{}", self.number));
         if self.host.is_some() && shown.is_ok() && self.running().replace_tabs().is_ok() {

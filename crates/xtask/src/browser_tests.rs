@@ -93,7 +93,7 @@ fn compile(workspace: &Workspace) -> Result<TestProgram> {
     Ok(TestProgram::compile(workspace, &selection)?.swap_remove(0))
 }
 
-/// MiniBrowser has no mode without a window, and the tests' window is larger than the usual display.
+/// MiniBrowser has no mode without a window, and the usual display is too small for the tests.
 fn on_own_display(workspace: &Workspace, tests: &Command) -> Command {
     let mut xvfb = workspace.command("xvfb-run");
     xvfb.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);

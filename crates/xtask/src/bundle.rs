@@ -27,8 +27,8 @@ pub(crate) const PROBES: &str = "probes";
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT`]: under a
-    /// name of its own, Cargo would compile all macros and build scripts a second time.
+    /// Without LTO and wasm-opt. It is Cargo's profile `dev` with [`QUICK_FLAGS`] and [`HOT`]:
+    /// under a name of its own, Cargo would compile all macros and build scripts a second time.
     Quick,
     /// As published: Cargo's profile `page`, then wasm-opt.
     Release,
@@ -36,8 +36,8 @@ pub(crate) enum Profile {
 
 const QUICK_FLAGS: [&str; 2] = ["-Cdebug-assertions=off", "-Cstrip=debuginfo"];
 
-/// The crates that work in each frame, which the quick build optimizes at level 1, and their numbers
-/// of codegen units: fewer are less work in all, and more are less work after an edit.
+/// The crates that work in each frame, which the quick build optimizes at level 1, and their
+/// numbers of codegen units: fewer are less work in all, and more are less work after an edit.
 const HOT: [(&str, u8); 5] = [
     ("regionscope-sim", 4),
     ("regionscope-view", 8),

@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask serve`, `quick`, `test`, `build`, `bench`, `sweep`, `fuzz` and `exam`.
+//! The project's tasks: `cargo xtask serve`, `test`, `build` and the others of [`USAGE`].
 //!
 //! One program in Rust in place of scripts, so that each task is complete wherever rustup and a C
 //! compiler are: it adds the wasm target, binds and optimises the page, and finds the browser.

@@ -7,9 +7,51 @@ use anyhow::{Result, ensure};
 use crate::test_program::{Counts, TESTED, TestProgram};
 use crate::workspace::{self, Workspace};
 
-/// Parts of the names of the tests that `cargo xtask quick` leaves out: those that take more than
-/// about a second, and those that need more than Rust.
-const SLOW: &[&str] = &[];
+/// Parts of the names of the tests that `cargo xtask quick` leaves out: those that take
+/// several seconds, and those that need a font. The scripts are slow too, but find the most.
+const SLOW: &[&str] = &[
+    "actions::",
+    "advice::advice_",
+    "blind_strategies",
+    "bring_back::thirty",
+    "compat::an_own_lesson",
+    "compat::command_lines",
+    "compat::links_",
+    "compat::the_own_course",
+    "compat::the_runbook_of_89868bde_becomes",
+    "compat::the_seven_runs",
+    "course::class::",
+    "course::every_",
+    "damage::",
+    "determinism::",
+    "diagnosis::incidents::",
+    "diagnosis::random::",
+    "each_lesson_of_the_course",
+    "exercises::",
+    "exploring::",
+    "fidelity::",
+    "figure::each_",
+    "fuzz::",
+    "images::",
+    "incident::",
+    "knobs::raft_queue",
+    "library::each_",
+    "library::the_releases",
+    "library::what_is_expected",
+    "limits::",
+    "links::",
+    "no_line_makes_the_parser_panic",
+    "playground::picture_verdict",
+    "playground::suggestions_end",
+    "scenarios::scenario_files",
+    "site::",
+    "snapshot::",
+    "soundness::",
+    "stored::no_order",
+    "sweep::",
+    "tests::exercise::",
+    "time::play_stops",
+];
 
 /// Parts of the names of the tests that call `seeds::range`. CI runs them again with all seeds.
 const RANDOM: &[&str] = &[

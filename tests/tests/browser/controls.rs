@@ -1,5 +1,5 @@
-//! Every control of the page can be reached by a pointer and by keys, and does what it says. The page
-//! is in Chinese and in the dark.
+//! Every control of the page can be reached by a pointer and by keys, and does what it says. The
+//! page is in Chinese and in the dark.
 
 use std::fs;
 

@@ -2,7 +2,7 @@
 //!
 //! The app marks `#app` while a movement, a replay, a change of focus or a deferred panel is
 //! pending. A running clock alone does not count, or free play would never rest. The scripts mark
-//! elements of their own while they load the app or wait for it. Browser tests wait for this signal.
+//! elements of their own while they load the app or wait for it. Browser tests wait for that.
 
 use std::cell::Cell;
 
