@@ -18,7 +18,7 @@ use diagnosis::cure::deploy::Task;
 use diagnosis::findings::{Cure, Finding, Prognosis};
 use diagnosis::{Options, Report};
 use scenario::Run;
-use sim::health::{Code, Health};
+use sim::health::{Code, Health, Severity};
 use sim::prng::Prng;
 use sim::store::Engine;
 use view::Lang;
@@ -162,7 +162,7 @@ pub fn wait_out(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     work.split("; ").for_each(|line| drop(type_line(&mut run, line)));
     let (_, findings) = diagnose(&mut run);
     let is_promised =
-        |it: &&Finding| it.prognosis == Prognosis::ByItself && it.code < Code::OperatorRunning;
+        |it: &&Finding| it.prognosis == Prognosis::ByItself && it.code.severity() != Severity::Note;
     let promised: Vec<Code> = findings.iter().filter(is_promised).map(|it| it.code).collect();
     if promised.is_empty() {
         return;
