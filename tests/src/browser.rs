@@ -84,7 +84,7 @@ impl Browser {
             return Browser::with_own_process();
         }
         let idle = IDLE.lock().expect("nobody panics with the list").pop();
-        let mut browser = Browser::of(idle, false)?;
+        let mut browser = Browser::of(idle, true)?;
         browser.host = Some(format!("test-{}.localhost", browser.number));
         browser.emulate_media("prefers-reduced-motion", "reduce")?;
         // They belong to the test before.
@@ -93,19 +93,19 @@ impl Browser {
     }
 
     /// A newly started browser with its usual settings, for measurements and pictures, and for
-    /// tests of its [requests](Browser::requests).
+    /// tests of its [requests](Browser::requests) or of an access outside wasm's memory.
     pub fn with_own_process() -> Result<Browser> {
-        Browser::of(None, true)
+        Browser::of(None, false)
     }
 
     /// Errors unless REGIONSCOPE_PAGE holds the address of the lab, as `cargo xtask test` sets it.
-    fn of(running: Option<Running>, logs_requests: bool) -> Result<Browser> {
+    fn of(running: Option<Running>, is_shared: bool) -> Result<Browser> {
         let address = env::var("REGIONSCOPE_PAGE")
             .context("the page is not served; run `cargo xtask test browser`")?;
         let (engine, number) = (Engine::asked_for()?, MADE.fetch_add(1, Ordering::Relaxed));
         let folder = target().join("browser").join(format!("{}-{number}", engine.name()));
         let running = match running {
-            None => Some(Running::start(engine, &folder, logs_requests)?),
+            None => Some(Running::start(engine, &folder, is_shared)?),
             reused => reused,
         };
         let browser =

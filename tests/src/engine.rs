@@ -89,7 +89,7 @@ impl Engine {
         }
     }
 
-    fn capabilities(self, profile: &Path, logs_requests: bool) -> Result<Value> {
+    fn capabilities(self, profile: &Path, is_shared: bool) -> Result<Value> {
         let program = self.program()?;
         Ok(match self {
             Engine::Chromium => {
@@ -101,11 +101,11 @@ impl Engine {
                     flags.push("--no-sandbox".to_owned());
                 }
                 let is_shell = program.ends_with(HEADLESS_SHELL);
-                if is_shell {
+                if is_shell && !is_shared {
                     // The shell's tab crashes where an access outside wasm's memory should trap.
                     flags.push("--js-flags=--wasm-enforce-bounds-checks".to_owned());
                 }
-                let requests = if logs_requests { "ALL" } else { "OFF" };
+                let requests = if is_shared { "OFF" } else { "ALL" };
                 json!({
                     "browserName": if is_shell { "chrome-headless-shell" } else { "chrome" },
                     "goog:chromeOptions": { "binary": program, "args": flags },
@@ -160,16 +160,17 @@ pub struct Running {
 }
 
 impl Running {
-    /// Starts a browser whose files lie in `folder`, which is emptied first. The log of requests
-    /// slows every page down, and has a copy of each `data:` address.
-    pub fn start(engine: Engine, folder: &Path, logs_requests: bool) -> Result<Running> {
+    /// Starts a browser whose files lie in `folder`, which is emptied first. A Chromium that many
+    /// tests share does without two things that slow every page down: the log of requests, which
+    /// has a copy of each `data:` address, and explicit checks of wasm's bounds.
+    pub fn start(engine: Engine, folder: &Path, is_shared: bool) -> Result<Running> {
         if folder.exists() {
             fs::remove_dir_all(folder).context("the last run's profile cannot be removed")?;
         }
         fs::create_dir_all(folder).context("no folder for the browser")?;
         let driver = engine.driver(folder)?;
         let profile = folder.join("profile");
-        let session = Session::new(driver.port(), engine.capabilities(&profile, logs_requests)?)?;
+        let session = Session::new(driver.port(), engine.capabilities(&profile, is_shared)?)?;
         Ok(Running { engine, session, driver })
     }
 

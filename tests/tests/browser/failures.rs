@@ -34,7 +34,7 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
 
 #[test]
 fn jq_recovers_from_a_failed_download_and_from_each_limit() -> Result<()> {
-    let browser = Browser::blank()?;
+    let browser = Browser::with_own_process()?;
     let site = Site::start(&browser)?;
     site.fail("/jq_bg", Failure::Status(404));
     browser.go(&format!("{}lab/?incident=tikv-18440&a=8.5.8", site.address()))?;
