@@ -44,12 +44,9 @@ fn asked(refusal: &Refusal) -> Option<Question> {
             StoreFault::NoLeaderStore => return None,
         },
         R::TombstonesHoldRegions(stores) => Question::KeptRecord(*stores.first()?),
-        R::Fault(fault) => match fault {
-            FaultRefusal::StorePaused(store) | FaultRefusal::StoreNotPaused(store) => {
-                Question::Process(*store)
-            }
-            _ => return None,
-        },
+        R::Fault(FaultRefusal::StorePaused(store) | FaultRefusal::StoreNotPaused(store)) => {
+            Question::Process(*store)
+        }
         R::Start(fault) => match fault {
             StartFault::AddressInUse { by: store, .. } | StartFault::Replaced { store, .. } => {
                 Question::Process(*store)
