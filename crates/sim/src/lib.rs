@@ -134,7 +134,7 @@
 //! - [`pd`]: Placement Driver;
 //! - `tikv`: a store with its peers, and the client of their messages;
 //! - [`tidb`]: tables, their TiFlash replicas, and clients;
-//! - [`diagnosis`]: the rules that judge a cluster, simulated or real;
+//! - [`health`]: the rules that judge a cluster, simulated or real;
 //! - `cluster`: all of them together.
 
 mod base;
