@@ -132,6 +132,32 @@ fn journey_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() ->
 }
 
 #[test]
+fn a_frame_does_not_take_back_the_focus_that_left_it_during_a_redraw() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit("../404.html")?;
+    let embed = "const frame = document.createElement('iframe');
+        Object.assign(frame, { src: 'live.html', width: 700, height: 420 });
+        document.body.replaceChildren(document.createElement('button'), frame);";
+    browser.run(embed, &[])?;
+    browser.within("iframe", || {
+        click_on_poster(&browser, 1)?;
+        browser.focus(&switch(1, false))?;
+        // The running clock's attribute is set in the middle of each redraw.
+        let leave = "const set = Element.prototype.setAttribute;
+            window.redraws = 0;
+            Element.prototype.setAttribute = function (name, value) {
+                if (name === 'data-ms' && !redraws++) parent.document.body.firstChild.focus();
+                set.call(this, name, value);
+            };";
+        browser.execute(leave, &[])?;
+        browser
+            .wait_until("two redraws", || Ok(browser.execute("return redraws > 1", &[])? == true))
+    })?;
+    ensure!(browser.count("button:focus")? == 1, "the frame has taken the focus back");
+    Ok(())
+}
+
+#[test]
 fn a_run_of_the_playground_is_shared_and_embedded() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../")?;

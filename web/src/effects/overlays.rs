@@ -235,8 +235,14 @@ impl Focus {
         }
     }
 
-    /// Gives it back after a redraw, unless a menu or a dialog has taken it.
+    /// Gives it back after a redraw, unless a menu, a dialog or the page around this frame has
+    /// taken it. A long redraw is done in several turns, and the reader may act between them.
     pub(crate) fn keep(&self) {
+        if super::screen::is_framed()
+            && !gloo_document().is_some_and(|it| it.has_focus() == Ok(true))
+        {
+            return;
+        }
         let now = Focus::now();
         if now.part.is_some() || now.element.is_none_or(|it| it.tag_name() == "BODY") {
             self.restore();

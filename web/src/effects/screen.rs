@@ -65,6 +65,10 @@ pub(crate) fn on_return(callback: impl Fn() + 'static) -> Option<EventListener> 
     Some(EventListener::new(&window, "pageshow", move |_| callback()))
 }
 
+pub(super) fn is_framed() -> bool {
+    web_sys::window().is_some_and(|window| window.parent().is_ok_and(|it| it != Some(window)))
+}
+
 /// Posts a line to the embedding page. It holds only what the frame shows, so anyone may read it.
 pub(crate) fn tell_parent(line: &str) {
     if let Some(parent) = web_sys::window().and_then(|window| window.parent().ok()?) {
