@@ -62,6 +62,8 @@ pub(crate) struct App {
     frame: Option<AnimationFrame>,
     /// Held while the next frames finish something that has begun.
     busy: Option<Busy>,
+    /// Held until a change is drawn, which Yew may do in several turns.
+    drawing: Option<Busy>,
     /// The element that gets the focus once it is drawn.
     focus: Option<String>,
     /// The part of a picture that had the focus before the redraw.
@@ -105,6 +107,7 @@ impl Component for App {
             storage,
             frame: None,
             busy: None,
+            drawing: None,
             focus: None,
             focused_part: None,
             last_frame: None,
@@ -133,6 +136,7 @@ impl Component for App {
         if let Msg::Screen(ScreenMsg::Touch(target, world, at @ None)) = &mut msg {
             *at = screen::focus_part(target, *world);
         }
+        let is_tick = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
         let mut passed = 0.0;
         let update = if let Msg::Frame(at) = msg {
             passed = at - self.last_frame.replace(at).unwrap_or(at);
@@ -144,6 +148,9 @@ impl Component for App {
         let redraw = self.perform(ctx, update);
         if redraw {
             self.focused_part = self.focused_part.take().or_else(effects::Focus::in_picture);
+            if !is_tick {
+                self.drawing = Some(Busy::begin());
+            }
         }
         let is_still = screen::setting("data-motion").is_some_and(|motion| motion == "less");
         self.feed.publish(self.model.draw_scene(passed.min(LONGEST_FRAME_MS), !is_still));
@@ -160,6 +167,7 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        self.drawing = None;
         if let Some(part) = self.focused_part.take() {
             part.keep();
         }
