@@ -61,7 +61,7 @@ pub(crate) enum Page {
     Editor(Box<Editor>),
 }
 
-/// What a page that was opened needs of the run on the screen.
+/// The change of the shown run that a newly opened page of the course needs.
 pub(super) enum PageRequest {
     /// Nothing.
     Show(Update),

@@ -101,7 +101,7 @@ pub(crate) enum LessonRequest {
     Restart,
 }
 
-/// What a lesson makes of requests that it does not pass on.
+/// A lesson's answer to requests that it does not pass on to the cluster.
 pub(crate) enum Interception<'a> {
     /// They contain the step's action.
     Continue,
@@ -111,7 +111,7 @@ pub(crate) enum Interception<'a> {
     Refused(&'a Request, &'static str),
 }
 
-/// What the page has to do when the learner reaches a stage.
+/// The page's work when the learner reaches a stage.
 #[derive(Default)]
 pub(crate) struct Arrival {
     pub(crate) takes_focus: bool,
