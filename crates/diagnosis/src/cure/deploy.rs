@@ -80,7 +80,7 @@ fn tiup(task: &Task, input: &Snapshot) -> String {
         Task::Stop(stores) => on("stop", stores),
         Task::Restart(stores) => on("restart", stores),
         Task::Reload(_, stores) => on("reload", stores),
-        Task::Upgrade(release) => format!("tiup cluster upgrade {name} v{release}"),
+        Task::Upgrade(release) => format!("tiup cluster upgrade {name} v{}", release.last_patch()),
         Task::ScaleOut(..) => format!("tiup cluster scale-out {name} scale-out.yml"),
         Task::Display | Task::CheckTopology => format!("tiup cluster display {name}"),
     }
@@ -125,7 +125,9 @@ impl<'a> Operator<'a> {
                 r#"{{"{}":{{"annotations":{{"tidb.pingcap.com/restartedAt":"CURRENT_TIME"}}}}}}"#,
                 Role::of(*engine).name()
             )),
-            Task::Upgrade(release) => patch(format!(r#"{{"version":"v{release}"}}"#)),
+            Task::Upgrade(release) => {
+                patch(format!(r#"{{"version":"v{}"}}"#, release.last_patch()))
+            }
             Task::ScaleOut(engine, _) => {
                 patch(format!(r#"{{"{}":{{"replicas":NEW_COUNT}}}}"#, Role::of(*engine).name()))
             }

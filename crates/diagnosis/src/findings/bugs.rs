@@ -113,7 +113,8 @@ impl Bug {
     /// one has no fix.
     pub(crate) fn upgrade_to(&self, snapshot: &Snapshot) -> Option<Release> {
         let latest = Some(LATEST).filter(|latest| !(self.is_in)(&latest.knobs()));
-        self.later_in_line(snapshot).last().or(latest)
+        let newest = self.later_in_line(snapshot).find(|it| it.newest_of_line() == Some(*it));
+        newest.or(latest)
     }
 
     /// The step of that upgrade.

@@ -58,7 +58,7 @@ impl PlannedCommand {
         }
         steps.extend(bugs::of_recovery(snapshot, earlier).and_then(|bug| bug.upgrade(snapshot)));
         if bugs::auto_detect_fails(snapshot) {
-            steps.push(Task::Upgrade(Release::V6_5_10).on(snapshot));
+            steps.push(Task::Upgrade(Release::V6_5_11).on(snapshot));
         }
         for step in &plan.recovery.steps {
             let command = match step {

@@ -394,7 +394,7 @@ impl Page<'_> {
                     Some(fixed) if is_own => fixed,
                     Some(_) | None => LATEST,
                 };
-                let stores = list(lang, stores);
+                let (stores, fixed) = (list(lang, stores), fixed.last_patch());
                 text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
             }
             Chance::Sometimes(_) => text!(lang, "report-may-fail", release),

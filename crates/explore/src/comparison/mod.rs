@@ -46,7 +46,7 @@ pub struct Boundary {
 impl Boundary {
     /// The last release before it and the first after it: `8.5.6 → 8.5.7`.
     pub fn title(&self) -> String {
-        format!("{} → {}", self.from.last_alike().unwrap_or(self.from.name()), self.to)
+        format!("{} → {}", self.from.last_patch(), self.to)
     }
 }
 

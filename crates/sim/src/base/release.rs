@@ -858,7 +858,7 @@ releases! {
         raft_queue: RaftQueue::Holds16384,
     }
     /// Learners do not hold back a forced commit (tikv#18793).
-    V7_5_7: "7.5.7", like V7_5_5 {
+    V7_5_7: "7.5.7" to "7.5.8", like V7_5_5 {
         forced_commit: ForcedCommit::VotersOnly,
     }
     /// As 7.5.1, with other default schedulers.
@@ -1009,8 +1009,7 @@ impl Release {
         };
         let older = || table().filter(move |(version, _)| *version <= wanted);
         if let Some((_, release)) = older().rfind(|(known, _)| known.line == wanted.line) {
-            let last = release.last_alike().unwrap_or(release.name());
-            let is_known = Version::parse(last).is_some_and(|last| wanted <= last);
+            let is_known = Version::parse(release.last_patch()).is_some_and(|last| wanted <= last);
             let likeness = match (is_known, build) {
                 (true, None) => Likeness::Same,
                 (true, Some(_)) => Likeness::NotRecorded,
@@ -1041,6 +1040,19 @@ impl Release {
     pub fn line(self) -> Option<&'static str> {
         let (line, _) = self.name().rsplit_once('.')?;
         (!self.is_interim()).then_some(line)
+    }
+
+    /// The number of the last patch release that behaves like it. An upgrade goes to that one,
+    /// which has fixes that the table does not record.
+    pub fn last_patch(self) -> &'static str {
+        self.last_alike().unwrap_or(self.name())
+    }
+
+    /// The newest release of its line with long-term support. Only such a release is advised: an
+    /// earlier one can have a change that was taken back, as 8.5.7 has (tikv#19980).
+    pub fn newest_of_line(self) -> Option<Release> {
+        let line = self.line()?;
+        Release::ALL.into_iter().rfind(|other| other.line() == Some(line))
     }
 
     /// The patch releases that behave so: `8.5.2–8.5.3`.
@@ -1109,7 +1121,8 @@ mod tests {
             ("6.5.12", Release::V6_5_11, Likeness::Same),
             ("7.1.5", Release::V7_1_4, Likeness::Same),
             ("7.5.3", Release::V7_5_2, Likeness::Same),
-            ("7.5.8", Release::V7_5_7, Likeness::Newer),
+            ("7.5.8", Release::V7_5_7, Likeness::Same),
+            ("7.5.9", Release::V7_5_7, Likeness::Newer),
             ("8.5.1", Release::V8_5_0, Likeness::Same),
             ("v8.5.3", Release::V8_5_2, Likeness::Same),
             ("8.5.6", Release::V8_5_5, Likeness::Same),
@@ -1132,6 +1145,15 @@ mod tests {
         {
             assert_eq!(Release::closest(wrong), None, "{wrong}");
         }
+    }
+
+    #[test]
+    fn a_line_ends_with_its_newest_patch_release() {
+        let newest = |release: Release| release.newest_of_line().map(Release::last_patch);
+        assert_eq!(newest(Release::V6_5_0), Some("6.5.12"));
+        assert_eq!(newest(Release::V7_5_2), Some("7.5.8"));
+        assert_eq!(newest(Release::V8_5_7), Some("8.5.8"));
+        assert_eq!(newest(Release::V8_3_0), None);
     }
 
     /// Where one release says that others behave like it, the next of its line follows them, and
