@@ -9,6 +9,7 @@ mod build;
 mod classroom;
 mod console;
 mod deferred;
+mod ending;
 mod exercise;
 mod filter;
 mod guide;

@@ -1,4 +1,4 @@
-# A run in every release, and the search for differences.
+### A run in every release
 
 fact-lost-writes = { $subject }: acknowledged writes are lost
 fact-unavailable = { $subject } cannot be written
@@ -33,30 +33,8 @@ releases-open = All releases
 releases-hint = Select a release to see it beside the present one. Those on the screen are underlined.
 releases-working = Playing your steps in each release, until the cluster has settled…
 explore-failed = The browser could not start the background task. The program does the same with `regionscope releases` and `regionscope search`.
-found-start = The cluster runs
-found-difference = Only in { $release }, and not in { $spared }: { $fact }.
-found-damage = In { $release }: { $fact }.
-found-affected = Affected
-found-spared = Not affected
-hunt-open = Find a difference
-hunt-title = { $a } against { $b }
-hunt-trying = Trying failures and repairs at random, in both releases
-hunt-shrinking = They ended differently. Leaving out every step that does not matter
-hunt-tries = Tries: { $count }
-hunt-lines = { $count } of { $all } lines left
-hunt-nothing = Nothing in { $count } tries. That does not show that the releases are alike.
-hunt-again = Search again
-hunt-play = Play it
-hunt-cancel = Cancel
 behavior-with = { $change } ({ $source })
 behavior-without = { $change } (without { $source })
-found-load = Clients write to { $tables }
-found-delay = The link from store { $from } to store { $to } becomes slow
-found-cut = Store { $from } loses its link to store { $to }
-found-stop = Store { $stores } stops
-found-stop-several = Stores { $stores } stop
-found-recover = An operator runs unsafe recovery
-found-delete = An operator scales in store { $store }
 releases-upgrade-some = From { $release }, an upgrade to { $releases } helps.
 releases-partly = In { $releases }, applications still notice another harm.
 releases-no-repair = An upgrade need not repair a cluster that is already harmed.
@@ -65,5 +43,3 @@ releases-best = No release ends this run better than { $release }.
 releases-worse = An upgrade to { $releases } would make it end worse.
 releases-alike = { $release } has the same harm as every other release, so no upgrade helps.
 releases-not-applicable = The run says nothing about { $release }, which lacks one of its commands here.
-hunt-hit = ended differently
-hunt-soon = It plays in a moment. Any key or click holds it.

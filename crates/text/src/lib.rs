@@ -77,6 +77,7 @@ impl Lang {
                     include_str!(concat!("../", $folder, "/cluster.ftl")),
                     include_str!(concat!("../", $folder, "/console.ftl")),
                     include_str!(concat!("../", $folder, "/course.ftl")),
+                    include_str!(concat!("../", $folder, "/cures.ftl")),
                     include_str!(concat!("../", $folder, "/diagnosis.ftl")),
                     include_str!(concat!("../", $folder, "/embed.ftl")),
                     include_str!(concat!("../", $folder, "/explore.ftl")),
@@ -89,6 +90,7 @@ impl Lang {
                     include_str!(concat!("../", $folder, "/monitoring.ftl")),
                     include_str!(concat!("../", $folder, "/picture.ftl")),
                     include_str!(concat!("../", $folder, "/plan.ftl")),
+                    include_str!(concat!("../", $folder, "/search.ftl")),
                     include_str!(concat!("../", $folder, "/site.ftl")),
                 )
             };

@@ -1,4 +1,4 @@
-# A run in every release, and the search for differences.
+### 一次运行在各个版本中的结果
 
 fact-lost-writes = { $subject } 丢失了已确认的写入
 fact-unavailable = { $subject } 无法写入
@@ -33,30 +33,8 @@ releases-open = 所有版本
 releases-hint = 点击某个版本，即可与当前版本并排对比。带下划线的是正在显示的版本。
 releases-working = 正在每个版本中重放你的操作，直到集群稳定…
 explore-failed = 浏览器无法启动后台任务。也可以使用命令行的 `regionscope releases` 和 `regionscope search`。
-found-start = 集群正常运行
-found-difference = 仅在 { $release } 中出现，{ $spared } 不会：{ $fact }。
-found-damage = 在 { $release } 中：{ $fact }。
-found-affected = 受影响
-found-spared = 不受影响
-hunt-open = 寻找差异
-hunt-title = { $a } 对比 { $b }
-hunt-trying = 正在两个版本中随机尝试故障和修复操作
-hunt-shrinking = 两个版本的结果不同。正在去掉所有无关的步骤
-hunt-tries = 已尝试 { $count } 次
-hunt-lines = { $all } 行中还剩 { $count } 行
-hunt-nothing = { $count } 次尝试均未发现差异，但这不代表两个版本行为相同。
-hunt-again = 再次搜索
-hunt-play = 播放
-hunt-cancel = 取消
 behavior-with = { $change }（{ $source }）
 behavior-without = { $change }（不含 { $source }）
-found-load = 客户端写入 { $tables }
-found-delay = store { $from } 到 store { $to } 的链路变慢
-found-cut = store { $from } 与 store { $to } 之间的链路中断
-found-stop = store { $stores } 停止运行
-found-stop-several = store { $stores } 停止运行
-found-recover = 运维人员执行 unsafe recovery
-found-delete = 运维人员缩容 store { $store }
 releases-upgrade-some = 从 { $release } 升级到 { $releases } 会有改善。
 releases-partly = { $releases } 仍有其他会影响业务的问题。
 releases-no-repair = 升级不一定能修复已经出问题的集群。
@@ -65,5 +43,3 @@ releases-best = 在这次运行中，没有哪个版本的结果比 { $release }
 releases-worse = 升级到 { $releases } 反而会更差。
 releases-alike = { $release } 的问题与其他版本完全相同，升级无济于事。
 releases-not-applicable = { $release } 不支持其中的某条命令，因此这次运行无法说明该版本的情况。
-hunt-hit = 结果不同
-hunt-soon = 即将自动播放。按任意键或点击可暂停。

@@ -20,7 +20,7 @@ use super::strip::strip;
 use super::term::Glossary;
 use super::time_bar::time_bar;
 use super::world::{regions, release_name, releases, view_choices};
-use super::{classroom, guide, sends, tour};
+use super::{classroom, ending, guide, sends, tour};
 use crate::model::{BranchMsg, Mode, Model, Msg, ScreenMsg};
 
 pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) -> Html {
@@ -61,7 +61,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
         if model.shows_ending() {
-            { tour::ending(model, send) }
+            { ending::ending(model, send) }
         } else if model.shows_strip() {
             <div class="tour-ending">{ strip(model, send) }</div>
         }

@@ -1,0 +1,72 @@
+//! The ending of the tour: the three causes of the incident with their cures.
+
+use figure::header::{Section, folder};
+use scenario::Scenario;
+use text::text;
+use yew::{Callback, Html, classes, html};
+
+use super::hunt::hunt_button;
+use super::sends;
+use crate::model::tour::{ENDING, TourMsg};
+use crate::model::{Model, Msg};
+
+pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
+    let (lang, tour, root) = (model.lang, &model.tour, model.screen.root.as_deref());
+    let count = tour.acts().filter(|(act, _)| tour.has_seen(*act)).count();
+    let next = tour.acts().map(|(act, _)| act).find(|act| !tour.has_seen(*act));
+    let (title, sentence) = match next {
+        Some(_) => (text!(lang, "tour-ending"), text!(lang, "tour-seen", count)),
+        None => (text!(lang, "tour-ending-all"), text!(lang, "tour-seen-all")),
+    };
+    let card = |(place, (act, scenario)): (usize, (usize, &Scenario))| {
+        let (key, msg) = if next == Some(act) {
+            ("tour-next", TourMsg::Open(act))
+        } else if !tour.has_seen(act) {
+            ("tour-see", TourMsg::Open(act))
+        } else if act == 0 && model.tour_part() == Some(0) {
+            ("tour-repair", TourMsg::Leave)
+        } else {
+            ("tour-again", TourMsg::Open(act))
+        };
+        html! {
+            <li key={act}>
+                if let Some(root) = root {
+                    <img alt="" width="359" height="249"
+                        src={format!("{root}{}pictures/{}-card.svg", folder(lang), scenario.id)} />
+                }
+                <h3>{ format!("{}. {}", place + 1, scenario.title.get(lang)) }</h3>
+                { for scenario.causes.iter().map(|it| html! { <p>{ it.text.get(lang) }</p> }) }
+                <button type="button" class={classes!((next == Some(act)).then_some("primary"))}
+                    data-testid={format!("act-{act}")} onclick={sends(send, msg.into())}>
+                    { lang.text(key) }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <section class="tour-ending" id={ENDING} tabindex="-1" aria-labelledby="ending-title">
+            <h2 id="ending-title">{ title }</h2>
+            <p>{ sentence }</p>
+            <ol>{ for tour.acts().enumerate().map(card) }</ol>
+            { super::strip::strip(model, send) }
+            <div class="tour-links">
+                { hunt_button(model, "primary", send) }
+                <button type="button" data-testid="without-slow-link"
+                    onclick={sends(send, TourMsg::WithoutSlowLink.into())}>
+                    { lang.text("tour-without-link") }
+                </button>
+                if let Some(root) = root {
+                    <a href={format!("{root}{}", Section::Course.path(lang))}>
+                        { lang.text("tour-course") }
+                    </a>
+                }
+                if let Some((root, story)) = root.zip(model.screen.story.as_ref()) {
+                    <a data-testid="open-story"
+                        href={format!("{root}{}incidents/{story}.html", folder(lang))}>
+                        { lang.text("lab-story") }
+                    </a>
+                }
+            </div>
+        </section>
+    }
+}
