@@ -1,10 +1,11 @@
 //! The rules that every drawing keeps, whatever it shows.
 
-use figure::drawing::{Drawing, Shape};
+use figure::drawing::{Drawing, Role, Shape, Text};
 use view::picture::Size;
 
 /// The ways in which a drawing for a size is hard to read: text that is too small, leaves the
-/// picture or runs into other text, and controls that cannot be told apart.
+/// picture or runs into other text, a label between two replicas, a verdict without its reason, and
+/// controls that cannot be told apart.
 pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
     let mut faults = Vec::new();
     if drawing.width > f64::from(size.width) + 1.0 || drawing.height > f64::from(size.height) + 1.0
@@ -28,6 +29,13 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         for other in texts[..at].iter().filter(|other| other.area().overlaps(area)) {
             faults.push(format!("“{words}” runs into “{}”", other.words));
         }
+        if is_between_replicas(text, drawing) {
+            faults.push(format!("“{words}” may be taken for the replica below it"));
+        }
+        let is_contrast = drawing.items.iter().any(|item| item.side() > 0);
+        if is_contrast && words == "△ Degraded" {
+            faults.push("a side is called degraded without a reason".to_owned());
+        }
     }
     for (at, control) in drawing.controls.iter().enumerate() {
         let mut earlier = drawing.controls[..at].iter();
@@ -36,4 +44,21 @@ pub fn faults(drawing: &Drawing, size: Size) -> Vec<String> {
         }
     }
     faults
+}
+
+/// Whether the name of a role is not clearly nearer to the replica above it than to the next below.
+fn is_between_replicas(text: &Text, drawing: &Drawing) -> bool {
+    if !["Leader", "Follower", "Learner"].contains(&text.words.as_str()) {
+        return false;
+    }
+    let (x, y) = text.at;
+    let replicas = drawing.controls.iter().filter(|control| {
+        matches!(control.role, Role::Replica(_)) && (control.area.span.middle() - x).abs() < 1.0
+    });
+    let offsets = Vec::from_iter(replicas.map(|control| control.area.band.middle() - y));
+    let nearest = |sign: f64| {
+        offsets.iter().map(|it| it * sign).filter(|it| *it > 0.0).fold(f64::INFINITY, f64::min)
+    };
+    let (above, below) = (nearest(-1.0), nearest(1.0));
+    above.is_finite() && below < above + 0.6 * text.size
 }

@@ -2,19 +2,23 @@
 //! picture, the verdict and the narrator agree with the simulation.
 
 use figure::drawing::{Color, Drawing};
-use scenario::{Outcome, Request, Run, Saved, Target, library, parse};
+use scenario::{Outcome, Request, Run, Saved, Scenario, Target, library, parse};
 use sim::disk::DiskUsage;
+use sim::event::BlockedReason;
 use sim::fault::{Fault, Node};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
 use sim::prng::Prng;
 use sim::region::{Peer, PeerRole};
+use sim::store::StoreStatus;
 use sim::{Cluster, DeadReason, EventKind, Millis, RegionId, StoreId};
 use view::guide::{
     Action, Allowed, Awaited, Bar, Choice, Cures, Health, Kind, Narrated, Narration, Sentence,
     Suggestion, Verdict, action_label, continues, fitting,
 };
-use view::picture::{Condition, Detail, Focus, Mark, Panel, Picture, Side, Sign, Size, compose};
+use view::picture::{
+    Column, Condition, Detail, Focus, Mark, Panel, PdActivity, Picture, Side, Sign, Size, compose,
+};
 use view::scene::{Distance, Layer, Scene, worst_region};
 use view::state::cluster_view::{Space, Standing};
 use view::why::{Question, WhyGraph};
@@ -31,7 +35,11 @@ struct Visit {
 
 impl Visit {
     fn of(id: &str) -> Visit {
-        let saved = Saved::opening(library::load(id).expect("it is in the library"));
+        Visit::opening(library::load(id).expect("it is in the library"))
+    }
+
+    fn opening(scenario: Scenario) -> Visit {
+        let saved = Saved::opening(scenario);
         let run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
         let projectors = vec![Projector::default(); 2];
         let mut visit = Visit { run, projectors, views: Vec::new(), action: None };
@@ -115,8 +123,13 @@ impl Visit {
 
     fn sentence(&self, world: usize) -> String {
         let events = self.cluster(world).events();
-        let Sentence { text, why } =
-            Sentence::of(&self.views[world], &Verdict::of(&self.views[world]), events, Lang::En);
+        let Sentence { text, why } = Sentence::of(
+            &self.views[world],
+            &Verdict::of(&self.views[world]),
+            events,
+            None,
+            Lang::En,
+        );
         let is_answered = why.is_none_or(|why| why.answer(events).is_some());
         assert!(is_answered, "no answer to {why:?} after {}", self.lines());
         text
@@ -125,7 +138,8 @@ impl Visit {
     /// The narrator's words on one cluster.
     fn narration(&self, world: usize) -> Narration {
         let (view, events) = (&self.views[world], self.cluster(world).events());
-        let cluster = Narrated { view, verdict: &Verdict::of(view), events, release: "it" };
+        let cluster =
+            Narrated { view, verdict: &Verdict::of(view), events, release: "it", shown: None };
         let Some((label, at, before)) = &self.action else {
             return Narration::of(&[cluster], None, Lang::En);
         };
@@ -366,6 +380,43 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
 }
 
 #[test]
+fn a_close_view_and_the_narrator_speak_of_the_same_election() {
+    let mut visit = Visit::of(library::PLAYGROUND);
+    visit.enter("stop store 1");
+    let (view, events) = (&visit.views[0], visit.cluster(0).events());
+    let said = |shown| Sentence::of(view, &Verdict::of(view), events, shown, Lang::En).text;
+    assert!(said(None).starts_with("Region 30 has no"), "{}", said(None));
+    assert!(said(Some(RegionId(60))).starts_with("Region 60 has no"));
+    assert!(said(Some(RegionId(70))).starts_with("A follower that"), "Region 70 has its leader");
+}
+
+#[test]
+fn a_bubble_ends_with_its_reason() {
+    let patched = "pd-ctl config set max-store-down-time 2h;\
+        pd-ctl scheduler add evict-leader-scheduler 2;wait 1m;stop store 2;wait 40m;start store 2";
+    let scaled = "pd-ctl store delete 2;wait 5m;add store 4 tikv";
+    for (stores, lines, reason) in [
+        ("store 1,2,3,4 tikv", patched, BlockedReason::PeerDownStoreUp),
+        ("store 1,2,3 tikv\nstore 8,9 tiflash", scaled, BlockedReason::NoStoreToReplace),
+    ] {
+        let text = format!("scenario own\nreleases 8.5.8\n{stores}\ntable pay.ledger regions 6\n");
+        let mut visit = Visit::opening(Scenario::parse("own", &text).expect("it is valid"));
+        visit.enter("load all 1/s");
+        visit.wait(MINUTE);
+        lines.split(';').for_each(|line| visit.enter(line));
+        visit.wait(10 * SECOND);
+        let mut is_kept = false;
+        for _ in 0..90 {
+            visit.wait(SECOND);
+            is_kept |= visit.views[0].pd.blocked.iter().any(|it| it.why == reason);
+            let picture = visit.picture(&[0], &Scene::default(), Size::new(1_200, 700));
+            assert_ne!(picture.panels[0].pd, Some(PdActivity::Blocked(reason)));
+        }
+        assert!(is_kept, "PD itself no longer keeps {reason:?}, so this case tests nothing");
+    }
+}
+
+#[test]
 fn menus_begin_with_the_actions_that_the_cures_name() {
     let visit = at_the_bug();
     let lines = |entity| {
@@ -495,13 +546,47 @@ fn check_any_scene(visit: &Visit, random: &mut Prng, context: &str) {
     let drawing = Drawing::of(&picture, lang);
     let context = format!("{size:?} {scene:?} {worlds:?} {lang:?}: {context}");
     assert_eq!(tests::drawing::faults(&drawing, size), [""; 0], "{context}");
+    check_named_region(visit, worlds, picture.scene.region(), &context);
     for (side, panel) in picture.panels.iter().enumerate() {
         check_signs(panel, &picture.scene, visit.cluster(side), &context);
+        check_bubble(panel, visit.cluster(side), &context);
         let items = drawing.items.iter().filter(|item| item.side() == side);
         let mut colors = items.flat_map(|item| item.colors());
         let shows_a_fault =
             colors.any(|it| matches!(it, Color::Warn | Color::Broken | Color::Dark));
         assert!(shows_a_fault || views[side].findings.health == Health::Healthy, "{context}");
+    }
+}
+
+/// Beside a close view, the narrator names no other Region than the one that is shown.
+fn check_named_region(visit: &Visit, worlds: &[usize], shown: Option<RegionId>, context: &str) {
+    let Some(region) = shown else { return };
+    for at in worlds {
+        let (view, events) = (&visit.views[*at], visit.cluster(*at).events());
+        let cluster = Narrated { view, verdict: &Verdict::of(view), events, release: "it", shown };
+        let Narration { headline, sentence, .. } = Narration::of(&[cluster], None, Lang::En);
+        let said = format!("{headline} {}", sentence.text);
+        for rest in said.split("Region ").skip(1) {
+            let number = String::from_iter(rest.chars().take_while(char::is_ascii_digit));
+            assert!(number.is_empty() || number == region.to_string(), "{said}: {context}");
+        }
+    }
+}
+
+/// PD's bubble waits for a store only while a member does not answer, and says that a learner is
+/// in the way only while there is a dead one.
+fn check_bubble(panel: &Panel, cluster: &Cluster, context: &str) {
+    match panel.pd {
+        Some(PdActivity::Blocked(BlockedReason::PeerDownStoreUp)) => {
+            let is_up = |it: &Column| it.standing == Some(Standing::Known(StoreStatus::Up));
+            let is_well = cluster.dead_peers().is_empty() && panel.columns.iter().all(is_up);
+            assert!(!is_well, "PD waits for nothing: {context}");
+        }
+        Some(PdActivity::LearnerInTheWay(store)) => {
+            let is_dead = |id| mark(cluster, id, store) == Some(Mark::Dead);
+            assert!(cluster.region_ids().any(is_dead), "no learner is in the way: {context}");
+        }
+        _ => {}
     }
 }
 

@@ -33,7 +33,8 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
     }
     let mut missing = Vec::new();
     let course = library::LESSONS.iter().chain(library::DRILLS).map(|(id, _)| *id);
-    for id in library::ids().chain(library::clusters().map(|(id, _)| id)).chain(course) {
+    let clusters = library::clusters().map(|(id, _)| id);
+    for id in library::ids().chain(clusters).chain(course).chain(library::tour()) {
         let numbers = revision::UNMARKED..=revision::current(id);
         missing.extend(numbers.filter_map(|number| checksum_line(id, number)));
     }

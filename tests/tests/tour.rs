@@ -4,7 +4,9 @@
 use figure::Story;
 use figure::drawing::{Color, Drawing, Shape, svg_file};
 use scenario::{Outcome, Run, RunInput, Saved, library};
+use sim::health::Scope;
 use sim::ids::{MINUTE, SECOND};
+use sim::{StoreId, TableId};
 use view::picture::{Detail, Focus, Side, Size, compose};
 use view::{ClusterView, Lang, Projector};
 
@@ -35,8 +37,8 @@ fn views(run: &Run) -> Vec<ClusterView> {
 
 /// A step's scene as a contrast, split into its sides.
 fn drawings(run: &Run, step: usize) -> Vec<Drawing> {
-    let scene =
-        figure::staging::scene_of(&run.scenario().steps[step].looks).expect("it has a look");
+    let scene = figure::staging::scene_in(run.scenario(), &run.scenario().steps[step]);
+    let scene = scene.expect("it has a look");
     let (views, worlds) = (views(run), run.worlds());
     let details = [0, 1].map(|at| Detail::of(&worlds[at].cluster, &views[at], &scene));
     let sides = [0, 1].map(|at| Side {
@@ -70,8 +72,8 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
         assert_eq!(beats.len(), 4);
         assert_shows(&beats[0][0], &["Leader", "Follower", "Learner", "slow link"], pause);
         assert_shows(&beats[1][0], &["but behind", "is ahead", "Writes fail"], pause);
-        assert_shows(&beats[2][0], &["Destroyed", "Still listed"], pause);
-        assert_shows(&beats[3][0], &["0%", "Destroyed", "Still listed"], pause);
+        assert_shows(&beats[2][0], &["Dead"], pause);
+        assert_shows(&beats[3][0], &["0%", "Dead", "Still listed"], pause);
         assert_shows(&beats[3][1], &["100%", "New learner", "Old one unlisted"], pause);
         let lost = Vec::from_iter(views(&run).iter().map(|view| view.headline.lost));
         assert_eq!(lost, [2, 2], "pause {pause}: both releases lost the last two writes");
@@ -82,14 +84,17 @@ fn three_clicks_show_why_the_replica_stays_away_at_any_pace() {
 fn the_second_act_counts_the_same_lookups_and_ends_them() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-lookups", pause);
-        assert_shows(&beats[1][0], &["Where is store 502?", "Not found"], pause);
+        assert_shows(&beats[1][0], &["Where is store 502?", "Not found", "Zone dc1"], pause);
+        assert_shows(&beats[2][0], &["[ERROR] [\"resolve store address failed\"]"], pause);
+        assert_shows(&beats[2][1], &["[WARN] [\"store is not found in PD"], pause);
+        assert!(views(&run)[0].tables[0].is_ready(), "the lookups keep no replica away");
         let arcs = Vec::from_iter(views(&run).iter().map(|view| view.matrix.arcs[0]));
         assert_eq!(arcs[0].count, arcs[1].count, "8.5.8 asks just as often");
         assert!(5 * arcs[1].logged < arcs[0].logged, "{arcs:?}");
 
         let (run, beats) = clicked("tour-lookups-cure", pause);
         assert_shows(&beats[0][0], &["Not found", "failed lookups"], pause);
-        assert_shows(&beats[0][1], &["1 failed lookup ", "It stops asking"], pause);
+        assert_shows(&beats[0][1], &["1 failed lookup ", "Not found: given up"], pause);
         let mut texts = beats.iter().flatten().flat_map(Drawing::texts);
         assert_eq!(texts.find(|text| text.contains("outdated")), None, "no address has changed");
         assert_eq!(views(&run)[0].matrix.failing_lookup(), None, "the restart ends the lookups");
@@ -100,13 +105,46 @@ fn the_second_act_counts_the_same_lookups_and_ends_them() {
 fn the_third_act_holds_the_change_back_and_repairs_the_table() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-check", pause);
-        assert_shows(&beats[0][0], &["Tombstone"], pause);
-        assert_shows(&beats[1][0], &["No record in PD", "502 → "], pause);
-        assert_shows(&beats[2][0], &["Accepted", "Destroyed"], pause);
-        assert_shows(&beats[2][1], &["Held back"], pause);
+        assert_shows(&beats[0][0], &["Members of Region 60", "502 Tombstone 5 5 503 503"], pause);
+        assert_shows(&beats[1][0], &["502 No record 5 5 503 503"], pause);
+        assert_shows(&beats[2][0], &["Accepted", "Dead"], pause);
+        assert_shows(&beats[2][1], &["Held back", "Health check: no record of 502"], pause);
+        assert_shows(&beats[3][0], &["it knows 5 5 503 503"], pause);
         let is_repaired =
             |view: &ClusterView| view.tables[0].is_ready() && view.headline.dead_peers == 0;
         assert!(views(&run).iter().all(is_repaired), "pause {pause}");
+    }
+}
+
+#[test]
+fn the_health_check_names_the_members_that_the_third_act_removes() {
+    let saved = Saved::opening(library::load("tour-check").expect("it is in the library"));
+    let mut run = Run::replay(saved.scenario, &saved.record).expect("it can be run");
+    for step in [1, 2] {
+        run.perform(RunInput::StartStep(step));
+        run.finish_script();
+    }
+    let issues = run.worlds()[1].cluster.health_of(Scope::Table(TableId(106)));
+    for store in [502, 503] {
+        assert!(issues.iter().any(|it| it.is_of(StoreId(store))), "{store}: {issues:?}");
+    }
+}
+
+#[test]
+fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
+    let story = Story::tell(&library::load("tour-replica").expect("it is in the library"));
+    for size in [SIZE, Size::new(366, 508)] {
+        let said = |step: usize| {
+            Vec::from_iter(story.moments[step].drawing(size, Lang::En).texts()).join(" ")
+        };
+        for words in ["the scheduler", "analytics", "is one write", "Your app"] {
+            assert!(said(0).contains(words), "{size:?}: no “{words}” in {}", said(0));
+        }
+        for words in ["2 writes lost", "Analytics fail"] {
+            assert!(said(2).contains(words), "{size:?}: no “{words}” in {}", said(2));
+        }
+        assert!(!said(2).contains("Still listed"), "PD answers before it is asked");
+        assert!((0..4).all(|step| !said(step).contains("more Region")));
     }
 }
 

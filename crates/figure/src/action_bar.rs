@@ -10,6 +10,9 @@ use yew::{Callback, Html, classes, html};
 /// The name of the filled button.
 pub const SUGGESTION: &str = "suggestion";
 
+/// The name of the button that stands for the other actions during the tour.
+pub const OTHERS: &str = "action:others";
+
 /// The names of the buttons for one Region and for the whole cluster.
 pub const DISTANCES: [&str; 2] = ["distance:region", "distance:cluster"];
 
@@ -21,10 +24,11 @@ pub struct Suggested {
     pub is_waiting: bool,
 }
 
-/// Draws the filled button and the others. `press` gets the name of a button.
+/// Draws the filled button and the others, or without `buttons` the one that unfolds them. `press`
+/// gets the name of a button.
 pub fn action_bar(
     suggested: Option<&Suggested>,
-    buttons: &[Button],
+    buttons: Option<&[Button]>,
     lang: Lang,
     press: Option<&Callback<String>>,
 ) -> Html {
@@ -38,7 +42,13 @@ pub fn action_bar(
                     onclick={click(SUGGESTION)}>{ label }</button>
             }
             <div class="action-others">
-                { for buttons.iter().map(|button| html! {
+                if buttons.is_none() {
+                    <button type="button" class="unfold" id={OTHERS} data-touch={OTHERS}
+                        aria-expanded="false" onclick={click(OTHERS)}>
+                        { lang.text("tour-others") }
+                    </button>
+                }
+                { for buttons.into_iter().flatten().map(|button| html! {
                     <button type="button" id={button.name()} data-touch={button.name()}
                         aria-haspopup={button.has_menu().then_some("menu")}
                         onclick={click(button.name())}>{ button.label(lang) }</button>
@@ -66,7 +76,7 @@ pub fn distance_switch(distance: Distance, lang: Lang, press: Option<&Callback<S
     }
 }
 
-/// One dash for each step of the tour, filled up to the one at the place `at`.
+/// One dash for each step of an act of the tour, filled up to the one at the place `at`.
 pub fn tour_progress(at: usize, count: usize, lang: Lang) -> Html {
     let dash = |step| html! { <i class={classes!((step <= at).then_some("done"))}></i> };
     html! {

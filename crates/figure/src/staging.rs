@@ -44,6 +44,11 @@ pub fn scene_of(looks: &[Look]) -> Option<Scene> {
     Some(scene)
 }
 
+/// The scene of a step of this scenario, if the step has a `look`.
+pub fn scene_in(scenario: &Scenario, step: &Step) -> Option<Scene> {
+    Some(Scene { counts_rest: !scenario.is_tour(), ..scene_of(&step.looks)? })
+}
+
 /// The sides at the end of a step, for clusters in these releases and states. One panel will do
 /// while they look alike and the step says the same of all.
 pub fn sides_of(step: &Step, releases: &[Option<Release>], views: &[&ClusterView]) -> Sides {

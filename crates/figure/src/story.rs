@@ -163,7 +163,7 @@ impl Moment {
     fn of(run: &Run, step: &Step, views: &[ClusterView]) -> Moment {
         let views: Vec<&ClusterView> = views.iter().collect();
         let releases: Vec<Option<Release>> = run.worlds().iter().map(|it| it.release).collect();
-        let scene = staging::scene_of(&step.looks);
+        let scene = staging::scene_in(run.scenario(), step);
         let scene = scene.unwrap_or_else(|| Scene::following(&views, Distance::Cluster));
         let half =
             |at: usize| Half::of(run, at, views[at], staging::look_for(step, releases[at]), &scene);

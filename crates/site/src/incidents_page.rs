@@ -1,6 +1,6 @@
 //! The list of incidents.
 
-use figure::Story;
+use figure::{Moment, Story};
 use yew::{Html, html};
 
 use crate::layout;
@@ -16,6 +16,19 @@ const GROUPS: [(&str, &[&str]); 4] = [
         &["pd-10350", "live-store-tombstone", "recovered-region-refused", "tikv-18872"],
     ),
 ];
+
+/// The incidents whose title names an earlier step than their last, with the place of that step.
+const TITLED_STEPS: [(&str, usize); 3] =
+    [("tikv-18197", 2), ("cache-masks-the-change", 1), ("live-store-tombstone", 2)];
+
+/// The moment that a story's title names: an incident's outcome, or the cause of a tour's act.
+pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
+    match TITLED_STEPS.iter().find(|(id, _)| *id == story.id) {
+        Some((_, step)) => story.moments.get(*step),
+        None if story.scenario.is_tour() => story.moments.get(story.causes.first()?.step),
+        None => story.moments.last(),
+    }
+}
 
 /// The page's `main` element.
 pub(crate) fn list(stories: &[Story], place: Place<'_>) -> Html {
@@ -62,5 +75,29 @@ fn card(story: &Story, place: Place<'_>) -> Html {
                 }
             </p>
         </li>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use text::Lang;
+
+    use super::*;
+
+    #[test]
+    fn a_thumbnail_shows_what_its_title_names() {
+        for (id, words) in [
+            ("pd-5044", "Writes fail"),
+            ("tikv-12644", "Unsafe recovery failed"),
+            ("tikv-17875", "Not found"),
+            ("tikv-18197", "force a leader"),
+            ("live-store-tombstone", "Tombstone"),
+        ] {
+            let story = Story::tell(&scenario::library::load(id).expect("it is in the library"));
+            let moment = titled_moment(&story).expect("it has steps");
+            let drawing = figure::moment::thumbnail(moment, Lang::En);
+            let texts = Vec::from_iter(drawing.texts()).join(" ");
+            assert!(texts.contains(words), "{id}: {texts}");
+        }
     }
 }

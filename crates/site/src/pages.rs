@@ -136,10 +136,9 @@ pub(crate) fn all(
     files
 }
 
-/// The picture of a story's first cause, or of its end, for a card that links to it.
+/// The picture for a card that links to a story.
 fn add_thumbnail(files: &mut Files, story: &Story, lang: Lang) {
-    let moment = story.causes.first().map(|cause| &story.moments[cause.step]);
-    if let Some(moment) = moment.or(story.moments.last()) {
+    if let Some(moment) = incidents_page::titled_moment(story) {
         let file = figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
         put(files, &format!("pictures/{}-card.svg", story.id), &file);
     }

@@ -20,7 +20,7 @@ use crate::pages::Place;
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
-        Mode::Playground => [(366, 476), (956, 519), (1276, 480), (1345, 579)],
+        Mode::Playground => [(366, 508), (956, 519), (1276, 475), (1345, 574)],
         Mode::Lab | Mode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
         Mode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };
@@ -111,7 +111,7 @@ impl Poster {
         let (lang, view, cluster) = (place.lang, &self.view, &self.run.worlds()[0].cluster);
         let scenario = self.run.scenario();
         let warm_up = scenario.warm_up().map(|_| &scenario.steps[0]);
-        let scene = warm_up.and_then(|step| staging::scene_of(&step.looks)).unwrap_or_default();
+        let scene = warm_up.and_then(|step| staging::scene_in(scenario, step)).unwrap_or_default();
         let detail = Detail::of(cluster, view, &scene);
         let sized = |(name, size): (&'static str, Size)| {
             let side = Side { cluster: 0, view, detail: &detail, heading: None };
@@ -129,7 +129,8 @@ impl Poster {
             let next = scenario.steps[1].act.as_ref().map(|act| act.get(lang).to_owned());
             (first_step.title.get(lang), staging::sentence(first_step.looks.iter(), lang), next)
         } else {
-            let sentence = Sentence::of(view, &Verdict::of(view), cluster.events(), lang).text;
+            let sentence =
+                Sentence::of(view, &Verdict::of(view), cluster.events(), scene.region(), lang).text;
             let cures = [Cures::of(cluster, view)];
             let label = match Suggestion::of(&[view], &cures, Allowed::ALL, false, &[], lang) {
                 Suggestion::Do(choice) => Some(choice.label),
@@ -146,6 +147,9 @@ impl Poster {
         let release = |release: sim::Release| {
             html! { <span class="release-choice"><span>{ release.name() }</span></span> }
         };
+        let releases = scenario.releases.into_iter().map(release);
+        let buttons = Bar::of(&[view], Allowed::ALL).buttons;
+        let is_folded = scenario.is_tour() && mode == Mode::Playground;
         screen::screen(Screen {
             headline: html! { <h1>{ headline }</h1> },
             sentence: html! { <p>{ terms::with_code(&sentence) }</p> },
@@ -161,13 +165,13 @@ impl Poster {
             },
             actions: action_bar(
                 suggested.as_ref(),
-                &Bar::of(&[view], Allowed::ALL).buttons,
+                (!is_folded).then_some(&buttons[..]),
                 lang,
                 None,
             ),
             links: links(page),
             time: status(mode, place),
-            releases: scenario.releases.into_iter().map(release).collect(),
+            releases: if is_folded { Html::default() } else { releases.collect() },
             ..Screen::default()
         })
     }

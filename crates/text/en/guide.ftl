@@ -69,6 +69,10 @@ state-no-majority = { $count ->
     [one] one Region has no majority, so its writes stop
    *[other] { $count } Regions have no majority, so their writes stop
 }
+state-no-leader-elsewhere = { $count ->
+    [one] another Region needs a new leader
+   *[other] { $count } other Regions need a new leader
+}
 state-no-leader = { $count ->
     [one] Region { $region } needs a new leader
    *[other] { $count } Regions need a new leader
@@ -151,6 +155,7 @@ now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 }
+now-election = A follower that hears from no leader for long enough asks for votes.
 now-no-leader = Region { $region } has no working leader. A follower that hears from no leader for long enough asks for votes.
 now-gap = No running store has a Region for some rows, so these cannot be read or written.
 now-pd-silent = Without PD, Raft goes on. But TiDB gets no timestamps, so it can neither read nor write, and nothing is repaired.
@@ -327,6 +332,7 @@ layer-both = Releases side by side
 
 tour-progress = Step { $step } of { $count }
 tour-skip = Skip ahead
+tour-others = Do something else
 tour-return = Back to the tour
 tour-to-ending = What went wrong?
 tour-to-causes = Back to the three causes

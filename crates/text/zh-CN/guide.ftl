@@ -39,6 +39,7 @@ headline = { $clause }
 headline-after = { $action }：{ $clause }
 headline-in = 在 { $release } 中，{ $clause }
 state-no-majority = { $count } 个 Region 失去多数派，写入中断
+state-no-leader-elsewhere = 另有 { $count } 个 Region 需要新的 Leader
 state-no-leader = { $count ->
     [one] Region { $region } 需要新的 Leader
    *[other] { $count } 个 Region 需要新的 Leader
@@ -105,6 +106,7 @@ now-committed = { $learners ->
     [0] 多数 voter 已有第 { $index } 条日志，写入已提交。
    *[other] 多数 voter 已有第 { $index } 条日志，写入已提交。learner 不计入多数派。
 }
+now-election = follower 长时间收不到 leader 的消息，就会发起选举。
 now-no-leader = Region { $region } 没有可用的 leader。follower 长时间收不到 leader 的消息，就会发起选举。
 now-gap = 部分数据行在运行中的 store 上没有对应的 Region，无法读写。
 now-pd-silent = 没有 PD 时 Raft 照常工作，但 TiDB 取不到时间戳，无法读写，副本也不会被修复。
@@ -263,6 +265,7 @@ layer-both = 并排显示各版本
 
 tour-progress = 第 { $step } 步，共 { $count } 步
 tour-skip = 快进
+tour-others = 做点别的
 tour-return = 回到导览
 tour-to-ending = 问题出在哪里？
 tour-to-causes = 回到三个原因

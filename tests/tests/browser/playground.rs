@@ -35,7 +35,7 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     browser.allow_motion()?;
     playground::open(&browser)?;
     ensure!(browser.count("[data-world]")? == 1, "equal releases have two pictures");
-    for (words, drawn) in SUGGESTIONS.into_iter().zip(["Leader", "ahead", "Destroyed"]) {
+    for (words, drawn) in SUGGESTIONS.into_iter().zip(["Leader", "ahead", "Dead"]) {
         wait_for_text(&browser, SUGGESTION, words)?;
         wait_for_text(&browser, DRAWN, drawn)?;
         browser.click_at(SUGGESTION)?;
@@ -67,14 +67,14 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     browser.wait_for_count(".tour-ending li:has(img, p)", 3)?;
 
     browser.test_id("act-1")?.click()?;
-    for words in ["Remove store 502", "Wait five minutes", "proposed fix"] {
+    for words in ["Remove store 502", "newest release", "proposed fix"] {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, DRAWN, "unreleased")?;
     playground::take_step(&browser, "Restart TiKV 5")?;
 
     browser.test_id("act-3")?.click()?;
-    for words in ["Let PD fail", "Set one TiFlash replica", "Remove the dead members"] {
+    for words in ["Rebuild PD", "Ask for a TiFlash replica", "Remove what the check"] {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
@@ -93,6 +93,12 @@ fn journey_free_play_own_action_leaves_the_tour_and_one_click_returns() -> Resul
     browser.test_id("tour-return")?.click()?;
     wait_for_switch(&browser, 5, true)?;
     wait_for_text(&browser, HEADLINE, &on_tour)?;
+
+    // One button stands for the other actions, and hands the focus on to them.
+    ensure!(browser.count("[data-testid=release-0]")? == 0, "the tour offers other releases");
+    browser.find("[data-touch='action:others']")?.send_keys(tests::page::ENTER)?;
+    browser.find("[data-touch='action:fail']:focus")?;
+    browser.test_id("release-0")?;
 
     // Escape closes the list of layers, and nothing below it.
     browser.test_id("layers")?.send_keys(tests::page::ENTER)?;

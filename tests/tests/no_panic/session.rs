@@ -125,7 +125,8 @@ impl Session {
         self.log.newest(events.len(), 20, |_| true);
 
         let verdict = &view::guide::Verdict::of(&view);
-        let narrated = view::guide::Narrated { view: &view, verdict, events, release: "it" };
+        let narrated =
+            view::guide::Narrated { view: &view, verdict, events, release: "it", shown: None };
         view::guide::Narration::of(&[narrated], None, lang);
         view::guide::Bar::of(&[&view], view::guide::Allowed::ALL);
         let cures = [view::guide::Cures::of(cluster, &view)];

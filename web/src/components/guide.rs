@@ -30,7 +30,9 @@ pub(crate) fn why(model: &Model, send: &Callback<Msg>) -> Html {
 
 pub(crate) fn actions(model: &Model, send: &Callback<Msg>) -> Html {
     let press = send.reform(|name| Msg::Guide(GuideMsg::Press(name, None)));
-    action_bar(model.suggested().as_ref(), &model.guide.bar.buttons, model.lang, Some(&press))
+    let buttons =
+        if model.has_folded_actions() { None } else { Some(&model.guide.bar.buttons[..]) };
+    action_bar(model.suggested().as_ref(), buttons, model.lang, Some(&press))
 }
 
 /// The last command, which opens to all commands of its action.

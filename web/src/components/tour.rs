@@ -14,11 +14,8 @@ use crate::model::{Mode, Model, Msg};
 pub(crate) fn progress(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     if model.is_on_tour() {
-        return tour_progress(
-            model.beat(),
-            model.runs.on_screen().run().scenario().steps.len(),
-            lang,
-        );
+        let (at, count) = model.tour_progress();
+        return tour_progress(at, count, lang);
     }
     let can_restart = model.mode == Mode::Lab || model.mode == Mode::Playground && model.can_undo();
     html! {

@@ -84,7 +84,8 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
             Layer::Disks => "layer-disks",
             Layer::Counts => "layer-counts",
             Layer::Components => "layer-components",
-            Layer::Monitoring => "tab-metrics",
+            // The lab has it among its inspectors, and the course has a button for it.
+            Layer::Monitoring => return Html::default(),
         };
         checkbox(key, key, viewing.scene.layers.has(layer), ViewMsg::Layer(layer))
     };
@@ -133,6 +134,9 @@ pub(crate) fn view_choices(model: &Model, send: &Callback<Msg>) -> Html {
 pub(crate) fn releases(model: &Model, send: &Callback<Msg>) -> Html {
     if model.is_in_course() {
         return html! { <span>{ "TiKV " }{ release_name(model, 0) }</span> };
+    }
+    if model.has_folded_actions() {
+        return Html::default();
     }
     (0..model.frame.worlds.len()).map(|index| release_choice(model, index, send)).collect()
 }

@@ -187,6 +187,7 @@ impl Model {
                 verdict: self.guide.verdict(*at),
                 events: session.events(*at),
                 release,
+                shown: self.viewing.scene.region(),
             })
             .collect();
         let last = self.guide.last.as_ref().filter(|taken| taken.step.is_none());

@@ -32,6 +32,8 @@ pub(crate) struct Tour {
     seen: Vec<usize>,
     /// Whether the visitor has chosen free play without having acted yet.
     pub(super) is_left: bool,
+    /// Whether the visitor has asked for the other actions during this act.
+    is_unfolded: bool,
 }
 
 /// The meaning of the filled button on the tour.
@@ -66,6 +68,17 @@ impl Tour {
         self.seen.contains(&act)
     }
 
+    /// The numbers of steps in the files of the act that a file belongs to: of those before it, and
+    /// of those after it.
+    fn steps_around(&self, part: usize) -> (usize, usize) {
+        let steps = |parts: &[Scenario]| parts.iter().map(|it| it.steps.len()).sum();
+        let mut last = part;
+        while let Some(next) = self.continuation(last) {
+            last = next;
+        }
+        (steps(&self.parts()[self.act_of(part)..part]), steps(&self.parts()[part + 1..=last]))
+    }
+
     /// The file after this one, if it continues the same act.
     fn continuation(&self, part: usize) -> Option<usize> {
         self.parts().get(part + 1).is_some_and(|next| next.causes.is_empty()).then_some(part + 1)
@@ -98,6 +111,24 @@ impl Model {
     /// The step of the tour that the moment on the screen belongs to.
     pub(crate) fn beat(&self) -> usize {
         self.guide.history.last_step_at(self.shown_at()).unwrap_or(0)
+    }
+
+    /// The place of that step in its act, and the number of the act's steps.
+    pub(crate) fn tour_progress(&self) -> (usize, usize) {
+        let (before, after) = self.tour_part().map_or((0, 0), |it| self.tour.steps_around(it));
+        (before + self.beat(), before + self.runs.on_screen().run().scenario().steps.len() + after)
+    }
+
+    /// Whether one button stands for the other actions and the choice of releases.
+    pub(crate) fn has_folded_actions(&self) -> bool {
+        self.mode == super::Mode::Playground && self.is_on_tour() && !self.tour.is_unfolded
+    }
+
+    /// Shows the other actions. The first one takes the focus of the button that stood for them.
+    pub(super) fn unfold_actions(&mut self) -> Update {
+        self.tour.is_unfolded = true;
+        let first = self.guide.bar.buttons.first().map(|it| Effect::Focus(it.name().into()));
+        Update { redraw: true, effects: Vec::from_iter(first) }
     }
 
     /// The meaning of the filled button, while the visitor is on the tour.
@@ -147,6 +178,7 @@ impl Model {
     }
 
     pub(super) fn use_tour(&mut self, msg: TourMsg) -> Update {
+        self.tour.is_unfolded = false;
         let mut update = match msg {
             TourMsg::Open(part) => self.open_part(part),
             TourMsg::Return => self.return_to_tour(),

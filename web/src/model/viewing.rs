@@ -209,7 +209,8 @@ impl Viewing {
         let views = Vec::from_iter(&frame.worlds);
         let staged = cues.staged.filter(|it| !it.step_in(session).looks.is_empty());
         if let Some(staged) = staged {
-            let mut scene = staging::scene_of(&staged.step_in(session).looks).unwrap_or_default();
+            let (scenario, step) = (session.run().scenario(), staged.step_in(session));
+            let mut scene = staging::scene_in(scenario, step).unwrap_or_default();
             if cues.is_in_course && !staged.is_done && scene.subject != Subject::Lookups {
                 // The stores that the result points at would answer the lesson's question.
                 scene.stores.clear();

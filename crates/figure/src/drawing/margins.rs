@@ -1,6 +1,7 @@
 //! The frame of a panel: the release and large value of a contrast, the verdict, and the count of
 //! the Regions that are folded away.
 
+use sim::health::Health;
 use view::picture::{Band, Layout, Span, Target};
 use view::scene::{Grade, Value};
 
@@ -14,7 +15,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     }
     if pen.layout.footer.height > 0.0 {
         footer(pen);
-    } else {
+    } else if pen.layout.gutter.width > 0.0 {
         gutter(pen);
     }
 }
@@ -70,7 +71,7 @@ fn only_release<'a>(pen: &Pen<'a>) -> Option<&'a str> {
 fn gutter(pen: &mut Pen<'_>) {
     let (em, layout, lang) = (pen.em, pen.layout, pen.lang);
     let (left, room) = (layout.gutter.left, layout.gutter.width - 0.4 * em);
-    if let Some(health) = pen.panel.health {
+    if let Some(health) = pen.panel.verdict.as_ref().map(|verdict| verdict.health) {
         let font = Font::small(Grade::from(health).into()).bold().at_start();
         pen.write(
             ("verdict", 0, 0),
@@ -111,8 +112,16 @@ fn footer(pen: &mut Pen<'_>) {
     if let Some(release) = only_release(pen) {
         notes.push(("release", Color::Ink, release.to_owned()));
     }
-    if let Some(health) = pen.panel.health {
-        notes.push(("verdict", Grade::from(health).into(), words::verdict(health, lang)));
+    if let Some(verdict) = &pen.panel.verdict {
+        let color = Color::from(Grade::from(verdict.health));
+        let mut words = words::verdict(verdict.health, lang);
+        // Beside a large value, a bare "Degraded" would seem to contradict it.
+        if pen.is_contrast() && verdict.health == Health::Degraded {
+            let finding = format!("{} {}", words::grade_sign(Grade::AtRisk), verdict.finding(lang));
+            let kept = if pen.panel.rest.is_some() { 6.0 * em } else { 0.0 };
+            words = pen.clipped(&finding, Font::small(color).bold(), layout.content.width - kept);
+        }
+        notes.push(("verdict", color, words));
     }
     if let Some(opened) = &pen.panel.opened {
         if pen.is_contrast() && !(opened.row.accepts_writes && pen.panel.has_timestamps) {

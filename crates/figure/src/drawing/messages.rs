@@ -9,7 +9,7 @@ use super::item::{Area, Color, Depth, Exit, Glyph, Item, Key, Paint, Point, Shap
 use super::movement::along;
 use super::opened::{self, Body};
 use super::pen::{Font, Pen, straight, width_in_ems};
-use super::{caches, rows, words};
+use super::{application, caches, rows, words};
 
 /// The geometry of a panel that messages need.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,8 +22,8 @@ pub(super) struct Ways {
     app: Option<Area>,
     /// The height of each row.
     rows: Vec<f64>,
-    /// The column whose lookup is spelled out.
-    asking: Option<usize>,
+    /// The column whose lookup is spelled out, with the ways of its question and of the answer.
+    asking: Option<(usize, [[Point; 3]; 2])>,
     has_indexes: bool,
 }
 
@@ -37,9 +37,9 @@ impl Ways {
             em: pen.em,
             layout: pen.layout.clone(),
             body,
-            app: opened::application_area(pen, body),
+            app: application::area(pen, body),
             rows: rows.map(|band| band.middle()).collect(),
-            asking: pen.panel.lookup.as_ref().map(|lookup| lookup.column),
+            asking: pen.panel.lookup.as_ref().map(|it| (it.column, caches::ways(pen, it))),
             has_indexes: pen.picture.scene.layers.has(Layer::Raft),
         }
     }
@@ -48,9 +48,10 @@ impl Ways {
     fn curve(&self, route: Route) -> Option<[Point; 3]> {
         let Ways { layout, body, em, .. } = self;
         let x = |column: usize| layout.cards.get(column).map(|card| card.middle());
+        let lookup = |column| self.asking.filter(|(at, _)| *at == column).map(|(_, ways)| ways);
         Some(match route {
             Route::FromApp(leader) => {
-                opened::way_from_app(self.app?, layout, *body, x(leader).and(Some(leader))?)
+                application::way(self.app?, layout, *body, x(leader).and(Some(leader))?)
             }
             Route::Arc(from, to) => {
                 opened::way(layout, *body, *em, from, x(from.max(to)).and(Some(to))?)
@@ -59,12 +60,8 @@ impl Ways {
                 let y = *self.rows.get(row)?;
                 straight((x(from)?, y), (x(to)?, y))
             }
-            Route::ToPd(column) if self.asking == Some(column) => {
-                caches::ways(layout, *em, column)[0]
-            }
-            Route::FromPd(column) if self.asking == Some(column) => {
-                caches::ways(layout, *em, column)[1]
-            }
+            Route::ToPd(column) if lookup(column).is_some() => lookup(column)?[0],
+            Route::FromPd(column) if lookup(column).is_some() => lookup(column)?[1],
             Route::ToPd(column) => {
                 straight((x(column)?, layout.body.top), (x(column)?, layout.lane.top))
             }

@@ -7,10 +7,12 @@
 //! A drawing has no event handlers. Its controls name their [`Target`](view::picture::Target) in
 //! `data-target`, and the page around them listens.
 
+mod application;
 mod caches;
 mod components;
 mod file;
 mod item;
+mod lists;
 mod margins;
 mod marks;
 mod messages;
@@ -18,6 +20,7 @@ mod movement;
 mod opened;
 mod pd;
 mod pen;
+mod records;
 mod rows;
 mod stores;
 mod svg;
@@ -27,7 +30,7 @@ use view::Lang;
 use view::picture::{Dot, Picture};
 
 pub use file::{SLIDE, SLIDE_SCENE, export, export_slide, slide_file, slide_scene, svg_file};
-pub use item::{Area, Color, Control, Item, Role, Shape};
+pub use item::{Area, Color, Control, Item, Role, Shape, Text};
 pub use movement::MOVEMENT_MS;
 use pen::Pen;
 pub use svg::SceneView;
@@ -69,6 +72,7 @@ impl Drawing {
             pd::draw(&mut pen);
             stores::draw(&mut pen);
             opened::draw(&mut pen);
+            application::draw(&mut pen);
             rows::draw(&mut pen);
             caches::draw(&mut pen);
             let ways = messages::Ways::of(&pen);

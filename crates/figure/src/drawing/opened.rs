@@ -1,9 +1,9 @@
-//! One Region from close by: the application, the replicas with their roles, the arcs from the
-//! leader, and the Raft logs as stacks of blocks.
+//! One Region from close by: the replicas with their roles, the arcs from the leader, and the Raft
+//! logs as stacks of blocks.
 
 use text::text;
 use view::EntityRef;
-use view::picture::{Band, Column, Layout, Mark, Member, Opened, ReplicaLog, Span, Target};
+use view::picture::{Band, Column, Layout, Mark, Member, Opened, ReplicaLog, Target};
 use view::scene::{Grade, Layer};
 use view::state::links::LinkFault;
 
@@ -173,7 +173,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
             link(pen, opened, member, body);
         }
     }
-    application(pen, opened, body);
+    lost_writes(pen, opened, body);
     explain_blocks(pen, opened, body);
 }
 
@@ -249,13 +249,11 @@ fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: 
         return;
     }
     let (count, pitch) = stack_size(pen, body);
-    let (card, color) = (pen.layout.cards[member.column], marks::engine_color(member.engine));
+    let color = marks::engine_color(member.engine);
     let first = logs.top.saturating_sub(count).max(INIT_LOG_INDEX) + 1;
     let safe = logs.safe_up_to(member, &log);
     for index in first..=logs.top {
-        let y = body.logs.bottom() - 0.1 * pen.em - ((index - first) as f64 + 0.5) * pitch;
-        let area =
-            Area::around((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch);
+        let area = block_area(pen, member, body, index - first, pitch);
         let (paint, exit) = if index > log.last {
             (Paint::line(Color::Warn, Stroke::Dashed), Exit::Fade)
         } else if index > log.landed {
@@ -277,6 +275,40 @@ fn stack(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs: 
             pen.write(name, &index.to_string(), area.center(), Font::small(Color::Ink)).exit = exit;
         }
     }
+}
+
+/// The learner in whose place the Region's lost writes are drawn: unsafe recovery has destroyed it
+/// for being ahead. A contrast leaves them to the narrator, since its other side has lost them too.
+pub(super) fn lost_with<'a>(pen: &Pen<'_>, opened: &'a Opened, body: Body) -> Option<&'a Member> {
+    if opened.lost_writes == 0 || pen.is_contrast() || body.logs.height < 2.6 * pen.em {
+        return None;
+    }
+    let mut members = opened.row.members.iter();
+    members.find(|member| member.is_destroyed && pen.panel.columns[member.column].is_running)
+}
+
+/// The lost writes as blocks that are struck out, below their number.
+fn lost_writes(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
+    let Some(member) = lost_with(pen, opened, body) else { return };
+    let (em, card, (_, pitch)) = (pen.em, pen.layout.cards[member.column], stack_size(pen, body));
+    let count = opened.lost_writes.min(((body.logs.height - 1.4 * em) / pitch) as u64);
+    for place in 0..count {
+        let area = block_area(pen, member, body, place, pitch);
+        pen.rect(("lost", place, 0), Depth::Line, area, 0.25, Paint::fill(Color::WarnTint));
+        let (y, beyond) = (area.band.middle(), 0.3 * em);
+        let (from, to) = ((area.span.left - beyond, y), (area.span.right() + beyond, y));
+        pen.line(("lost", place, 1), from, to, Paint::line(Color::Warn, Stroke::Thick));
+    }
+    let at = (card.middle(), body.logs.bottom() - count as f64 * pitch - 0.75 * em);
+    let (wordings, font) = (words::lost(opened.lost_writes, pen.lang), Font::small(Color::Warn));
+    pen.write_fitting(("lost-count", 0, 0), &wordings, at, font.bold(), card.width);
+}
+
+/// The block at a place of a member's stack, counted from the bottom.
+fn block_area(pen: &Pen<'_>, member: &Member, body: Body, place: u64, pitch: f64) -> Area {
+    let card = pen.layout.cards[member.column];
+    let y = body.logs.bottom() - 0.1 * pen.em - (place as f64 + 0.5) * pitch;
+    Area::around((card.middle(), y), (0.62 * card.width).min(6.0 * pen.em), 0.82 * pitch)
 }
 
 /// The way between the replicas in two columns: an arc over the cards, or a straight line between
@@ -339,119 +371,29 @@ fn link(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body) {
     pen.control(Role::Button, Target::Link(member.store), wordings[0].clone(), area);
 }
 
-/// The box of the application, if the panel has one.
-pub(super) fn application_area(pen: &Pen<'_>, body: Body) -> Option<Area> {
-    let (em, layout) = (pen.em, pen.layout);
-    if layout.gutter.width > 0.0 {
-        let span = Span { left: layout.gutter.left, width: layout.gutter.width - 1.6 * em };
-        let height = (0.36 * layout.body.height).clamp(2.9 * em, 4.2 * em);
-        return Some(Area::around((span.middle(), body.mark_y), span.width, height));
-    }
-    let has_room = !pen.is_contrast() && layout.lane.height > 3.0 * em && pen.panel.pd.is_none();
-    let band = Band { top: layout.lane.top + 0.6 * em, height: 1.4 * em };
-    has_room
-        .then(|| Area::new(Span { left: layout.content.left + 0.3 * em, width: 5.6 * em }, band))
-}
-
-/// The way of a write from the application to the leader.
-pub(super) fn way_from_app(app: Area, layout: &Layout, body: Body, leader: usize) -> [Point; 3] {
-    let x = layout.cards[leader].middle();
-    if layout.gutter.width == 0.0 {
-        let start = (app.span.middle(), app.band.bottom());
-        return [start, (x, start.1), (x, body.mark_y - body.radius)];
-    }
-    let (start, end) = ((app.span.right(), body.mark_y), (x - 1.15 * body.radius, body.mark_y));
-    if leader == 0 {
-        return straight(start, end);
-    }
-    // The way leads over the stores in between.
-    let apex = (layout.lane.top + 0.4 * layout.lane.height).max(body.mark_y - 3.0 * body.radius);
-    let (start, end) = ((app.span.middle(), app.band.top), (x, body.mark_y - body.radius));
-    [start, (f64::midpoint(start.0, end.0), 2.0 * apex - end.1), end]
-}
-
-fn application(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
-    let Some(area) = application_area(pen, body) else { return };
-    let (em, lang, row) = (pen.em, pen.lang, &opened.row);
-    let can_write = row.accepts_writes && pen.panel.has_timestamps;
-    let (paint, color, state) = if can_write {
-        (
-            Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
-            Color::Whole,
-            format!("✓ {}", lang.text("picture-writes")),
-        )
-    } else {
-        (
-            Paint::tinted(Color::Broken, Stroke::Thin),
-            Color::Broken,
-            lang.text("picture-writes-fail").to_owned(),
-        )
-    };
-    pen.rect(("app", 0, 0), Depth::Mark, area, 0.65, paint);
-    let (x, y) = area.center();
-    let name = lang.text("picture-app");
-    if let Some((table, _)) = opened.table.tables.first() {
-        pen.control(
-            Role::Button,
-            Target::Entity(EntityRef::Table(*table)),
-            format!("{name}: {state}"),
-            area,
-        );
-    }
-    if let Some(leader) = row.members.iter().find(|it| it.mark == Mark::Leader && can_write) {
-        let way = Shape::Curve(way_from_app(area, pen.layout, body, leader.column));
-        pen.add(("app-link", 0, 0), Depth::Line, way, Paint::line(Color::Kv, Stroke::Thin));
-    }
-    if pen.layout.gutter.width == 0.0 {
-        let words = if can_write { format!("{name} ✓") } else { state };
-        pen.write(("app", 0, 2), &words, (x, y), Font::small(color).bold());
-        return;
-    }
-    pen.write(("app", 0, 1), name, (x, y - 0.62 * em), Font::normal(Color::Ink).bold());
-    pen.write(("app", 0, 2), &state, (x, y + 0.65 * em), Font::small(color).bold());
-
-    // Below the box: the Region's name, and whatever else is wrong with its table.
-    let mut lines = vec![(Font::small(Color::Soft), vec![words::regions(row, lang)])];
-    for status in words::status(&opened.table, true, lang).into_iter().skip(1) {
-        if status.grade != Grade::Good {
-            lines.push((Font::small(status.grade.into()).bold(), status.wordings));
-        }
-    }
-    // The address caches have their name in the gutter too.
-    let below = if pen.layout.caches.height > 0.0 { pen.layout.caches } else { pen.layout.names };
-    let floor = below.top - 0.8 * em;
-    for (at, (font, wordings)) in lines.iter().enumerate() {
-        let y = area.band.bottom() + (0.85 + at as f64 * Layout::LINE) * em;
-        if y < floor {
-            pen.write_fitting(
-                ("app-note", at as u64, 0),
-                wordings,
-                (x, y),
-                *font,
-                area.span.width + em,
-            );
-        }
-    }
-}
-
-/// Says what a block is, beside the first stack, while all is well and there is room for it.
+/// Says what a block is while all is well: beside the first stack, or else in a free footer.
 fn explain_blocks(pen: &mut Pen<'_>, opened: &Opened, body: Body) {
     let (em, layout) = (pen.em, pen.layout);
     let first = opened.row.members.first().filter(|it| it.column == 0 && !it.mark.is_silent());
     let Some(log) = first.and_then(|member| member.log) else { return };
     let is_quiet =
         words::status(&opened.table, true, pen.lang).iter().all(|it| it.grade == Grade::Good);
-    if layout.gutter.width == 0.0
-        || body.logs.height < 4.5 * em
-        || !is_quiet
-        || log.last <= INIT_LOG_INDEX
-    {
+    if body.logs.height < 4.5 * em || !is_quiet || log.last <= INIT_LOG_INDEX {
         return;
     }
     let (count, pitch) = stack_size(pen, body);
     let shown = count.min(log.last - INIT_LOG_INDEX);
     let what = if log.writes > shown { "picture-block-write" } else { "picture-block-entry" };
-    let (font, right) = (Font::small(Color::Soft).at_end(), layout.gutter.right() - 0.8 * em);
+    let font = Font::small(Color::Soft).at_end();
+    if layout.gutter.width == 0.0 {
+        if !pen.is_contrast() && pen.panel.rest.is_none() {
+            let words = text!(pen.lang, "picture-block-is", what = pen.lang.text(what));
+            let at = (layout.content.right(), layout.footer.bottom() - 0.5 * em);
+            pen.write_fitting(("block-note", 0, 0), &[words], at, font, 0.6 * layout.content.width);
+        }
+        return;
+    }
+    let right = layout.gutter.right() - 0.8 * em;
     let y = body.logs.bottom() - 0.1 * em - (shown.min(3) as f64 - 0.5) * pitch;
     let y = y.min(layout.body.bottom() - 1.2 * em);
     pen.write(

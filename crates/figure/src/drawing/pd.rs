@@ -1,68 +1,82 @@
-//! PD's bar: its list of a Region's members or its states of the stores, and its one remark.
+//! PD's bar: its name, its list of a Region's members, and its one remark.
 
-use sim::store::{Engine, StoreStatus};
+use sim::store::Engine;
+use text::text;
 use view::EntityRef;
-use view::picture::{Column, Listed, Listing, Opened, PdActivity, Span, Target};
+use view::picture::{Listed, Listing, Opened, PdActivity, Span, Target};
 use view::scene::Subject;
-use view::state::cluster_view::Standing;
 
-use super::item::{Area, Color, Depth, Exit, Paint, Role, Stroke};
+use super::item::{Area, Color, Depth, Exit, Paint, Point, Role, Stroke};
 use super::marks::engine_color;
-use super::pen::{Font, Pen, runs};
-use super::{opened, words};
+use super::pen::{Font, Pen};
+use super::{lists, opened, records, words};
 
 /// The width of the name `PD` within the bar, in ems.
 const NAME_WIDTH: f64 = 2.3;
 
 pub(super) fn draw(pen: &mut Pen<'_>) {
-    let (em, layout, lang) = (pen.em, pen.layout, pen.lang);
+    let (layout, lang, scene) = (pen.layout, pen.lang, &pen.picture.scene);
     let is_silent = pen.panel.pd == Some(PdActivity::Silent);
-    let span =
-        Span { left: layout.gutter.right(), width: layout.content.width - layout.gutter.width };
-    let bar = Area::new(span, layout.pd);
+    // Two lists need the gutter for their names.
+    let left = if scene.has_two_lists() { layout.content.left } else { layout.gutter.right() };
+    let bar = Area::new(Span { left, width: layout.content.right() - left }, layout.pd);
     let ground = match pen.is_contrast() {
         _ if is_silent => Paint::fill(Color::Dark),
         true => Paint::line(Color::Line, Stroke::Thin).over(Color::Paper),
         false => Paint::fill(Color::Sunk),
     };
     pen.rect(("pd", 0, 0), Depth::Card, bar, 0.65, ground);
-    pen.control(
-        Role::Button,
-        Target::Entity(EntityRef::Pd),
-        words::pd_in_full(pen.panel, lang),
-        bar,
-    );
+    let label = words::pd_in_full(pen.panel, lang);
+    pen.control(Role::Button, Target::Entity(EntityRef::Pd), label, bar);
 
-    // The name stands in the gutter if there is one. A close view also says what PD is.
-    let (font, y) = (Font::normal(Color::Ink).bold(), layout.pd.middle());
-    let mut room = span;
-    if layout.gutter.width == 0.0 {
-        let font = if is_silent { Font::normal(Color::OnDark).bold() } else { font };
-        pen.write(("pd", 0, 1), "PD", (span.left + 0.55 * em, y), font.at_start());
-        room = Span { left: span.left + NAME_WIDTH * em, width: span.width - NAME_WIDTH * em };
-    } else if pen.panel.opened.is_some() {
-        let (left, soft) = (layout.gutter.left, Font::small(Color::Soft).at_start());
-        pen.write(("pd", 0, 1), "PD", (left, y - 0.55 * em), font.at_start());
-        pen.write(("pd", 0, 2), lang.text("picture-pd-is"), (left + 1.6 * em, y - 0.52 * em), soft);
-        pen.write(("pd", 0, 3), lang.text("picture-pd-lists"), (left, y + 0.6 * em), soft);
-    } else {
-        pen.write(("pd", 0, 1), "PD", (span.left - 0.5 * em, y), font.at_end());
-    }
-
+    let room = name(pen, bar.span, is_silent);
     if is_silent {
-        let font = Font::small(Color::OnDark).bold();
-        pen.write(("pd-silent", 0, 0), lang.text("picture-pd-silent"), (room.middle(), y), font);
+        let (at, font) = ((room.middle(), layout.pd.middle()), Font::small(Color::OnDark).bold());
+        pen.write(("pd-silent", 0, 0), lang.text("picture-pd-silent"), at, font);
         return;
     }
     match &pen.panel.opened {
+        Some(opened) if scene.has_two_lists() => lists::draw(pen, opened, room),
         Some(opened) => members(pen, opened, room),
-        None => states(pen, room),
+        None if scene.subject == Subject::Lookups => records::addresses(pen, room),
+        None => records::states(pen, room),
     }
     remark(pen);
 }
 
+/// Writes PD's name and, where there is room, what its list is. Returns the rest of the `bar`.
+fn name(pen: &mut Pen<'_>, bar: Span, is_silent: bool) -> Span {
+    let (em, layout, lang) = (pen.em, pen.layout, pen.lang);
+    let (font, soft) = (Font::normal(Color::Ink).bold(), Font::small(Color::Soft).at_start());
+    let (left, y) = (layout.content.left, layout.pd.middle());
+    let is_about_lookups = pen.picture.scene.subject == Subject::Lookups;
+    let [is, does] = if is_about_lookups {
+        [text!(lang, "picture-pd-knows"), text!(lang, "picture-pd-addresses")]
+    } else {
+        [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")]
+    };
+    if !pen.is_contrast() && layout.head.height > 0.0 {
+        // A line above the bar.
+        let y = layout.head.top + 0.55 * em;
+        pen.write(("pd", 0, 1), "PD", (left, y), font.at_start());
+        pen.write(("pd", 0, 2), &format!("{is} {does}"), (left + 1.6 * em, y), soft);
+    } else if bar.left == left {
+        let font = if is_silent { Font::normal(Color::OnDark).bold() } else { font };
+        pen.write(("pd", 0, 1), "PD", (left + 0.55 * em, y), font.at_start());
+        return Span { left: left + NAME_WIDTH * em, width: bar.width - NAME_WIDTH * em };
+    } else if pen.panel.opened.is_some() || is_about_lookups {
+        // Two lines in the gutter.
+        pen.write(("pd", 0, 1), "PD", (left, y - 0.55 * em), font.at_start());
+        pen.write(("pd", 0, 2), &is, (left + 1.6 * em, y - 0.52 * em), soft);
+        pen.write(("pd", 0, 3), &does, (left, y + 0.6 * em), soft);
+    } else {
+        pen.write(("pd", 0, 1), "PD", (bar.left - 0.5 * em, y), font.at_end());
+    }
+    bar
+}
+
 /// Places boxes of these widths as near to their wanted middles as they can be without overlap.
-fn spread(wanted: &[(f64, f64)], room: Span, gap: f64) -> Vec<Span> {
+pub(super) fn spread(wanted: &[(f64, f64)], room: Span, gap: f64) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     for (middle, width) in wanted {
         let free = spans.last().map_or(room.left, |before| before.right()) + gap;
@@ -83,11 +97,14 @@ enum Entry<'a> {
 }
 
 fn members(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
-    // The voters of a folded zone stay listed in every release, so they are only counted.
+    // The voters of a lost zone stay listed in every release, so a tight bar only counts them.
+    let mut sides = pen.picture.panels.iter().filter_map(|panel| panel.opened.as_ref());
+    let has_room = sides.all(|side| side.list.len() as f64 * 2.9 * pen.em <= room.width);
     let mut entries = Vec::new();
     for listed in opened.list.chunk_by(|a, b| a.column == b.column) {
         let column = listed[0].column;
-        let is_folded = pen.panel.columns[column].stores.len() > 1;
+        let card = &pen.panel.columns[column];
+        let is_folded = card.stores.len() > 1 && !(card.is_lost_zone && has_room);
         let is_quiet = |it: &&Listed| is_folded && (it.engine == Engine::TiKv || listed.len() > 4);
         let count =
             listed.iter().filter(is_quiet).filter(|it| it.listing != Listing::StruckOut).count();
@@ -109,6 +126,9 @@ fn members(pen: &mut Pen<'_>, opened: &Opened, room: Span) {
             // A struck-out entry makes way for its successor.
             let is_replaced =
                 listed.listing == Listing::StruckOut && opened.replaced == Some(listed.store);
+            if pen.panel.columns[listed.column].is_lost_zone {
+                return (pen.x(listed.column), width.min(words + 1.1 * em));
+            }
             if is_replaced {
                 let narrow = width.min(words + 0.9 * em);
                 return (pen.x(listed.column) - f64::midpoint(width, narrow) - gap, narrow);
@@ -166,9 +186,7 @@ fn member(pen: &mut Pen<'_>, opened: &Opened, listed: &Listed, area: Area, mut f
     pen.write((part, store, 1), &words, area.center(), font).exit = Exit::StrikeOut;
     let (x, y) = area.center();
     if listed.listing == Listing::StruckOut {
-        let half = pen.width(&words, font) / 2.0 + 0.25 * pen.em;
-        let paint = Paint::line(Color::Soft, Stroke::Thin);
-        pen.line(("struck", store, 0), (x - half, y), (x + half, y), paint).depth = Depth::Label;
+        strike_out(pen, store, (x, y), pen.width(&words, font));
     }
 
     // A stale entry points at the empty place, and a renewed one at the new replica.
@@ -184,86 +202,10 @@ fn member(pen: &mut Pen<'_>, opened: &Opened, listed: &Listed, area: Area, mut f
     pen.line(("pointer", store, 0), (x, area.band.bottom()), end, pointer);
 }
 
-/// The state of each store that is worth a word. Neighbors in the same state share one.
-fn states(pen: &mut Pen<'_>, room: Span) {
-    let (em, lang, columns) = (pen.em, pen.lang, &pen.panel.columns);
-    let is_subject = pen.picture.scene.subject == Subject::States;
-    let state = |column: &Column| {
-        let is_plain = column.standing == Some(Standing::Known(StoreStatus::Up))
-            && column.is_running
-            && !column.owes_report
-            && !column.is_unheard;
-        if is_plain && (!is_subject || column.is_dimmed) {
-            return None;
-        }
-        words::record(column, is_subject || pen.panel.lookup.is_some(), lang)
-    };
-    let mut chips = Vec::new();
-    for (first, last) in runs(columns, state) {
-        if let Some((color, wordings)) = state(&columns[first]) {
-            chips.push((
-                first,
-                pen.layout.cards[first].through(pen.layout.cards[last]),
-                color,
-                wordings,
-            ));
-        }
-    }
-
-    if chips.is_empty() && columns.iter().all(|column| column.standing.is_some()) {
-        let at = (room.middle(), pen.layout.pd.middle());
-        pen.write(("all-up", 0, 0), lang.text("picture-all-up"), at, Font::small(Color::Soft));
-    }
-
-    // A word may be wider than its cards, as long as all words fit into the bar.
-    let font =
-        |color| if is_subject { Font::normal(color).bold() } else { Font::small(color).bold() };
-    let needed =
-        chips.iter().map(|(.., color, words)| pen.width(&words[0], font(*color)) + 0.75 * em);
-    let do_all_fit = needed.sum::<f64>() <= room.width - 0.15 * em;
-    let share = (room.width - 0.15 * em) / chips.len().max(1) as f64 - 0.75 * em;
-    let (mut texts, mut wanted) = (Vec::new(), Vec::new());
-    for (_, cards, color, wordings) in &chips {
-        let fitting =
-            pen.fitting(wordings, font(*color), if do_all_fit { f64::MAX } else { share });
-        let shortest = || pen.clipped(&wordings[wordings.len() - 1], font(*color), share);
-        let words = fitting.map_or_else(shortest, str::to_owned);
-        let least = pen.width(&words, font(*color)) + 0.55 * em;
-        wanted.push((
-            cards.middle(),
-            if do_all_fit && least > share {
-                least
-            } else {
-                least.max(cards.width.min(share + 0.5 * em) - 0.4 * em)
-            },
-        ));
-        texts.push(words);
-    }
-    let (y, height) = (pen.layout.pd.middle(), (0.72 * pen.layout.pd.height).max(1.4 * em));
-    let spans = spread(&wanted, room, 0.15 * em);
-    for (((first, cards, color, _), words), span) in chips.into_iter().zip(texts).zip(spans) {
-        let (key, center) = (columns[first].stores[0].0, (span.middle(), y));
-        let area = Area::around(center, span.width, height);
-        if cards.width > pen.layout.cards[first].width && (!is_subject || columns[first].is_dimmed)
-        {
-            // The ground shows which stores the word is about.
-            pen.rect(("state", key, 0), Depth::Mark, area, 0.4, Paint::fill(color.tint()));
-        }
-        if is_subject && !columns[first].is_dimmed {
-            pen.rect(
-                ("state", key, 0),
-                Depth::Mark,
-                area,
-                0.4,
-                Paint::tinted(color, Stroke::Thick),
-            );
-            if pen.panel.lookup.is_none() {
-                let (from, to) = ((center.0, area.band.bottom()), (center.0, pen.layout.body.top));
-                pen.line(("state", key, 2), from, to, Paint::line(color, Stroke::Thick));
-            }
-        }
-        pen.write(("state", key, 1), &words, center, font(color));
-    }
+/// A line through the words of a store's entry, which have this middle and width.
+pub(super) fn strike_out(pen: &mut Pen<'_>, store: u64, (x, y): Point, width: f64) {
+    let (half, paint) = (width / 2.0 + 0.25 * pen.em, Paint::line(Color::Soft, Stroke::Thin));
+    pen.line(("struck", store, 0), (x - half, y), (x + half, y), paint).depth = Depth::Label;
 }
 
 /// The middle of the line in which PD's remark stands.
@@ -272,37 +214,35 @@ pub(super) fn remark_y(pen: &Pen<'_>) -> f64 {
     lane.top + (0.5 * lane.height).min(1.25 * pen.em)
 }
 
-/// PD's one remark, in the lane below its bar.
+/// PD's one remark, as a bubble that hangs from its bar.
 fn remark(pen: &mut Pen<'_>) {
-    let (em, content) = (pen.em, pen.layout.content);
+    let (em, layout) = (pen.em, pen.layout);
     let Some(activity) = pen.panel.pd else { return };
     if pen.panel.lookup.is_some() {
         return;
     }
     let (color, wordings) = words::activity(activity, pen.lang);
+    let (left, right, y) = (layout.gutter.right(), layout.content.right(), remark_y(pen));
     let font = Font::small(color).bold();
-    let y = remark_y(pen);
-    let left = pen.layout.gutter.right();
+    let room = right - left - em;
+    let shortest = || pen.clipped(&wordings[wordings.len() - 1], font, room);
+    let words = pen.fitting(&wordings, font, room).map_or_else(shortest, str::to_owned);
 
-    // A remark on one replica stands beside the line that points at it.
+    // A remark on one replica stands at its column, and left of the line that points at it.
     let about = match activity {
-        PdActivity::LearnerInTheWay(store) | PdActivity::LearnerAdded(store) => {
+        PdActivity::LearnerInTheWay(store)
+        | PdActivity::LearnerAdded(store)
+        | PdActivity::ChangeHeld(Some(store)) => {
             pen.panel.columns.iter().position(|column| column.stores.contains(&store))
         }
         _ => None,
     };
-    if let Some(column) = about.filter(|it| pen.panel.opened.is_some() && *it > 0) {
-        let x = pen.x(column) - 0.6 * em;
-        let large = font.sized(1.0).at_end();
-        // Arcs or a dark zone behind the words call for a ground of their own.
-        let is_clear = pen.panel.columns.iter().filter(|it| !it.is_lost_zone).count() <= 2;
-        if is_clear && pen.write_fitting(("remark", 1, 0), &wordings, (x, y), large, x - left) {
-            return;
-        }
+    let mut x = about.map_or(f64::midpoint(left, right), |column| pen.x(column));
+    let width = pen.width(&words, font) + 1.4 * em;
+    if about.is_some() && pen.panel.opened.is_some() && x - width >= left {
+        x -= width / 2.0;
     }
-    let room = content.right() - left - em;
-    let shortest = || pen.clipped(&wordings[wordings.len() - 1], font, room);
-    let words = pen.fitting(&wordings, font, room).map_or_else(shortest, str::to_owned);
-    let x = about.map_or(f64::midpoint(left, content.right()), |column| pen.x(column));
-    pen.pill(("remark", 0, 0), &words, (x, y), font);
+    let bubble = pen.pill(("remark", 0, 0), &words, (x, y), font);
+    let (x, paint) = (bubble.span.middle(), Paint::line(color, Stroke::Thin));
+    pen.line(("remark", 1, 0), (x, layout.pd.bottom()), (x, bubble.band.top), paint);
 }

@@ -261,9 +261,12 @@ fn label(
     let font = if is_plain { Font::small(Color::Soft) } else { Font::small(color).bold() };
     let (name, beside) =
         ((row.regions[0].0, member.store.0), card.width / 2.0 - radius - 0.45 * em);
-    let is_last = pen.panel.rows().last().is_some_and(|last| last.regions == row.regions);
-    let floor =
-        if is_last { pen.layout.body.bottom() } else { band.bottom() + 0.5 * band.height - radius };
+    // Below its symbol, a label keeps well clear of the next row, or it would seem to name that.
+    let mut rows = bands(pen.panel, em).into_iter().flat_map(|(_, rows)| rows);
+    let floor = match rows.find(|next| next.top > band.middle()) {
+        Some(next) => next.middle() - radius - 0.8 * em,
+        None => pen.layout.body.bottom(),
+    };
     let below = band.middle() + radius + 0.55 * em;
     if let Some(words) = pen.fitting(&wordings, font, beside) {
         let at = (card.middle() + radius + 0.3 * em, band.middle());

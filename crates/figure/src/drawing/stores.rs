@@ -175,7 +175,7 @@ fn switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, reach: Span) {
     let (width, height) = ((2.1 * em).min(0.86 * reach.width), 1.1 * em);
     let travel = (width - height) / 2.0;
     let (track, knob, knob_x) = if column.is_running {
-        (Paint::fill(Color::Ink), Color::Paper, x + travel)
+        (Paint::fill(Color::Soft), Color::Paper, x + travel)
     } else {
         (Paint::line(Color::OnDark, Stroke::Thin).over(Color::Dark), Color::OnDark, x - travel)
     };

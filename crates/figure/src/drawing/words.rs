@@ -43,7 +43,7 @@ pub(super) fn summary(picture: &Picture, lang: Lang) -> String {
         parts.push(text!(lang, "picture-summary", stores, regions));
         parts.extend(panel.components.iter().flat_map(|it| super::components::in_full(it, lang)));
         parts.extend(panel.opened.iter().map(|opened| row_in_full(&opened.row, lang)));
-        parts.extend(panel.health.map(|health| health_text(health, lang).to_owned()));
+        parts.extend(panel.verdict.iter().map(|it| health_text(it.health, lang).to_owned()));
         parts.iter().map(|part| format!("{}. ", part.trim())).collect::<String>()
     };
     picture.panels.iter().map(of_panel).collect::<String>().trim_end().to_owned()
@@ -123,7 +123,13 @@ pub(super) fn activity(activity: PdActivity, lang: Lang) -> (Color, Vec<String>)
             );
         }
         PdActivity::RecoveryFailed => (Color::Broken, &["picture-pd-recovery-failed"]),
-        PdActivity::ChangeHeld => (Color::Whole, &["picture-pd-held", "picture-pd-held-short"]),
+        PdActivity::ChangeHeld(Some(store)) => {
+            let long = text!(lang, "picture-pd-gap", store);
+            return (Color::Warn, vec![long, text!(lang, "picture-pd-gap-short", store)]);
+        }
+        PdActivity::ChangeHeld(None) => {
+            (Color::Warn, &["picture-pd-held", "picture-pd-held-short"])
+        }
         PdActivity::LearnerInTheWay(_) => {
             (Color::Broken, &["picture-pd-listed", "picture-pd-listed-short"])
         }
@@ -236,6 +242,26 @@ pub(super) fn record(
     Some((color, vec![standing(state, lang).to_owned()]))
 }
 
+/// The wordings of a `state` that name the stores which have it.
+pub(super) fn record_of(columns: &[Column], state: &str, lang: Lang) -> Vec<String> {
+    let stores = Vec::from_iter(columns.iter().flat_map(|column| &column.stores));
+    let (long, short) = match (columns, &stores[..]) {
+        ([zone], _) if zone.is_lost_zone => {
+            (text!(lang, "picture-stores-of", zone = zone.zone), zone.zone.clone())
+        }
+        (_, [store]) => (format!("store {store}"), store.to_string()),
+        _ => {
+            let counted = text!(lang, "picture-stores", count = stores.len());
+            (counted.clone(), counted)
+        }
+    };
+    let named = |stores: String| match columns[0].standing {
+        Some(Standing::Unknown) => text!(lang, "picture-no-record-of", stores),
+        _ => text!(lang, "picture-state-of", stores, state),
+    };
+    vec![named(long), named(short)]
+}
+
 pub(super) fn store_in_full(column: &Column, lang: Lang) -> String {
     let mut facts =
         texts(&[if column.is_running { "picture-running" } else { "picture-stopped" }], lang);
@@ -305,7 +331,6 @@ pub(super) fn role(member: &Member, is_renewed: bool, lang: Lang) -> Vec<String>
         Mark::Stray => &["picture-stray"],
         Mark::Down => &["picture-down"],
         Mark::Stopped => &["picture-stopped"],
-        Mark::Dead if member.is_destroyed => &["picture-destroyed", "picture-dead"],
         Mark::Dead => &["picture-dead"],
     };
     texts(keys, lang)
@@ -343,7 +368,7 @@ pub(super) fn note(
         (None, Mark::Follower) => &["picture-follower-means"],
         (None, Mark::Leaderless) => &["picture-leaderless-means"],
         (None, Mark::Learner) if member.engine == Engine::TiFlash => {
-            &["picture-tiflash-means", "picture-learner-means"]
+            &["picture-tiflash-means", "picture-tiflash-means-short", "picture-learner-means"]
         }
         (None, Mark::Learner) => &["picture-learner-means"],
         (None, Mark::Joint) => &["picture-joint-means"],
@@ -402,17 +427,23 @@ pub(super) fn status(block: &Block, shows_losses: bool, lang: Lang) -> Vec<Statu
                 (Grade::Broken, text!(lang, "picture-tiflash-fails"))
             }
             _ if is_ready => (Grade::Good, "✓ TiFlash".to_owned()),
-            0 => (Grade::Broken, "TiFlash 0%".to_owned()),
-            _ => (Grade::AtRisk, format!("TiFlash {percent}%")),
+            0 => (Grade::Broken, text!(lang, "picture-tiflash-share", percent)),
+            _ => (Grade::AtRisk, text!(lang, "picture-tiflash-share", percent)),
         };
-        lines.push(Status { grade, wordings: vec![long, format!("{}TiFlash", grade_sign(grade))] });
+        let mut wordings = vec![long, format!("{} TiFlash", grade_sign(grade))];
+        if !is_ready {
+            wordings.insert(1, format!("TiFlash {percent}%"));
+        }
+        lines.push(Status { grade, wordings });
     }
     if let (count @ 1.., true) = (block.lost_writes, shows_losses) {
-        let wordings =
-            vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)];
-        lines.push(Status { grade: Grade::AtRisk, wordings });
+        lines.push(Status { grade: Grade::AtRisk, wordings: lost(count, lang) });
     }
     lines
+}
+
+pub(super) fn lost(count: u64, lang: Lang) -> Vec<String> {
+    vec![text!(lang, "picture-lost", count), text!(lang, "picture-lost-short", count)]
 }
 
 /// A Region's ID, or the count of a group.
@@ -454,9 +485,7 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     let (long, short) = match entry.state {
         CacheState::Retrying(seconds) => (vec![text!(lang, "picture-cache-retry", seconds)], "?"),
         CacheState::Asking => (texts(&["picture-cache-asking"], lang), "?"),
-        CacheState::Blacklisted => {
-            (texts(&["picture-cache-blacklisted", "picture-cache-never"], lang), "✕")
-        }
+        CacheState::Blacklisted => (texts(&["picture-cache-blacklisted"], lang), "✕"),
         CacheState::GivenUp => (texts(&["picture-cache-given-up"], lang), "✕"),
         CacheState::Dialing => {
             (vec![text!(lang, "picture-cache-dialing", host), host.to_owned()], "…")
@@ -473,8 +502,8 @@ pub(super) fn cache_entry(entry: &CacheEntry, lang: Lang) -> Vec<String> {
     wordings
 }
 
-/// The question of a lookup, and PD's answer.
-pub(super) fn lookup(lookup: &Lookup, lang: Lang) -> [Vec<String>; 2] {
+/// The question of a lookup, and PD's answer. Its repeats may be counted elsewhere.
+pub(super) fn lookup(lookup: &Lookup, with_count: bool, lang: Lang) -> [Vec<String>; 2] {
     let answer = match &lookup.answer {
         Ok(address) => address.clone(),
         Err(GetStoreError::NotFound) => text!(lang, "picture-not-found"),
@@ -482,13 +511,21 @@ pub(super) fn lookup(lookup: &Lookup, lang: Lang) -> [Vec<String>; 2] {
         Err(_) => text!(lang, "picture-no-answer"),
     };
     let mut answers = vec![answer.clone()];
-    if lookup.is_given_up {
-        answers.insert(0, text!(lang, "picture-given-up", answer));
-    } else if let (Err(_), count @ 2..) = (&lookup.answer, lookup.failures) {
+    if let Some(end) = lookup.end {
+        let state = match end {
+            CacheState::Blacklisted => lang.text("picture-cache-blacklisted"),
+            _ => lang.text("picture-cache-given-up"),
+        };
+        answers.insert(0, text!(lang, "picture-answered-once", answer, state));
+    } else if with_count && let (Err(_), count @ 2..) = (&lookup.answer, lookup.failures) {
         answers.insert(0, text!(lang, "picture-answered-times", answer, count));
     }
     [
-        vec![text!(lang, "picture-where", store = lookup.target), format!("{}?", lookup.target)],
+        vec![
+            text!(lang, "picture-where", store = lookup.target),
+            text!(lang, "picture-where-short", store = lookup.target),
+            format!("{}?", lookup.target),
+        ],
         answers,
     ]
 }

@@ -12,6 +12,7 @@ use std::fmt::{self, Display};
 
 use sim::{Cluster, Event, Knobs, Millis};
 
+pub use connections::{LOOKUP_ERROR, LOOKUP_WARNING};
 pub use folded::{FoldedLog, Repeats};
 pub use lines::lines;
 pub use sim::event::LogFile;

@@ -7,7 +7,7 @@ use sim::store::Engine;
 use sim::{Event, EventId, EventKind, Millis, RegionId};
 use text::text;
 
-use super::sentence::{Sentence, awaits_replica};
+use super::sentence::{Sentence, awaits_replica, leaderless};
 use super::verdict::{Health, Trouble, Verdict, table_names};
 use crate::state::cluster_view::{AskState, Lane, Standing};
 use crate::why::Question;
@@ -22,6 +22,8 @@ pub struct Narrated<'a> {
     pub events: &'a [Event],
     /// The name of its release.
     pub release: &'a str,
+    /// The Region that the picture shows from close by. No other is named then.
+    pub shown: Option<RegionId>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -77,7 +79,7 @@ impl Narration {
             .enumerate()
             .min_by_key(|(_, state)| state.rank)
             .expect("the screen shows a cluster");
-        let Narrated { view, verdict, events, release } = clusters[cluster];
+        let Narrated { view, verdict, events, release, shown } = clusters[cluster];
         let events = &events[..view.events];
 
         // Which cluster is quicker is chance, and says nothing about its release.
@@ -97,7 +99,7 @@ impl Narration {
             Some(_) | None => (text!(lang, "headline", clause = capitalized(clause, view)), None),
         };
 
-        let mut sentence = Sentence::of(view, verdict, events, lang);
+        let mut sentence = Sentence::of(view, verdict, events, shown, lang);
         let count = view.headline.lost;
         if clusters.len() > 1
             && count > 0
@@ -160,7 +162,7 @@ pub(super) fn stopped_voters(view: &ClusterView, region: RegionId) -> Vec<Questi
 }
 
 fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
-    let Narrated { view, verdict, .. } = *cluster;
+    let Narrated { view, verdict, shown, .. } = *cluster;
     let state = |rank, clause: String, causes: Vec<Question>| State { rank, clause, causes };
     let is_unknown =
         |store| view.matrix.lane(store).is_none_or(|lane| lane.standing == Standing::Unknown);
@@ -181,8 +183,12 @@ fn state(cluster: &Narrated<'_>, lang: Lang) -> State {
             stopped_voters(view, region),
         ),
         Trouble::NoLeader { count, region } => {
-            let clause = text!(lang, "state-no-leader", count, region);
-            state(Rank::Electing, clause, vec![Question::Leader(region)])
+            let named = leaderless(view, region, shown);
+            let clause = match named {
+                Some(region) => text!(lang, "state-no-leader", count, region),
+                None => text!(lang, "state-no-leader-elsewhere", count),
+            };
+            state(Rank::Electing, clause, vec![Question::Leader(named.unwrap_or(region))])
         }
         Trouble::PdSilent => {
             state(Rank::Outage, text!(lang, "state-pd-silent"), vec![Question::Pd])

@@ -1,6 +1,7 @@
 //! The narrator's sentence: why the cluster is as it is, and what is left to do.
 
 use sim::event::{RecoveryStage, ResolveVerdict};
+use sim::health::Code;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::store::{Engine, StoreStatus};
@@ -28,8 +29,15 @@ pub struct Sentence {
 }
 
 impl Sentence {
-    /// The sentence for a view. `events` are those of its cluster; later ones are ignored.
-    pub fn of(view: &ClusterView, verdict: &Verdict, events: &[Event], lang: Lang) -> Sentence {
+    /// The sentence for a view. `events` are those of its cluster; later ones are ignored. While a
+    /// Region is `shown` from close by, the sentence names no other.
+    pub fn of(
+        view: &ClusterView,
+        verdict: &Verdict,
+        events: &[Event],
+        shown: Option<RegionId>,
+        lang: Lang,
+    ) -> Sentence {
         let events = &events[..view.events];
         let newest_first = events.iter().enumerate().rev().take(MOST_SEARCHED);
         let mut recent = newest_first.take_while(|(_, event)| view.at <= event.at.after(RECENT_MS));
@@ -40,12 +48,12 @@ impl Sentence {
             // Only a healthy cluster has time for news. Any other keeps to its fault.
             recent.find_map(|(at, event)| {
                 let why = (!event.causes.is_empty()).then_some(Question::Event(EventId(at as u64)));
-                Some(Sentence { text: news(view, event, lang)?, why })
+                Some(Sentence { text: news(view, event, shown, lang)?, why })
             })
         } else {
             recent.find_map(|(_, event)| lookup(view, event, lang))
         };
-        let mut sentence = told.unwrap_or_else(|| explain(view, finding, events, lang));
+        let mut sentence = told.unwrap_or_else(|| explain(view, finding, events, shown, lang));
         // A Region that has just been split off has had no leader to lose.
         sentence
             .why
@@ -62,18 +70,34 @@ fn plain(text: String) -> Sentence {
     Sentence { text, why: None }
 }
 
-fn news(view: &ClusterView, event: &Event, lang: Lang) -> Option<String> {
+/// The Region without a leader that may be named: the one that is shown, or the `first` if the
+/// picture shows all.
+pub(super) fn leaderless(
+    view: &ClusterView,
+    first: RegionId,
+    shown: Option<RegionId>,
+) -> Option<RegionId> {
+    let Some(shown) = shown else { return Some(first) };
+    (view.matrix.outages.get(&shown) == Some(&Code::NoLeader)).then_some(shown)
+}
+
+fn news(view: &ClusterView, event: &Event, shown: Option<RegionId>, lang: Lang) -> Option<String> {
+    let is_shown = |region: &RegionId| shown.is_none_or(|shown| shown == *region);
     Some(match &event.kind {
-        E::BecameLeader { region, peer, .. } => {
+        E::BecameLeader { region, peer, .. } if is_shown(region) => {
             text!(lang, "now-elected", region, store = peer.store)
         }
-        E::PeerCreated { region, store, .. } => text!(lang, "now-new-replica", region, store),
-        E::SnapshotApplied { region, store, .. } => text!(lang, "now-snapshot", region, store),
+        E::PeerCreated { region, store, .. } if is_shown(region) => {
+            text!(lang, "now-new-replica", region, store)
+        }
+        E::SnapshotApplied { region, store, .. } if is_shown(region) => {
+            text!(lang, "now-snapshot", region, store)
+        }
         E::StoreStarted(store) => text!(lang, "now-started", store),
         E::StoreStatusChanged { store, to: StoreStatus::Tombstone, .. } => {
             text!(lang, "now-tombstone", store)
         }
-        E::RegionSplit { .. } | E::RegionsMerged { .. } => {
+        E::RegionSplit { .. } | E::RegionsMerged { .. } if shown.is_none() => {
             text!(lang, "now-event", event = describe(event, &Names::of(&view.tables), lang).text)
         }
         _ => return None,
@@ -105,7 +129,13 @@ fn lookup(view: &ClusterView, event: &Event, lang: Lang) -> Option<Sentence> {
     Some(asking(text, Question::Resolve(store, target)))
 }
 
-fn explain(view: &ClusterView, finding: &Trouble, events: &[Event], lang: Lang) -> Sentence {
+fn explain(
+    view: &ClusterView,
+    finding: &Trouble,
+    events: &[Event],
+    shown: Option<RegionId>,
+    lang: Lang,
+) -> Sentence {
     match finding {
         Trouble::Hopeless => plain(text!(lang, "now-hopeless")),
         Trouble::Recovering => asking(stage(view, lang), Question::Recovery),
@@ -113,9 +143,10 @@ fn explain(view: &ClusterView, finding: &Trouble, events: &[Event], lang: Lang) 
             asking(text!(lang, "now-recovery-failed"), Question::Recovery)
         }
         Trouble::NoMajority { region, .. } => no_majority(view, *region, events, lang),
-        Trouble::NoLeader { region, .. } => {
-            asking(text!(lang, "now-no-leader", region), Question::Leader(*region))
-        }
+        Trouble::NoLeader { region, .. } => match leaderless(view, *region, shown) {
+            Some(region) => asking(text!(lang, "now-no-leader", region), Question::Leader(region)),
+            None => asking(text!(lang, "now-election"), Question::Leader(*region)),
+        },
         Trouble::NoSpace { .. } => plain(text!(lang, "now-no-space")),
         Trouble::DiskFull(store) => plain(text!(lang, "now-disk-full", store)),
         Trouble::LowSpace(store) => plain(text!(lang, "now-low-space", store)),

@@ -10,6 +10,7 @@ use sim::store::StoreStatus;
 use super::Column;
 use super::columns::running;
 use crate::ClusterView;
+use crate::console::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 use crate::scene::{Layer, Scene, Subject};
 use crate::state::cluster_view::{AskState, FailedResolves, Link, ResolverLine, Standing};
 
@@ -125,11 +126,23 @@ pub struct Lookup {
     pub column: usize,
     /// The store that it asks for.
     pub target: StoreId,
+    /// The column below the place in PD's bar to which the question goes: the target's, if the bar
+    /// lists the stores.
+    pub asked_at: usize,
     /// The address, or the error.
     pub answer: Result<String, GetStoreError>,
     pub failures: u64,
-    /// Whether the store asks no more.
-    pub is_given_up: bool,
+    /// Why the store asks no more: `Blacklisted` or `GivenUp`.
+    pub end: Option<CacheState>,
+    pub log: Option<LookupLine>,
+}
+
+/// The worst line that failed lookups have left in a store's log, and how often.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LookupLine {
+    pub level: Level,
+    pub message: &'static str,
+    pub count: u64,
 }
 
 impl Lookup {
@@ -142,15 +155,20 @@ impl Lookup {
         let (matrix, is_subject) = (&view.matrix, scene.subject == Subject::Lookups);
         let is_named = |store: StoreId| scene.stores.contains(&store);
         let is_listed = |arc: &&_| is_subject || matrix.failing_lookups().any(|it| it == *arc);
-        let is_given_up = |arc: &FailedResolves| {
+        let end = |arc: &FailedResolves| {
+            if arc.state == AskState::Blacklisted {
+                return Some(CacheState::Blacklisted);
+            }
             let mut cache = columns.iter().flat_map(|column| &column.cache);
-            arc.state == AskState::Blacklisted
-                || cache.any(|it| {
-                    (it.owner, it.target, it.state) == (arc.from, arc.to, CacheState::GivenUp)
-                })
+            let given_up = (arc.from, arc.to, CacheState::GivenUp);
+            cache.find(|it| (it.owner, it.target, it.state) == given_up).map(|it| it.state)
+        };
+        let asked_at = |column: usize, target: StoreId| {
+            let own = columns.iter().position(|it| it.stores.contains(&target));
+            if is_subject { own.unwrap_or(column) } else { column }
         };
         let failed =
-            matrix.arcs.iter().filter(|arc| arc.state == AskState::Asking || is_given_up(arc));
+            matrix.arcs.iter().filter(|arc| arc.state == AskState::Asking || end(arc).is_some());
         let failed = failed.filter(is_listed);
         let failed = failed.max_by_key(|arc| {
             (arc.state == AskState::Asking, is_named(arc.from), Reverse(arc.from), arc.to)
@@ -163,12 +181,15 @@ impl Lookup {
                 }
                 Some(Standing::Known(_) | Standing::Unknown) | None => GetStoreError::NotFound,
             };
+            let column = running(columns, arc.from)?;
             return Some(Lookup {
-                column: running(columns, arc.from)?,
+                column,
                 target: arc.to,
+                asked_at: asked_at(column, arc.to),
                 answer: Err(last_error(view, arc.from, arc.to).unwrap_or(error)),
                 failures: arc.count,
-                is_given_up: is_given_up(arc),
+                end: end(arc),
+                log: log_line(arc),
             });
         }
 
@@ -185,9 +206,17 @@ impl Lookup {
         if columns[column].cache.iter().any(|it| it.state.rank() == 2 && it.target != target) {
             return None;
         }
-        let answer = Ok(address.clone());
-        let lookup = Lookup { column, target, answer, failures: 0, is_given_up: false };
+        let (answer, asked_at) = (Ok(address.clone()), asked_at(column, target));
+        let lookup = Lookup { column, target, asked_at, answer, failures: 0, end: None, log: None };
         (view.at.since(*at) < ANSWER_SHOWN_MS).then_some(lookup)
+    }
+}
+
+fn log_line(arc: &FailedResolves) -> Option<LookupLine> {
+    match (arc.errors, arc.warnings) {
+        (0, 0) => None,
+        (0, count) => Some(LookupLine { level: Level::Warn, message: LOOKUP_WARNING, count }),
+        (count, _) => Some(LookupLine { level: Level::Error, message: LOOKUP_ERROR, count }),
     }
 }
 

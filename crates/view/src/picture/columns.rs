@@ -1,5 +1,6 @@
 //! The cards of a panel: one for each store, or one for several where room or interest is short.
 
+use commands::words::List;
 use sim::StoreId;
 use sim::fault::Node;
 use sim::store::Engine;
@@ -56,7 +57,7 @@ pub struct Column {
 }
 
 impl Column {
-    /// `TiKV 5` for one store, and `TiKV ×3` or `×3` for a fold.
+    /// `TiKV 5` for one store, and `TiKV 1,2`, `TiKV ×4` or `×4` for a fold.
     pub fn name(&self) -> String {
         match self.engine {
             Some(engine) => format!("{} {}", engine.name(), self.number()),
@@ -64,11 +65,13 @@ impl Column {
         }
     }
 
-    /// The ID of one store, or the count of a fold.
+    /// The IDs of its stores if they are short, or else their count, which is easily misread.
     pub fn number(&self) -> String {
-        match self.stores[..] {
-            [store] => store.to_string(),
-            _ => format!("×{}", self.stores.len()),
+        let ids = List(&self.stores[..self.stores.len().min(4)]).to_string();
+        if self.stores.len() == 1 || ids.len() <= "5,6,8".len() {
+            ids
+        } else {
+            format!("×{}", self.stores.len())
         }
     }
 

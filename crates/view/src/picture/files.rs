@@ -66,7 +66,7 @@ pub fn of_files(cards: &[FileStores], rows: &[FileTables], width: u32, font: u32
         cluster: 0,
         heading: None,
         value: None,
-        health: None,
+        verdict: None,
         layout: Layout::all(&grid, &scene, &[&columns], false).remove(0),
         components: None,
         has_timestamps: true,

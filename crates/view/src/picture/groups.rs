@@ -16,7 +16,7 @@ use crate::{ClusterView, EntityRef};
 const MOST_ROWS: usize = 20;
 
 /// A cluster with no more Regions than this shows all of them.
-const FEW_REGIONS: usize = 6;
+const FEW_REGIONS: usize = 8;
 
 /// Regions of one table that have the same marks in the same columns, on every side.
 #[derive(Clone)]

@@ -184,7 +184,8 @@ pub struct Layout {
     pub zone_padding: f64,
     /// The arrangement of the stores' names.
     pub name_layout: NameLayout,
-    /// The release and the large value of a contrast.
+    /// The release and the large value of a contrast. A single panel without a gutter says here
+    /// what PD is.
     pub head: Band,
     /// TiDB and PD's members.
     pub components: Band,
@@ -206,6 +207,8 @@ pub struct Layout {
     pub names: Band,
     /// The zones' names.
     pub zones: Band,
+    /// The line that failed lookups leave in a store's log.
+    pub log: Band,
     /// The verdict and the folded Regions, where the gutter has no room for them.
     pub footer: Band,
 }
@@ -225,13 +228,17 @@ impl Layout {
         let gutter = Span { left: padding, width: grid.gutter(scene) };
         let stores = Span { left: gutter.right(), width: content.width - gutter.width };
 
+        // A low scene about lookups needs the room of zones and footer for its lists.
+        let is_about_lookups = scene.subject == Subject::Lookups;
+        let is_tight = is_about_lookups && is_low;
         // A contrast draws zones only if more than one is left to tell apart.
-        let has_zones = panels.iter().any(|columns| {
-            let named = columns.iter().filter(|it| !it.zone.is_empty() && !it.is_lost_zone);
-            let mut zones = named.map(|column| &column.zone);
-            let first = zones.next();
-            first.is_some() && (!grid.is_contrast() || zones.any(|zone| Some(zone) != first))
-        });
+        let has_zones = !is_tight
+            && panels.iter().any(|columns| {
+                let named = columns.iter().filter(|it| !it.zone.is_empty() && !it.is_lost_zone);
+                let mut zones = named.map(|column| &column.zone);
+                let first = zones.next();
+                first.is_some() && (!grid.is_contrast() || zones.any(|zone| Some(zone) != first))
+            });
         let most_cards = panels.iter().map(|columns| columns.len()).max().unwrap_or(1) as f64;
         let spacing = (0.07 * stores.width / most_cards).clamp(0.14 * em, 0.7 * em);
         let zone_padding = if_needed(has_zones, spacing);
@@ -240,11 +247,19 @@ impl Layout {
         let name_layout = name_layout(panels, &cards, em, is_low);
 
         // Every stripe but the body has a fixed height.
-        let head = if_needed(grid.is_contrast(), by_height(3.4, 4.9));
-        let components = if_needed(scene.layers.has(Layer::Components), by_height(2.1, 3.1));
-        let pd = by_height(1.9, 2.5);
-        let lane = if scene.subject == Subject::Lookups && !is_low {
-            if grid.is_contrast() { 4.6 } else { 7.0 }
+        let has_components = scene.layers.has(Layer::Components);
+        let is_one_list = is_about_lookups || scene.region().is_some() && !scene.has_two_lists();
+        let head = if grid.is_contrast() {
+            by_height(3.4, 4.9)
+        } else {
+            if_needed(is_one_list && gutter.width == 0.0 && !is_low && !has_components, 1.35)
+        };
+        let components = if_needed(has_components, by_height(2.1, 3.1));
+        let pd = if scene.has_two_lists() { by_height(3.5, 6.0) } else { by_height(1.9, 2.5) };
+        let lane = if is_about_lookups && !is_low {
+            if grid.is_contrast() { 4.2 } else { 5.0 }
+        } else if scene.has_two_lists() {
+            by_height(1.5, if grid.is_contrast() { 2.4 } else { 3.1 })
         } else if has_lookup {
             by_height(3.1, 4.4)
         } else if scene.region().is_some() && !grid.is_contrast() {
@@ -262,10 +277,13 @@ impl Layout {
         let disks = if_needed(scene.layers.has(Layer::Disks), by_height(1.5, 2.0));
         let counts = if_needed(scene.layers.has(Layer::Counts), 2.0 * Layout::LINE + 0.3);
         let zones = if_needed(has_zones, by_height(1.3, 1.65));
-        let footer = if_needed(gutter.width < 8.0 * em, 1.35);
-        let free = height
-            - (head + components + pd + lane + disks + counts + signs + names + zones + footer);
-        let caches = if scene.subject == Subject::Lookups {
+        let log = if_needed(is_about_lookups, by_height(1.5, 2.2));
+        let has_footer =
+            if grid.is_contrast() { !is_about_lookups } else { gutter.width < 8.0 * em };
+        let footer = if_needed(has_footer && !is_tight, 1.35);
+        let above = head + components + pd + lane;
+        let free = height - above - (disks + counts + signs + names + zones + log + footer);
+        let caches = if is_about_lookups {
             free
         } else {
             let lines = ((0.4 * free - 0.3) / Layout::LINE).floor().clamp(1.0, 3.0);
@@ -283,7 +301,8 @@ impl Layout {
         let signs = counts.then(signs * em);
         let names = signs.then(names * em);
         let zones = names.then(zones * em);
-        let footer = zones.then(footer * em);
+        let log = zones.then(log * em);
+        let footer = log.then(footer * em);
         let layout = |cards| Layout {
             content,
             gutter,
@@ -301,6 +320,7 @@ impl Layout {
             signs,
             names,
             zones,
+            log,
             footer,
         };
         cards.into_iter().map(layout).collect()

@@ -24,14 +24,14 @@ mod traffic;
 
 use std::rc::Rc;
 
-use sim::health::Health;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::traffic::Message;
 use sim::{Cluster, Millis, RegionId, StoreId};
 
+use crate::guide::{Health, Verdict};
 use crate::scene::{Distance, Layer, Measure, Scene, Subject, Value, differing_measure};
 use crate::{ClusterView, EntityRef};
-pub use caches::{CacheEntry, CacheState, Lookup};
+pub use caches::{CacheEntry, CacheState, Lookup, LookupLine};
 pub use columns::Column;
 pub use components::Components;
 pub use layout::{Band, Grid, Layout, NameLayout, Size, Span};
@@ -73,8 +73,8 @@ pub struct Panel {
     pub heading: Option<Heading>,
     /// Its large value, in a contrast.
     pub value: Option<Value>,
-    /// Its verdict, at the wider distance.
-    pub health: Option<Health>,
+    /// The verdict on the whole cluster, where the scene has one.
+    pub verdict: Option<Verdict>,
     /// The places of its parts, relative to the panel's corner.
     pub layout: Layout,
     /// TiDB and PD's members, if the scene has them.
@@ -136,6 +136,8 @@ pub struct Focus {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Detail {
     logs: SortedMap<RegionId, Vec<ReplicaLog>>,
+    /// The acknowledged writes that the Region of a close view has lost.
+    lost_writes: u64,
     messages: Vec<Message>,
     /// The moment of the messages. A live cluster is a little ahead of its last view.
     at: Millis,
@@ -152,6 +154,7 @@ impl Detail {
         };
         Detail {
             logs: regions.into_iter().map(|it| (it, ReplicaLog::all(cluster, it))).collect(),
+            lost_writes: scene.region().map_or(0, |it| cluster.client_stats().lost_of(it)),
             messages: traffic::latest(cluster),
             at: cluster.now(),
         }
@@ -225,15 +228,15 @@ fn compose_fitting(sides: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) 
             cluster,
             heading: side.heading.clone(),
             value: values.get(at).copied(),
-            health: opened.is_none().then_some(view.findings.health),
+            verdict: verdict(view, &scene, grid.is_contrast()),
             layout,
             components: scene.layers.has(Layer::Components).then(|| Components::of(view)),
             has_timestamps: view.pd.gives_timestamps,
-            pd: PdActivity::of(view, &scene, opened.as_ref()),
+            pd: PdActivity::of(view, &scene, opened.as_ref(), grid.is_contrast()),
             columns: folded[at].list.clone(),
             lookup,
             blocks: plan.blocks.iter().map(|groups| source.block(groups)).collect(),
-            rest: source.rest(&plan.rest),
+            rest: if scene.counts_rest { source.rest(&plan.rest) } else { None },
             opened,
             messages: Vec::new(),
         };
@@ -241,6 +244,14 @@ fn compose_fitting(sides: &[Side<'_>], scene: Scene, focus: &Focus, size: Size) 
         panels.push(panel);
     }
     Picture { scene, grid, panels, selected: focus.selected, is_of_files: false }
+}
+
+/// The verdict belongs to the rows of the whole cluster. An author's contrast is about one fault,
+/// so it does not call a side degraded for another, such as a zone that both sides have lost.
+fn verdict(view: &ClusterView, scene: &Scene, is_contrast: bool) -> Option<Verdict> {
+    let has_rows = scene.region().is_none() && scene.subject != Subject::Lookups;
+    let is_aside = is_contrast && scene.is_staged && view.findings.health == Health::Degraded;
+    (has_rows && !is_aside).then(|| Verdict::of(view))
 }
 
 /// The scene as far as the clusters allow it. A Region may have been merged away, and a scene about

@@ -7,9 +7,9 @@ use sim::store::Engine;
 use sim::{Cluster, RegionId, StoreId};
 
 use super::rows::Source;
-use super::{Block, Row};
+use super::{Block, Mark, Row};
 use crate::ClusterView;
-use crate::state::cluster_view::{Cell, Condition, Lane};
+use crate::state::cluster_view::{Cell, Condition, Lane, RegionRow, Standing};
 
 /// The Region of a close view.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,6 +23,10 @@ pub struct Opened {
     pub can_elect: bool,
     /// The store of a working replica in whose place another side still lists a destroyed one.
     pub replaced: Option<StoreId>,
+    /// Whether queries can read it from TiFlash; `None` if no TiFlash replica is wanted.
+    pub serves_analytics: Option<bool>,
+    /// The acknowledged writes that it has lost.
+    pub lost_writes: u64,
 }
 
 /// An entry of PD's list.
@@ -34,6 +38,8 @@ pub struct Listed {
     pub engine: Engine,
     /// How the entry relates to the replica.
     pub listing: Listing,
+    /// The entry for its store in PD's other list.
+    pub standing: Standing,
 }
 
 /// How an entry of PD's list relates to what the store has.
@@ -91,32 +97,43 @@ impl Opened {
             let is_cured = own != Some(Listing::Stale) && stale_elsewhere(lane.store).is_some();
             let is_new_peer =
                 stale_elsewhere(lane.store).is_some_and(|old| old.member != cell.member);
+            let (column, store, engine) = (source.columns.of_lane[at], lane.store, lane.engine);
+            let entry =
+                |listing| Listed { column, store, engine, listing, standing: lane.standing };
             if is_cured && is_new_peer && own == Some(Listing::Right) && !lane.is_stopped() {
                 replaced = Some(lane.store);
                 // The old entry stands beside the new one, or the fix would leave no trace.
-                let (column, store) = (source.columns.of_lane[at], lane.store);
-                list.push(Listed {
-                    column,
-                    store,
-                    engine: lane.engine,
-                    listing: Listing::StruckOut,
-                });
+                list.push(entry(Listing::StruckOut));
             }
             if let Some(listing) = own.or(is_cured.then_some(Listing::StruckOut)) {
-                let (column, store) = (source.columns.of_lane[at], lane.store);
-                list.push(Listed { column, store, engine: lane.engine, listing });
+                list.push(entry(listing));
             }
         }
         list.sort_by_key(|listed| listed.column);
-        let table = source.status(&SortedSet::from_iter([row.table_id]));
         Some(Opened {
             row: source.row(&[row]),
-            table,
+            table: source.status(&SortedSet::from_iter([row.table_id])),
             list,
             can_elect: matrix.can_elect(row),
             replaced,
+            serves_analytics: serves_analytics(row, source.view),
+            lost_writes: source.detail.lost_writes,
         })
     }
+}
+
+/// TiDB reads from TiFlash only while the table is AVAILABLE, and a learner has to ask the leader
+/// for its read index.
+fn serves_analytics(row: &RegionRow, view: &ClusterView) -> Option<bool> {
+    let table = view.tables.iter().find(|table| Some(table.id) == row.table_id)?;
+    if !table.is_wanted() || row.is_index {
+        return None;
+    }
+    let marks = || Mark::all(row, &view.matrix);
+    let has_learner = marks()
+        .any(|(at, mark)| mark == Mark::Learner && view.matrix.lanes[at].engine == Engine::TiFlash);
+    let has_leader = marks().any(|(_, mark)| mark == Mark::Leader);
+    Some(table.available && has_learner && has_leader && view.pd.gives_timestamps)
 }
 
 fn listing(cell: &Cell, lane: &Lane) -> Option<Listing> {

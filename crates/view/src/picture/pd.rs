@@ -7,7 +7,7 @@ use sim::store::Engine;
 use super::{Mark, Opened};
 use crate::ClusterView;
 use crate::scene::{Scene, Subject};
-use crate::state::cluster_view::RegionRow;
+use crate::state::cluster_view::{BlockedRepair, RegionRow, Standing};
 
 /// PD's work, or the reason why it cannot do it. Of several, the first in this order is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,8 +17,9 @@ pub enum PdActivity {
     Recovery(RecoveryStage),
     /// Unsafe recovery has failed, and Regions are not repaired yet.
     RecoveryFailed,
-    /// It holds a change of TiFlash replicas back until the table is healthy.
-    ChangeHeld,
+    /// It holds a change of TiFlash replicas back until the table is healthy. The health check may
+    /// have found a member on this store, of which PD has no record.
+    ChangeHeld(Option<StoreId>),
     /// A TiFlash replica is missing, and a dead learner takes its place on this running store.
     LearnerInTheWay(StoreId),
     /// It has added a learner on this store, where another side still lists a dead one.
@@ -35,6 +36,7 @@ impl PdActivity {
         view: &ClusterView,
         scene: &Scene,
         opened: Option<&Opened>,
+        is_contrast: bool,
     ) -> Option<PdActivity> {
         let pd = &view.pd;
         let is_shown = |region| view.matrix.row(region).is_some_and(|row| scene.is_about(row));
@@ -53,11 +55,20 @@ impl PdActivity {
         } else if pd.recovery.stage == RecoveryStage::Failed && is_troubled {
             PdActivity::RecoveryFailed
         } else if view.tables.iter().any(|table| table.held.is_some()) {
-            PdActivity::ChangeHeld
+            let list = opened.iter().flat_map(|opened| &opened.list);
+            let unknown = list.filter(|listed| listed.standing == Standing::Unknown);
+            PdActivity::ChangeHeld(unknown.max_by_key(|it| it.engine).map(|it| it.store))
+        } else if scene.has_two_lists() {
+            return None;
         } else if is_about_tables
-            && let Some(store) = rows.find_map(|row| learner_in_the_way(row, view))
+            && let Some((row, store)) =
+                rows.find_map(|row| Some((row, learner_in_the_way(row, view)?)))
         {
-            if !scene.stores.is_empty() && !scene.stores.contains(&store) {
+            // PD answers once the replica has been set anew, or beside the answer of another side.
+            let is_asked =
+                view.tables.iter().any(|it| Some(it.id) == row.table_id && !it.available);
+            let is_meant = scene.stores.is_empty() || scene.stores.contains(&store);
+            if !is_meant || !is_asked && !is_contrast {
                 return None;
             }
             PdActivity::LearnerInTheWay(store)
@@ -66,8 +77,23 @@ impl PdActivity {
         } else if let Some(first) = operators.first() {
             PdActivity::Operators(first.name, operators.len())
         } else {
-            PdActivity::Blocked(pd.blocked.iter().find(|it| is_shown(it.region))?.why)
+            let mut blocked = pd.blocked.iter().filter(|it| is_shown(it.region));
+            PdActivity::Blocked(blocked.find(|it| still_holds(it, view))?.why)
         })
+    }
+}
+
+/// Whether the picture still shows the reason of a blockage. PD keeps it until its next patrol, or
+/// until the Region's next report.
+fn still_holds(blocked: &BlockedRepair, view: &ClusterView) -> bool {
+    match blocked.why {
+        BlockedReason::NoStoreToReplace | BlockedReason::NoStoreToAdd => !blocked.has_new_store,
+        BlockedReason::PeerDownStoreUp => view.matrix.row(blocked.region).is_some_and(|row| {
+            view.matrix.members(row).any(|(cell, lane)| {
+                lane.store == blocked.peer.store && !(cell.runs_on(lane) && lane.is_up())
+            })
+        }),
+        BlockedReason::OrphanKeptWhileUnhealthy => true,
     }
 }
 

@@ -134,7 +134,12 @@ fn of_machine(lane: &Lane, view: &ClusterView, scene: &Scene) -> Vec<Sign> {
     // without saying, unless the scene is about this store.
     let is_plain = lane.is_stopped() && !scene.stores.contains(&lane.store);
     let is_up = lane.standing == Standing::Known(StoreStatus::Up);
-    if scene.region().is_some() && view.pd.is_serving && !is_up && !is_plain {
+    if scene.region().is_some()
+        && view.pd.is_serving
+        && !is_up
+        && !is_plain
+        && !scene.has_two_lists()
+    {
         signs.push(Sign::Record(lane.standing));
     }
     if lane.is_stopped() {

@@ -7,7 +7,6 @@ use sim::{Cluster, Command, Millis, RegionId, Release, Setup, StoreId, TableId};
 
 use super::*;
 use crate::Projector;
-use crate::guide::{Health, Verdict};
 use crate::scene::{Amount, Choice, Grade};
 use crate::state::project::testing::{region, two_tables};
 

@@ -30,6 +30,8 @@ pub struct Scene {
     pub measure: Option<Measure>,
     /// Whether an author has chosen it. It then leaves out more of what it is not about.
     pub is_staged: bool,
+    /// Whether the Regions that are left out are counted. The tour speaks of one Region alone.
+    pub counts_rest: bool,
 }
 
 /// How close the viewer stands.
@@ -60,6 +62,7 @@ impl Scene {
             layers,
             measure: None,
             is_staged: false,
+            counts_rest: true,
         }
     }
 
@@ -92,6 +95,11 @@ impl Scene {
             Distance::Region(region) => Some(region),
             Distance::Cluster => None,
         }
+    }
+
+    /// Whether PD's list of a Region's members stands above its list of the stores.
+    pub fn has_two_lists(&self) -> bool {
+        self.subject == Subject::States && self.region().is_some()
     }
 
     /// Whether a Region is the one of a close view, or else belongs to the scene's tables.
@@ -146,7 +154,7 @@ impl Choice {
             if distance == Distance::Cluster {
                 // The whole cluster includes the tables that the step leaves out.
                 (scene.subject, scene.stores) = (Subject::default(), Vec::new());
-                scene.is_staged = false;
+                (scene.is_staged, scene.counts_rest) = (false, true);
             } else if scene.subject == Subject::Lookups {
                 scene.subject = Subject::default();
                 scene.layers = scene.layers.with(Layer::Caches, true);
@@ -160,14 +168,16 @@ impl Choice {
     }
 }
 
-/// The Region that most deserves a close view: one that is broken, then one in which the clusters
-/// differ, then one at risk. Among equals, `preferred` wins, and then one with rows of a table.
+/// The Region that most deserves a close view: one without writes, then another broken one, then
+/// one in which the clusters differ, then one at risk. Among equals, `preferred` wins, and then one
+/// with rows of a table.
 pub fn worst_region(views: &[&ClusterView], preferred: Option<RegionId>) -> Option<RegionId> {
     let first = views.first()?;
     let differing = views.get(1).map(|other| differing_rows(&first.matrix, &other.matrix));
     let claim = |view: &ClusterView, row: &RegionRow| {
         let condition = condition(row, &view.matrix);
         (
+            !view.matrix.accepts_writes(row),
             condition == Condition::Broken,
             differing.as_ref().is_some_and(|differing| differing.contains(&row.region)),
             condition,

@@ -138,7 +138,8 @@ fn read(measure: Measure, view: &ClusterView, scene: &Scene, store: StoreId) -> 
         Measure::Change => {
             let is_held = tables(view, scene).any(|table| table.held.is_some());
             let is_served = tables(view, scene).all(TableRow::is_ready);
-            (Amount::Held(is_held), Grade::good_if(is_held || is_served))
+            // A change that is held back has done no harm, but has not repaired anything either.
+            (Amount::Held(is_held), if is_held { Grade::AtRisk } else { Grade::good_if(is_served) })
         }
         Measure::Tiflash => {
             let percent = tables(view, scene).map(|table| table.progress_bp / 100).min();

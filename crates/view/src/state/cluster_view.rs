@@ -318,6 +318,9 @@ pub struct FailedResolves {
     pub count: u64,
     /// How many log lines the failures have caused.
     pub logged: u64,
+    /// How many of those are errors, and how many warnings.
+    pub errors: u64,
+    pub warnings: u64,
     pub state: AskState,
 }
 
@@ -415,6 +418,9 @@ pub struct BlockedRepair {
     pub region: RegionId,
     pub peer: Peer,
     pub why: BlockedReason,
+    /// Whether a store without a peer of the Region has started since PD found this. PD keeps the
+    /// finding while the Region waits for that store's limit.
+    pub has_new_store: bool,
 }
 
 /// What one running store knows of the addresses of others.

@@ -13,9 +13,9 @@ mod tests;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
 
-use sim::event::RecoveryStage;
+use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Diagnosis;
-use sim::{Cluster, Event, EventKind, Millis, StoreId, TableId};
+use sim::{Cluster, Event, EventKind, Millis, RegionId, StoreId, TableId};
 
 use crate::console::log;
 use crate::state::affected::AffectedTable;
@@ -93,10 +93,23 @@ fn judged(
 struct EventCounts {
     read: usize,
     log_lines: u64,
-    /// Failed lookups and their log lines, by asker and target.
-    failures: SortedMap<(StoreId, StoreId), (u64, u64)>,
+    /// By asker and target.
+    failures: SortedMap<(StoreId, StoreId), LookupCounts>,
+    /// When each store last started.
+    started_at: SortedMap<StoreId, Millis>,
+    /// When PD last reported that it cannot repair each Region.
+    blocked_at: SortedMap<RegionId, Millis>,
     stages: Vec<RecoveryStage>,
     stage_since: Millis,
+}
+
+/// One store's failed lookups of another, and their log lines.
+#[derive(Clone, Copy, Debug, Default)]
+struct LookupCounts {
+    count: u64,
+    logged: u64,
+    errors: u64,
+    warnings: u64,
 }
 
 impl EventCounts {
@@ -110,10 +123,19 @@ impl EventCounts {
 
     fn note(&mut self, event: &Event, lines: u64) {
         self.log_lines += lines;
-        if let EventKind::ResolveFailed { store, target, .. } = &event.kind {
-            let (count, logged) = self.failures.entry((*store, *target)).or_default();
-            *count += 1;
-            *logged += lines;
+        if let EventKind::ResolveFailed { store, target, verdict, .. } = &event.kind {
+            let counts = self.failures.entry((*store, *target)).or_default();
+            counts.count += 1;
+            counts.logged += lines;
+            match verdict {
+                ResolveVerdict::RetryLoud | ResolveVerdict::Blacklisted => counts.errors += 1,
+                ResolveVerdict::RetryWarned => counts.warnings += 1,
+                ResolveVerdict::RetryQuiet => {}
+            }
+        } else if let EventKind::StoreStarted(store) = event.kind {
+            self.started_at.insert(store, event.at);
+        } else if let EventKind::RepairBlocked { region, .. } = event.kind {
+            self.blocked_at.insert(region, event.at);
         } else if let EventKind::RecoveryStage { stage, .. } = &event.kind {
             if *stage == RecoveryStage::CollectReport {
                 self.stages.clear();

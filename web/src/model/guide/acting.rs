@@ -1,6 +1,6 @@
 //! From a click to commands: switches, the action bar, and actions of several commands.
 
-use figure::action_bar::{DISTANCES, SUGGESTION};
+use figure::action_bar::{DISTANCES, OTHERS, SUGGESTION};
 use scenario::{Outcome, Request, RunInput, Target as Worlds};
 use sim::StoreId;
 use text::text;
@@ -97,6 +97,7 @@ impl Model {
         let place = Place { at, button: Some(name.to_owned()), world };
         match name {
             SUGGESTION => return self.follow_suggestion(place),
+            OTHERS => return self.unfold_actions(),
             _ if name == DISTANCES[0] => return self.use_view(ViewMsg::OneRegion),
             _ if name == DISTANCES[1] => return self.use_view(ViewMsg::WholeCluster),
             _ => {}

@@ -58,10 +58,10 @@ fn every_act_is_played_to_its_end_and_marked_as_seen() {
     for act in acts {
         send(&mut model, TourMsg::Open(act).into());
         assert!(!model.tour.has_seen(act));
-        for _ in 0..6 {
-            if model.next_on_tour() != Some(Next::Ending) {
-                assert!(click(&mut model) < 150, "{}", model.guide.headline);
-            }
+        let count = model.tour_progress().1;
+        for at in 1..count {
+            assert!(click(&mut model) < 150, "{}", model.guide.headline);
+            assert_eq!(model.tour_progress(), (at, count), "an act has one run of marks");
         }
         assert!(model.tour.has_seen(act), "{}", model.guide.headline);
     }
@@ -80,6 +80,20 @@ fn an_action_leaves_the_tour_and_one_click_returns() {
     replay(&mut model);
     assert_eq!((model.next_on_tour(), &model.guide.headline), (Some(Next::Step(2)), &headline));
     assert!(model.world(0).matrix.lanes[0].is_stopped());
+}
+
+#[test]
+fn the_other_actions_are_folded_until_the_visitor_asks_or_leaves() {
+    let mut model = front_page();
+    assert!(model.has_folded_actions());
+    send(&mut model, Msg::Guide(GuideMsg::Press(figure::action_bar::OTHERS.to_owned(), None)));
+    assert!(!model.has_folded_actions() && model.is_on_tour());
+    type_line(&mut model, "stop store 1");
+    send(&mut model, TourMsg::Return.into());
+    replay(&mut model);
+    assert!(model.has_folded_actions());
+    send(&mut model, TourMsg::Leave.into());
+    assert!(!model.has_folded_actions());
 }
 
 #[test]

@@ -8,6 +8,12 @@ use sim::{Event, EventKind, Knobs, StoreId};
 
 use super::{Fields, Level, LogLine, Printer};
 
+/// The message of the error that a failed lookup leaves, for which operators search their logs.
+pub const LOOKUP_ERROR: &str = "resolve store address failed";
+
+/// The message of the warning that takes its place from 8.5.8 on.
+pub const LOOKUP_WARNING: &str = "store is not found in PD, retrying resolve";
+
 /// The level of the lines about connections that fail.
 pub(super) fn level(knobs: &Knobs) -> Level {
     match knobs.connect_timeout_log {
@@ -34,9 +40,8 @@ pub(super) fn failed_resolve(
     let source = match verdict {
         ResolveVerdict::RetryQuiet => return out,
         ResolveVerdict::RetryWarned => {
-            let message = "store is not found in PD, retrying resolve";
             let fields: Fields<'_> = &[("retry_interval", &"5s"), ("store_id", &target)];
-            out.push(printer.line(Level::Warn, "raft_client.rs:895", message, fields));
+            out.push(printer.line(Level::Warn, "raft_client.rs:895", LOOKUP_WARNING, fields));
             return out;
         }
         ResolveVerdict::RetryLoud => "raft_client.rs:836",
@@ -44,7 +49,7 @@ pub(super) fn failed_resolve(
     };
     let error = resolve_error(target, error, knobs, verdict);
     let fields: Fields<'_> = &[("err_code", &"KV:Unknown"), ("err", &error), ("store_id", &target)];
-    out.push(printer.line(Level::Error, source, "resolve store address failed", fields));
+    out.push(printer.line(Level::Error, source, LOOKUP_ERROR, fields));
     out
 }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use sim::{Cluster, PdMemberId};
+use sim::{Cluster, PdMemberId, RegionId};
 
 use super::{EventCounts, kept, kept_one};
 use crate::state::cluster_view::{
@@ -24,13 +24,7 @@ pub(super) fn panel(
             since: operator.created_at,
         })
         .collect();
-    // Of regions that still have a peer somewhere.
-    let blocked = pd.blocked_regions().filter(|id| cluster.newest_region(*id).is_some());
-    let blocked: Vec<BlockedRepair> = blocked
-        .filter_map(|region| {
-            pd.blocked(region).map(|(peer, why)| BlockedRepair { region, peer, why })
-        })
-        .collect();
+    let blocked = Vec::from_iter(pd.blocked_regions().filter_map(|it| blocked(cluster, it, tally)));
     let members = Vec::from_iter(pd.members().all().map(|id| member(cluster, id)));
     let new = PdPanel {
         is_serving: pd.is_serving(),
@@ -41,6 +35,18 @@ pub(super) fn panel(
         blocked: kept(last.map(|panel| &panel.blocked), &blocked),
     };
     kept_one(last, new)
+}
+
+/// `None` for a Region that has no peer left anywhere.
+fn blocked(cluster: &Cluster, region: RegionId, tally: &EventCounts) -> Option<BlockedRepair> {
+    let (members, (peer, why)) = (cluster.newest_region(region)?, cluster.pd().blocked(region)?);
+    let since = tally.blocked_at.get(&region);
+    let has_new_store = tally.started_at.iter().any(|(store, at)| {
+        since < Some(at)
+            && members.peer_on(*store).is_none()
+            && cluster.store(*store).is_some_and(|it| it.is_running())
+    });
+    Some(BlockedRepair { region, peer, why, has_new_store })
 }
 
 fn member(cluster: &Cluster, id: PdMemberId) -> PdMember {

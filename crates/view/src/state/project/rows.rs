@@ -11,7 +11,7 @@ use sim::raftstore::{PeerFsm, Store};
 use sim::region::{Key, Peer, PeerRole, Region};
 use sim::{Cluster, DeadReason, RegionId, StoreId, TableId};
 
-use super::{EventCounts, kept, kept_one, opening};
+use super::{EventCounts, LookupCounts, kept, kept_one, opening};
 use crate::state::cluster_view::{
     AskState, Cell, Condition, Disk, FailedResolves, Lane, Matrix, PdBelief, Process, RegionRow,
     Shape, Standing, TableRow,
@@ -83,7 +83,7 @@ fn arcs(cluster: &Cluster, tally: &EventCounts) -> Vec<FailedResolves> {
     tally
         .failures
         .iter()
-        .map(|(&(from, to), &(count, logged))| {
+        .map(|(&(from, to), &LookupCounts { count, logged, errors, warnings })| {
             let state = match cluster.store(from) {
                 Some(store) if store.client().blacklist().any(|id| id == to) => {
                     AskState::Blacklisted
@@ -91,7 +91,7 @@ fn arcs(cluster: &Cluster, tally: &EventCounts) -> Vec<FailedResolves> {
                 Some(store) if is_asking(store, to) => AskState::Asking,
                 Some(_) | None => AskState::Over,
             };
-            FailedResolves { from, to, count, logged, state }
+            FailedResolves { from, to, count, logged, errors, warnings, state }
         })
         .collect()
 }
