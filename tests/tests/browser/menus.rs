@@ -62,6 +62,26 @@ fn keyboard_walks_the_picture_opens_a_menu_and_comes_back() -> Result<()> {
 }
 
 #[test]
+fn the_focus_stays_where_it_was_moved_during_a_redraw() -> Result<()> {
+    let browser = Browser::blank()?;
+    tests::playground::open(&browser)?;
+    browser.focus(&part(0, "switch:1"))?;
+    // The running clock's attribute is set in the middle of each redraw.
+    let walk = "const [set, next] = [Element.prototype.setAttribute, arguments[0]];
+        window.redraws = 0;
+        Element.prototype.setAttribute = function (name, value) {
+            if (name === 'data-ms' && !redraws++) document.querySelector(next).focus();
+            set.call(this, name, value);
+        };";
+    let next = part(0, "switch:2");
+    browser.execute(walk, &[next.as_str().into()])?;
+    browser
+        .wait_until("two redraws", || Ok(browser.execute("return redraws > 1", &[])? == true))?;
+    ensure!(browser.count(&format!("{next}:focus"))? == 1, "the focus was taken back");
+    Ok(())
+}
+
+#[test]
 fn palette_finds_a_command_asks_for_its_parameter_and_runs_it() -> Result<()> {
     let browser = Browser::open()?;
     browser.test_id("palette-open")?;

@@ -235,8 +235,9 @@ impl Focus {
         }
     }
 
-    /// Gives it back after a redraw, unless a menu, a dialog or the page around this frame has
-    /// taken it. A long redraw is done in several turns, and the reader may act between them.
+    /// Gives it back if a redraw has removed its element, or has reused that for another part. A
+    /// long redraw is done in several turns, and the reader may move the focus between them: within
+    /// the picture, to a menu, or to the page around this frame.
     pub(crate) fn keep(&self) {
         if super::screen::is_framed()
             && !gloo_document().is_some_and(|it| it.has_focus() == Ok(true))
@@ -244,7 +245,7 @@ impl Focus {
             return;
         }
         let now = Focus::now();
-        if now.part.is_some() || now.element.is_none_or(|it| it.tag_name() == "BODY") {
+        if now.element == self.element || now.element.is_none_or(|it| it.tag_name() == "BODY") {
             self.restore();
         }
     }
