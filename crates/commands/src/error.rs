@@ -81,6 +81,8 @@ pub enum Problem {
     NoMessage(String),
     /// The real tool knows this, and the simulation does not. What comes nearest.
     NotModelled(String),
+    /// The line reads a log on a host, and the simulation keeps its logs elsewhere.
+    LogOnHost,
     /// A number, but too large to count with.
     TooLarge {
         number: String,
@@ -248,6 +250,7 @@ impl Problem {
                 text!(lang, "problem-no-message", word, kinds = kinds.join(", "))
             }
             Self::NotModelled(nearest) => text!(lang, "problem-not-modelled", nearest),
+            Self::LogOnHost => lang.text("problem-log-on-host").to_owned(),
             Self::TooLarge { number, most } => {
                 let problem = text!(lang, "problem-too-large", number);
                 text!(lang, "problem-with-limit", problem, most)

@@ -13,7 +13,7 @@ use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other};
 use crate::tikv_ctl::Place;
 use crate::words::{Word, Words};
-use crate::{files, shell, stores, tiup};
+use crate::{files, not_modelled, shell, stores, tiup};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -21,7 +21,8 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     other("ssh", "HOST lsblk", "command-lsblk", ssh),
     other("ssh", "HOST cat /etc/fstab", "command-fstab", ssh),
     other("ssh", "HOST sudo mount -a|DIR", "command-mount", ssh),
-    other("ssh", "HOST sudo systemctl start|stop|restart|status UNIT", "command-systemctl", ssh),
+    other("ssh", "HOST sudo systemctl start|stop|restart UNIT", "command-systemctl", ssh),
+    other("ssh", "HOST systemctl status UNIT", "command-service-status", ssh),
     other("tiup cluster exec", "NAME [-N HOST,…] [-R ROLE,…] --command TEXT…", "command-tiup-exec",
         exec),
 ];
@@ -143,9 +144,6 @@ pub(crate) fn cat(words: &mut Words<'_>) -> Result<Request, ParseError> {
     if file.text == ">" || !words.is_empty() {
         return Err(file.error(Problem::NotModelled("echo '…' > FILE".to_owned())));
     }
-    if file.text.ends_with(".log") {
-        return Err(file.error(Problem::NotModelled("metrics store …".to_owned())));
-    }
     if file.text == "/etc/fstab" {
         return ask(HostQuery::Fstab);
     }
@@ -177,12 +175,13 @@ fn exec(words: &mut Words<'_>) -> Result<Request, ParseError> {
 /// Reads the command that is handed to the shell of these hosts.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few queries of many are about a host")]
 fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
-    let not_modelled = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
+    let unknown = || line.error(Problem::NotModelled("ssh HOST df -h".to_owned()));
     let mut words = Words::of(1, line.text);
     words.strip_path();
     let programs = ["cat", "df", "lsblk", "mount", "systemctl", "tikv-ctl"];
     if !words.peek().is_some_and(|word| programs.contains(&word.text)) {
-        return Err(not_modelled());
+        not_modelled::check(&words, 0).map_err(|error| line.error(error.problem))?;
+        return Err(unknown());
     }
     let mut request = crate::parse(line.text).map_err(|error| line.error(error.problem))?;
     let place = match &mut request {
@@ -191,7 +190,7 @@ fn remote(hosts: Hosts, line: Word<'_>) -> Result<Request, ParseError> {
             Query::Host(place, _) | Query::RaftRegion { at: Place::Directory(place, _), .. } => {
                 place
             }
-            Query::File(_) => return Err(not_modelled()),
+            Query::File(_) => return Err(unknown()),
             // The path that was given to tikv-ctl names its store.
             _ => return Ok(request),
         },

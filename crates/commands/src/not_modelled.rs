@@ -77,9 +77,10 @@ const NEAREST: &[(&str, &str)] = &[
     ("free|kubectl|ls|ps|scp|sudo|top", "tiup cluster display"),
     ("mysql", "help"),
     ("awk|egrep|grep|head|less|more|sed|sort|tail|uniq|wc", "pd-ctl store | grep …"),
-    ("journalctl|netstat|pgrep|service|ss", "ssh HOST systemctl status tikv-20160"),
+    ("netstat|pgrep|service|ss", "ssh HOST systemctl status tikv-20160"),
     ("ping|nc|telnet|traceroute …", "ssh HOST lsblk"),
-    ("iostat|iotop|htop|sar|uptime|vmstat", "metrics store …"),
+    ("iostat|iotop|sar", "pd-ctl store | grep slow_score"),
+    ("htop|uptime|vmstat", "metrics store …"),
     ("bash|cd|chmod|chown|cp|date|find|history|hostname|ip|man|mkdir|mv|pwd|rm|su|watch", "help"),
     ("jq", "pd-ctl region --jq='.regions[].id'"),
     ("tikv-server", "start store …"),
@@ -89,11 +90,25 @@ const NEAREST: &[(&str, &str)] = &[
 const ALL_TABLES: &str =
     "SELECT DISTINCT DB_NAME, TABLE_NAME FROM information_schema.tikv_region_status;";
 
+/// The programs with which operators read a log file.
+const READERS: [&str; 9] = ["cat", "egrep", "grep", "head", "less", "more", "tail", "vi", "vim"];
+
+fn reads_log(typed: &[String]) -> bool {
+    let Some((program, arguments)) = typed.split_first() else { return false };
+    let names_log = arguments.iter().any(|argument| argument.ends_with(".log"));
+    program == "journalctl" || READERS.contains(&program.as_str()) && names_log
+}
+
 /// The answer to a command that only the real tool has: one that begins with more words of this
 /// list than with those of a command that there is.
 pub(crate) fn check(words: &Words<'_>, known: usize) -> Result<(), ParseError> {
     let typed = words.rest().map(|word| word.text.trim_end_matches(';').to_ascii_lowercase());
     let typed: Vec<String> = typed.collect();
+    if let Some(program) = words.peek()
+        && reads_log(&typed)
+    {
+        return Err(program.error(Problem::LogOnHost));
+    }
     let is_meant = |(expected, typed): (&str, &String)| {
         expected == "…" || expected.split('|').any(|choice| choice == typed)
     };

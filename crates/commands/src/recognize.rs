@@ -17,7 +17,13 @@ impl Request {
         // Rows with the same fixed words differ in their first flag, in the path of PD's resource,
         // or in the program or subcommand that follows the place.
         let is_meant = |syntax: &&Syntax| {
-            let places = ["http://…", "HOST sudo ", "HOST ", "--data-dir /tikv/STORE/data "];
+            let places = [
+                "http://…",
+                "HOST sudo ",
+                "HOST systemctl ",
+                "HOST ",
+                "--data-dir /tikv/STORE/data ",
+            ];
             let rest = places.iter().find_map(|place| syntax.arguments.strip_prefix(place));
             let flags = syntax.arguments.starts_with("--").then_some(syntax.arguments);
             let mut fixed =
@@ -55,6 +61,8 @@ mod tests {
             ("pd-recover --from-old-member", "command-pd-recover"),
             ("ssh tikv-1 df -h", "command-df"),
             ("ssh tikv-1 mount -a", "command-mount"),
+            ("ssh tikv-1 systemctl restart tikv-20160", "command-systemctl"),
+            ("ssh tikv-1 systemctl status tikv-20160", "command-service-status"),
             ("tikv-ctl --data-dir /tikv/1/data raft region", "command-raft-region"),
         ] {
             let request = crate::parse(line).expect("it is a command");

@@ -158,8 +158,10 @@ fn commands_of_an_incident_are_understood_as_recorded() {
             }
             Err(error) => {
                 // pd-ctl itself cannot read a list with spaces in it.
-                let is_right =
-                    matches!(error.problem, Problem::NotModelled(_) | Problem::GoNumber { .. });
+                let is_right = matches!(
+                    error.problem,
+                    Problem::NotModelled(_) | Problem::LogOnHost | Problem::GoNumber { .. }
+                );
                 assert!(is_right, "{command}: {error}");
                 error.to_string()
             }
@@ -170,6 +172,20 @@ fn commands_of_an_incident_are_understood_as_recorded() {
         answered += &format!("{answer}\n\n");
     }
     expect_test::expect_file!["incident.golden"].assert_eq(&answered);
+}
+
+#[test]
+fn a_line_that_reads_a_log_is_told_where_the_logs_are() {
+    for line in [
+        "ssh tikv-2 tail -n 100 /tikv/2/log/tikv.log",
+        "ssh tikv-2 'sudo grep ERROR tikv.log | tail'",
+        "ssh tikv-2 cat tikv_stderr.log",
+        "ssh tikv-2 journalctl -u tikv-20160",
+        "tiup cluster exec prod -R pd --command 'tail pd.log'",
+        "less tikv.log",
+    ] {
+        assert_eq!(parse(line).map_err(|error| error.problem), Err(Problem::LogOnHost), "{line}");
+    }
 }
 
 /// What an operator knows from the real tools is never called wrong, and no hint destroys data.
@@ -184,7 +200,7 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
         "pd-ctl hot --help",
         "dmesg",
         "ping tikv-1",
-        "ssh tikv-1 journalctl -u tikv-20160",
+        "ssh tikv-1 iostat -x 1",
         "systemctl daemon-reload",
         "curl http://tidb:10080/regions/20",
         "config set replication-mode dr-auto-sync pause-region-split true",
