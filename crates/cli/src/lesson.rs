@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, anyhow, bail};
 use clap::Args;
 use course::drill::Number;
 use course::{Course, Lesson};
@@ -88,6 +88,7 @@ impl Options {
         let mut opened = Vec::new();
         for (name, variants) in selected {
             match course(&name)? {
+                Some(course) if course.lessons.is_empty() => bail!("the course has no lessons"),
                 Some(course) => opened.extend(
                     course
                         .lessons

@@ -15,7 +15,7 @@
 
 use std::fmt;
 
-use scenario::{Opened, ParseError, Text, learner_name};
+use scenario::{MAX_FILE_BYTES, Opened, ParseError, Text, learner_name};
 use text::text;
 
 use crate::{Entry, Lesson, LessonProgress, Part, Progress};
@@ -54,6 +54,10 @@ impl Course {
     }
 
     fn parse(text: &str) -> Result<Course, Text> {
+        if MAX_FILE_BYTES < text.len() {
+            let limit = MAX_FILE_BYTES >> 20;
+            return Err(Text::of(|lang| text!(lang, "course-file-large", limit)));
+        }
         let lines = Vec::from_iter(text.trim_start_matches('\u{feff}').lines().zip(1..));
         let mut sections = lines.split(|(line, _)| line.trim_end() == LESSON);
         let mut course = Course::from_head(sections.next().unwrap_or_default())?;

@@ -81,3 +81,11 @@ fn a_course_that_no_link_can_hold_asks_for_a_file() {
     assert!(course.link().is_err_and(|why| why.en.contains("as a file")));
     assert_eq!(read(&course.to_string()), Ok(course));
 }
+
+#[test]
+fn a_course_is_no_larger_than_a_scenario_file() {
+    let comment = format!("#{}\n", "x".repeat(scenario::MAX_FILE_BYTES / 2));
+    let lesson = format!("== lesson\n{comment}{LESSON}");
+    let why = read(&format!("regionscope course 1\n{lesson}{lesson}")).err().unwrap_or_default();
+    assert!(why.contains("at most 8 MiB"), "{why}");
+}

@@ -93,3 +93,10 @@ fn verify_takes_a_course_as_file_or_link_and_does_not_check_what_it_lacks() -> R
     assert!(status == Some(64) && error.contains("the course cannot be opened"), "{error}");
     Ok(())
 }
+
+#[test]
+fn check_refuses_a_course_without_lessons() {
+    let link = scenario::link_of_course("regionscope course 1\n").expect("it is short");
+    let (status, error) = outcome(&mut regionscope(CAPS, &format!("check {link}"), ""));
+    assert!(status == Some(64) && error.contains("the course has no lessons"), "{error}");
+}
