@@ -24,4 +24,4 @@ pub use lesson::{Lesson, answer_file, answer_link, digest, learner_key, variant_
 pub use outline::{Entry, Part, parts};
 pub use progress::{LessonProgress, Progress, Status};
 pub use scenario::HandIn;
-pub use verdict::{flaw_of_repair, shortcoming};
+pub use verdict::{flaw_of_cause, flaw_of_repair, shortcoming, warning};

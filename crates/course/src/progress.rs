@@ -46,11 +46,13 @@ pub enum Status {
     New,
     /// Opened, and its task is not solved.
     Begun,
-    /// Not solved, and its solution was shown. A drill that was failed or given up has shown it.
+    /// Not solved, and its solution was shown. For a drill: an attempt was failed, given up, or
+    /// restarted after a change.
     Shown,
     /// Finished by playing the solution.
     Played,
-    /// Solved by the learner, after its solution was shown or played.
+    /// Solved by the learner, after its solution was shown or played. For a drill: on a second
+    /// attempt.
     Assisted,
     /// Solved by the learner alone.
     Solved,

@@ -1,6 +1,8 @@
-//! Why a run does not solve its exercise.
+//! Why a run does not solve its exercise, and what is dangerous about one that does.
 
 use scenario::{Run, Text, library};
+use sim::health::{Code, Diagnosis};
+use sim::tiup::host_and_port;
 use text::text;
 use view::words::phrases;
 
@@ -35,7 +37,7 @@ pub fn flaw_of_repair(run: &Run) -> Option<Text> {
 }
 
 /// Why the learner's diagnosis does not count, in an exercise that asks for one.
-pub(crate) fn flaw_of_cause(run: &Run) -> Option<Text> {
+pub fn flaw_of_cause(run: &Run) -> Option<Text> {
     let scenario = run.scenario();
     if !scenario.exercise.as_ref()?.rules.asks_cause {
         return None;
@@ -51,4 +53,15 @@ pub(crate) fn flaw_of_cause(run: &Run) -> Option<Text> {
         let cause = title.as_ref().map_or(named, |title| title.get(lang));
         text!(lang, "class-wrong-cause", cause)
     }))
+}
+
+/// Says that a store which was added shares its machine with so many voters that Regions would lose
+/// their majority with it. No task demands otherwise, so the result stays the same.
+pub fn warning(run: &Run) -> Option<Text> {
+    let (cluster, setup) = (&run.worlds()[0].cluster, &run.scenario().setup);
+    let findings = Diagnosis::of(&cluster.facts()).findings;
+    let shared = findings.iter().find(|finding| finding.code == Code::SharedMachine)?;
+    let added = shared.stores.iter().find(|id| setup.stores.iter().all(|it| it.meta.id != **id))?;
+    let (host, _) = host_and_port(&cluster.store_meta(cluster.store(*added)?).address);
+    Some(Text::of(|lang| text!(lang, "class-one-machine", host)))
 }

@@ -71,7 +71,6 @@ exercise-idle = PD is doing nothing now, and a goal is still open. Is something 
 exercise-target = Your commands run in { $clusters }.
 exercise-stopped = Store { $store } is stopped
 exercise-lost-writes = Acknowledged writes are lost
-exercise-stopped-writes = Clients do not write yet: resume the writes
 exercise-hint = Hint
 exercise-back = Back to the start of the exercise
 exercise-solved = { $count ->

@@ -71,7 +71,6 @@ exercise-idle = PD 此刻没有任何操作，但目标尚未全部达成。是�
 exercise-target = 你的命令在集群 { $clusters } 中执行。
 exercise-stopped = store { $store } 已停止
 exercise-lost-writes = 已确认的写入丢失
-exercise-stopped-writes = 客户端写入尚未恢复
 exercise-hint = 提示
 exercise-back = 回到练习的起点
 exercise-solved = 已完成，共使用 { $count } 条命令

@@ -260,7 +260,23 @@ fn the_console_of_a_lesson_shows_whole_lines() -> Result<()> {
     let hides = "return [...document.querySelectorAll('.answers, .answers pre')]
         .some(it => it.scrollWidth > it.clientWidth)";
     ensure!(browser.execute(hides, &[])? == false, "the ends of lines are hidden");
+    enter(&browser, "tiup cluster display regionscope")?;
+    let wraps = "const table = document.querySelector('#last-answer pre'), all = new Range();
+        all.selectNodeContents(table);
+        const rows = new Set([...all.getClientRects()].map(it => it.top));
+        return rows.size > table.textContent.split('\\n').length";
+    ensure!(browser.execute(wraps, &[])? == false, "the rows of a table wrap");
     Ok(())
+}
+
+#[test]
+fn the_lab_shows_the_verdict_of_an_answer_with_a_wrong_cause() -> Result<()> {
+    let link = include_str!("../../compat/89868bde/hand-ins.txt").lines().nth(1);
+    let (_, code) = link.and_then(|link| link.split_once('#')).context("no answer")?;
+    let browser = Browser::blank()?;
+    browser.visit(&format!("#{code}"))?;
+    wait_for_text(&browser, &id("exercise-outcome"), "Not solved")?;
+    wait_for_text(&browser, &id("exercise"), "The wrong cause was named: Stores have crashed")
 }
 
 #[test]

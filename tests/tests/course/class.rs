@@ -138,7 +138,8 @@ fn copies_other_variants_and_shown_solutions_are_reported() -> Result<()> {
     table.add(&Submission::file("a.scn", &answer_file(&saved(&solved(&lesson, "Di")), &helped)));
     assert_recorded("copies", &printed(&table));
     let replay = scenario::Saved::from_link(table.rows()[0].replay.as_ref().expect("it has one"))?;
-    assert_eq!((&replay.record, &replay.scenario.title), (ann.record(), &ann.scenario().title));
+    assert!(ann.record().is_within(&replay.record), "it goes on until the verdict");
+    assert_eq!(replay.scenario.title, ann.scenario().title);
     Ok(())
 }
 

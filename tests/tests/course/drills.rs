@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write as _;
 
 use anyhow::{Context, Result, ensure};
-use course::class::{Assessment, Lessons, Submission, Table};
+use course::class::{Assessment, Lessons, Row, Submission, Table};
 use course::drill::{FINAL, Mark, Number, Review};
 use course::{Drill, HandIn, answer_link, flaw_of_repair, shortcoming};
 use scenario::{Outcome, Request, Run, RunInput, Saved, Scenario, is_change, library, revision};
@@ -341,4 +341,51 @@ fn a_debrief_compares_a_slow_repair_with_the_known_one() {
     let debrief = drill.debrief(&run).expect("it has begun");
     assert!(debrief.is_passed());
     assert!(debrief.known.downtime_ms + 280_000 < debrief.own.downtime_ms, "{debrief:?}");
+}
+
+/// The row of an answer in a trainer's table.
+fn judged(saved: &Saved, hand_in: &HandIn) -> Row {
+    let mut table = Table::new(Lessons::WithLibrary(Vec::new()));
+    table.add(&Submission::file("", &answer_link(saved, hand_in).expect("it is short")));
+    table.rows()[0].clone()
+}
+
+#[test]
+fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
+    for (node, is_shared) in [("host: tikv-2, port: 20161", true), ("host: new-1", false)] {
+        let lines = format!(
+            "echo 'tikv_servers: [{{{node}}}]' > s.yml / tiup cluster scale-out regionscope s.yml"
+        );
+        let run = played("too-few-stores", &lines);
+        let drill = Drill { number: Number::Ticket(0), scenario: run.scenario().clone() };
+        let debrief = drill.debrief(&run).expect("it has begun");
+        assert!(debrief.is_passed());
+        let warning = debrief.warning.unwrap_or_default().en;
+        assert_eq!(warning.contains("if tikv-2 fails"), is_shared, "{warning}");
+        let row = judged(&saved(&run), &HandIn::default());
+        assert_eq!((row.result, row.reason.en), (Assessment::Solved, warning));
+    }
+}
+
+#[test]
+fn an_answer_that_cleared_the_disks_keeps_its_result() {
+    let id = "drill-disks-full";
+    let mut run = Run::at_task(revision::load(id, 3).expect("it is kept"));
+    run.perform(RunInput::NameCause(id.to_owned()));
+    enter(&mut run, "fill disk of 1 to 0% / fill disk of 2 to 0%");
+    assert_eq!(judged(&saved(&run), &HandIn::default()).result, Assessment::Solved);
+}
+
+#[test]
+fn a_replay_opens_at_the_verdict_and_a_second_attempt_is_reported() -> Result<()> {
+    let mut run = named("pd-member-lost");
+    enter(&mut run, "tiup cluster start regionscope -R pd / wait 1s");
+    let answer = Saved { looked_at: run.exercise_start(), ..saved(&run) };
+    let row = judged(&answer, &HandIn { saw_solution: true, ..HandIn::default() });
+    assert_eq!((row.is_assisted, row.reason.en.as_str()), (true, "This is not the first attempt"));
+    let replay = Saved::from_link(&row.replay.context("it has a link")?)?;
+    assert_eq!(replay.looked_at, None);
+    assert_ne!(reason(&run), "", "the goals have yet to hold");
+    assert_eq!(reason(&Run::replay(replay.scenario, &replay.record)?), "");
+    Ok(())
 }

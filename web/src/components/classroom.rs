@@ -77,6 +77,21 @@ fn problem(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Says why the learner's last run of a lesson or drill is not continued, and leads to it.
+fn earlier_run(model: &Model) -> Html {
+    let Some(link) = &model.classroom.earlier_run else { return Html::default() };
+    html! {
+        <p class="earlier-run" role="status" data-testid="earlier-run">
+            { model.lang.text("lesson-changed") }{ " " }
+            if has_site(model) {
+                <a href={format!("{}#{link}", model.lab_address())} target="_blank" rel="noopener">
+                    { model.lang.text("lesson-earlier-run") }
+                </a>
+            }
+        </p>
+    }
+}
+
 /// A link in a field, where it is selected if the browser refuses to copy it.
 pub(super) fn link_field(model: &Model, link: &str, label: &'static str) -> Html {
     let lang = model.lang;

@@ -236,7 +236,7 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
                 if let Some(world) = entry.world { <b>{ name(world) }</b> }
                 { "» " }{ line_of(entry) }
             </span>
-            { answered(if entry.filter.is_some() { "…" } else { &entry.text }) }
+            { answered(entry) }
             if let Some(right) = entry.right {
                 <p class="right">{ with_code(&right.text(true, lang)) }</p>
             }
@@ -245,18 +245,20 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What a tool said. Long lines wrap, since their values are at their ends. Each line is a block
-/// with a hanging indent, so that the rows of a table can still be told apart.
-fn answered(text: &str) -> Html {
-    let lines = text.split_inclusive('\n');
-    if !(2..=MOST_BLOCKS).contains(&lines.clone().count()) {
-        return html! { <pre>{ text }</pre> };
+/// What a tool said. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
+/// values are at their ends; each is a block with a hanging indent.
+fn answered(entry: &Entry) -> Html {
+    if entry.filter.is_some() {
+        return html! { <pre>{ "…" }</pre> };
     }
-    let block = |line: &str| {
-        let is_border = line.starts_with("+-") && line.trim_end().ends_with("-+");
-        html! { <span class={classes!(is_border.then_some("border"))}>{ line }</span> }
-    };
-    html! { <pre class="laid-out">{ for lines.map(block) }</pre> }
+    if entry.is_table() {
+        return html! { <pre class="columns" tabindex="0">{ &entry.text }</pre> };
+    }
+    let lines = entry.text.split_inclusive('\n');
+    if !(2..=MOST_BLOCKS).contains(&lines.clone().count()) {
+        return html! { <pre>{ &entry.text }</pre> };
+    }
+    html! { <pre class="laid-out">{ for lines.map(|line| html! { <span>{ line }</span> }) }</pre> }
 }
 
 /// The line, with the word that is wrong marked.

@@ -48,7 +48,11 @@ pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html
             <div class="goals">
                 <p>{ with_code(exercise.text.get(lang)) }</p>
                 { cause }
-                <ul>{ goals(model, exercise, &attempt) }{ harms(model, &attempt) }</ul>
+                <ul>
+                    { goals(model, exercise, &attempt) }
+                    { named_cause(model, exercise) }
+                    { harms(model, &attempt) }
+                </ul>
                 if 1 < model.frame.worlds.len() {
                     <p data-testid="exercise-target">
                         { text!(lang, "exercise-target", clusters = target_name(model)) }
@@ -85,9 +89,11 @@ pub(crate) fn exercise(model: &Model, cause: Html, send: &Callback<Msg>) -> Html
     }
 }
 
-/// Whether the exercise is solved, and no Region is still electing a leader.
+/// Whether the judge passes the run, and no Region is still electing a leader.
 fn is_settled(model: &Model, attempt: &Attempt) -> bool {
-    attempt.is_solved() && !model.guide.verdict(0).is_electing()
+    attempt.is_solved()
+        && course::flaw_of_cause(model.runs.on_screen().run()).is_none()
+        && !model.guide.verdict(0).is_electing()
 }
 
 fn item(
@@ -140,6 +146,19 @@ fn goals(model: &Model, exercise: &Exercise, attempt: &Attempt) -> Html {
         item(model, "open", "○", "goal-open", &shown)
     });
     items.collect()
+}
+
+/// The item of the cause that the learner has named, in the run of a drill.
+fn named_cause(model: &Model, exercise: &Exercise) -> Html {
+    let (lang, run) = (model.lang, model.runs.on_screen().run());
+    if !exercise.rules.asks_cause {
+        return Html::default();
+    }
+    if let Some(flaw) = course::flaw_of_cause(run) {
+        return item(model, "bad", "✗", "oncall-failed", flaw.get(lang));
+    }
+    let cause = run.scenario().title.get(lang);
+    item(model, "met", "✓", "goal-met", &text!(lang, "class-true-cause", cause))
 }
 
 /// The items of what was harmed on the way, and of why the run does not count.
@@ -302,6 +321,9 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
             </>
         };
     }
+    if attempt.is_met() && course::flaw_of_cause(run).is_some() {
+        return html! { <strong class="bad">{ lang.text("oncall-repaired-only") }</strong> };
+    }
     let mistake = attempt.useless_step.map(|step| run.scenario().steps[step].text.get(lang));
     if is_solved && !attempt.is_played {
         let solved = text!(lang, "exercise-solved", count = attempt.commands);
@@ -311,6 +333,9 @@ fn outcome(model: &Model, attempt: &Attempt) -> Html {
         return html! {
             <>
                 <strong>{ solved }</strong>
+                if let Some(warning) = course::warning(run) {
+                    <p>{ "△ " }{ warning.get(lang) }</p>
+                }
                 if model.classroom.is_assisted(&model.exercise) {
                     <p>{ lang.text("lesson-assisted") }</p>
                 }

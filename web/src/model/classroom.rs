@@ -102,6 +102,8 @@ pub(crate) struct Classroom {
     pub(crate) name: String,
     /// Why the address or a file was not opened.
     pub(crate) problem: Option<Text>,
+    /// The link to the learner's run of an earlier version of the open lesson or drill.
+    pub(crate) earlier_run: Option<String>,
     /// Whether a file of progress has just been loaded.
     pub(crate) is_loaded: bool,
     address: Address,

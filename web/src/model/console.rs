@@ -126,7 +126,7 @@ impl Console {
         for line in scenario::pasted(text.lines()) {
             self.remember(&line);
             if line == "clear" {
-                (self.entries, self.answered_from) = (Rc::default(), None);
+                self.clear();
                 continue;
             }
             match scenario::parse(&line) {
@@ -139,6 +139,11 @@ impl Console {
             }
         }
         inputs
+    }
+
+    /// Removes all answers. The Up key still recalls their lines.
+    pub(super) fn clear(&mut self) {
+        (self.entries, self.answered_from) = (Rc::default(), None);
     }
 
     /// Answers a request that the page does not pass on.

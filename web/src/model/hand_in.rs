@@ -60,7 +60,8 @@ impl Model {
 
     fn answer_link(&mut self) -> Result<String, scenario::Text> {
         self.runs.shown.capture();
-        let link = course::answer_link(&self.saved(), &self.classroom.hand_in(&self.exercise))?;
+        let saved = self.runs.shown.saved(None);
+        let link = course::answer_link(&saved, &self.classroom.hand_in(&self.exercise))?;
         Ok(format!("{}#{link}", self.lab_address()))
     }
 
@@ -78,7 +79,8 @@ impl Model {
 
     pub(super) fn save_answer(&mut self) -> Effect {
         self.runs.shown.capture();
-        let (saved, hand_in) = (self.saved(), self.classroom.hand_in(&self.exercise));
+        let (saved, hand_in) =
+            (self.runs.shown.saved(None), self.classroom.hand_in(&self.exercise));
         let letters = hand_in.learner.chars().filter(|c| c.is_alphanumeric());
         let ending = format!("-answer-{}.scn", letters.take(30).collect::<String>());
         let name = match self.classroom.on_call() {

@@ -9,12 +9,12 @@ mod original;
 
 use std::collections::VecDeque;
 
-use scenario::{Opened, Outcome, Record, Saved, Text};
+use scenario::{Opened, Outcome, Record, Saved, Scenario, Text};
 use text::{Lang, text};
 
 use crate::course::at_line;
 use crate::replay::{Replaying, Stepped};
-use crate::{shortcoming, variant_of};
+use crate::{drill, shortcoming, variant_of, warning};
 pub use chat::split;
 pub use export::{COLUMNS, headings};
 pub use original::Lessons;
@@ -84,9 +84,9 @@ pub struct Row {
     /// The title of the scenario.
     pub exercise: Text,
     pub result: Assessment,
-    /// Whether it was solved after the solution had been shown.
+    /// Whether it was solved after the solution had been shown, or a drill on a second attempt.
     pub is_assisted: bool,
-    /// Why it is not solved or not checked, or that the solution was shown.
+    /// Why it is not solved or not checked, or else how it was assisted and what is dangerous.
     pub reason: Text,
     /// The commands that were carried out.
     pub commands: Vec<String>,
@@ -95,10 +95,20 @@ pub struct Row {
     pub hints: usize,
     /// The number of the first row with the same commands at the same times.
     pub duplicate_of: Option<usize>,
-    /// A link to the run, from `v2.` on.
+    /// A link to the run at the moment of its verdict, from `v2.` on.
     pub replay: Option<String>,
     /// Notices on the format or an outcome that has changed.
     pub notices: Vec<Text>,
+}
+
+impl Row {
+    /// Makes a run the row's replay, unless it is too large for a link.
+    fn link_to(&mut self, scenario: &Scenario, record: &Record) {
+        let saved = Saved { scenario: scenario.clone(), record: record.clone(), looked_at: None };
+        if let Ok(link) = scenario::link_of_file(&saved.short_file()) {
+            self.replay = Some(link);
+        }
+    }
 }
 
 /// The results of a class.
@@ -194,7 +204,7 @@ impl Table {
         row.hints = hand_in.hints;
         row.notices.clone_from(notices);
         row.duplicate_of = self.first_with(saved, row.number);
-        row.replay = scenario::link_of_file(&saved.short_file()).ok();
+        row.link_to(&saved.scenario, &saved.record);
         let original = self.lessons.original(&saved.scenario);
         let original = original.map_err(|reason| (Assessment::NotChecked, reason))?;
         let is_signed = !hand_in.learner.is_empty();
@@ -203,9 +213,8 @@ impl Table {
             let reason = Text::of(|lang| text!(lang, "class-other-variant"));
             return Err((Assessment::NotSolved, reason));
         }
-        let shown = Saved { scenario: original.scenario, ..saved.clone() };
-        row.replay = scenario::link_of_file(&shown.short_file()).ok().or(row.replay.take());
-        let replaying = Replaying::begin(shown.scenario, &saved.record, outcome.clone());
+        row.link_to(&original.scenario, &saved.record);
+        let replaying = Replaying::begin(original.scenario, &saved.record, outcome.clone());
         replaying.map_err(|reason| (Assessment::NotSolved, reason))
     }
 
@@ -247,6 +256,8 @@ impl Pending {
     fn judged(self) -> Row {
         let Pending { mut row, replaying: Replaying { run, notice, .. }, saw_solution } = self;
         row.notices.extend(notice);
+        // The judge may have waited beyond the answer's end.
+        row.link_to(run.scenario(), run.record());
         let done = run.tried(0).filter(|issued| issued.outcomes[0] == Some(Outcome::Done));
         row.commands = done.map(|issued| issued.request.to_string()).collect();
         let attempt = run.attempt(0);
@@ -255,11 +266,17 @@ impl Pending {
         (row.result, row.reason) = match shortcoming(&run) {
             Some(reason) => (Assessment::NotSolved, reason),
             None if attempt.is_some_and(|it| it.is_played) => (Assessment::Played, Text::default()),
-            None if saw_solution => {
-                row.is_assisted = true;
-                (Assessment::Solved, Text::of(|lang| text!(lang, "class-saw-solution")))
+            None => {
+                row.is_assisted = saw_solution;
+                let is_drill = drill::is_drill(&run.scenario().id);
+                let help = if is_drill { "class-second-attempt" } else { "class-saw-solution" };
+                let mut remarks = Vec::from_iter(warning(&run));
+                if saw_solution {
+                    remarks.push(Text::of(|lang| lang.text(help).to_owned()));
+                }
+                let joined = |lang| Vec::from_iter(remarks.iter().map(|it| it.get(lang))).join(" ");
+                (Assessment::Solved, Text::of(joined))
             }
-            None => (Assessment::Solved, Text::default()),
         };
         row
     }

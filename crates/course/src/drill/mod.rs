@@ -6,7 +6,7 @@ mod review;
 use scenario::{Attempt, Run, Scenario, Text, library};
 
 use crate::check::play;
-use crate::verdict::{flaw_of_cause, flaw_of_repair};
+use crate::verdict::{flaw_of_cause, flaw_of_repair, warning};
 pub use number::{FINAL, Number};
 pub use review::{Mark, Review, Reviewed};
 
@@ -25,6 +25,8 @@ pub struct Debrief {
     pub flaw_of_cause: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub flaw_of_repair: Option<Text>,
+    /// What is dangerous about the repair, whether or not it counts.
+    pub warning: Option<Text>,
     pub cause: Text,
     /// The true cause in this cluster.
     pub explanation: Text,
@@ -88,6 +90,7 @@ impl Drill {
         Some(Debrief {
             flaw_of_cause: flaw_of_cause(run),
             flaw_of_repair: flaw_of_repair(run),
+            warning: warning(run),
             cause: scenario.title.clone(),
             explanation: Text::of(|lang| causes(lang).join(" ")),
             own: run.attempt(0)?.into(),

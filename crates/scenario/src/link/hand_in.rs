@@ -24,6 +24,7 @@ pub struct HandIn {
     /// The learner's name; may be empty.
     pub learner: String,
     pub hints: usize,
+    /// In a drill it marks each attempt after the first, which has shown what helps.
     pub saw_solution: bool,
 }
 

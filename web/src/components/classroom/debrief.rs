@@ -21,6 +21,7 @@ pub(super) fn debrief(
     let lang = model.lang;
     let (class, verdict) = match (debrief.is_passed(), model.classroom.is_assisted(&model.exercise))
     {
+        (true, false) if debrief.warning.is_some() => ("open", "oncall-warned"),
         (true, false) => ("met", "oncall-passed"),
         (true, true) => ("open", "oncall-assisted"),
         (false, _) => ("bad", "oncall-failed"),
@@ -41,6 +42,11 @@ pub(super) fn debrief(
                 Some(flaw) => line(false, flaw.get(lang)),
                 None => line(true, lang.text(praise)),
             }) }
+            if let Some(warning) = &debrief.warning {
+                <p class="answered warned">
+                    <b aria-hidden="true">{ "△" }</b>{ warning.get(lang) }
+                </p>
+            }
             if !review.commands().is_empty() {
                 <h2>{ lang.text("oncall-yours") }</h2>
                 <ol class="reviewed" data-testid="reviewed">

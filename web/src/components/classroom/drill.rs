@@ -4,14 +4,14 @@ use yew::{Callback, Html, classes, html};
 
 use super::debrief::debrief;
 use super::progress::learner;
-use super::{all_lessons, glossary, problem, select};
+use super::{all_lessons, earlier_run, glossary, problem, select};
 use crate::components::exercise::{hint_button, hints};
 use crate::components::instruments::console;
 use crate::components::monitoring::monitoring;
 use crate::components::side::log_panel;
 use crate::components::time_bar::clock_bar;
 use crate::components::{sends, when, with_code};
-use crate::model::classroom::drill::{DrillMsg, OnCall, Opening};
+use crate::model::classroom::drill::{DrillMsg, OnCall, Opening, PARTITION};
 use crate::model::classroom::lesson::STAGE;
 use crate::model::{Model, Msg};
 
@@ -19,17 +19,21 @@ use crate::model::{Model, Msg};
 pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
     let Some(exercise) = &on_call.drill.scenario.exercise else { return Html::default() };
+    let is_attempted = on_call.debrief.is_some() || model.run().is_repair_begun();
+    let restart = if is_attempted { "oncall-restart-counts" } else { "oncall-restart" };
     html! {
         <aside class="lesson drill" aria-labelledby="course-title" data-testid="lesson">
             <p class="kicker">{ on_call.drill.number.name(lang) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(exercise.title.get(lang)) }</h1>
             { problem(model, send) }
+            { earlier_run(model) }
             <div id={STAGE} class="stage" tabindex="-1">
                 if let Some((result, review)) = &on_call.debrief {
                     { debrief(model, on_call.drill.number, result, review, send) }
                 } else {
                     { opening(model, &on_call.opening) }
                     <p>{ with_code(exercise.text.get(lang)) }</p>
+                    <p>{ with_code(lang.text("oncall-means")) }</p>
                     { work(model, on_call, send) }
                 }
             </div>
@@ -37,7 +41,7 @@ pub(super) fn panel(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Ht
                 { learner(model, send) }
                 <button type="button" class="screen-link" data-testid="restart-drill"
                     onclick={sends(send, DrillMsg::Restart.into())}>
-                    { lang.text("oncall-restart") }
+                    { lang.text(restart) }
                 </button>
                 { glossary(model) }
                 { all_lessons(model) }
@@ -84,6 +88,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
     let next = match (is_over, is_named) {
         (true, _) => "oncall-next-debrief",
         (false, true) if attempt.is_met() => "oncall-next-wait",
+        (false, true) if run.named_cause() == Some(PARTITION) => "oncall-no-heal",
         (false, true) => "oncall-next-repair",
         (false, false) => "oncall-next-name",
     };
@@ -93,7 +98,6 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
                 <details class="to-try">
                     <summary>{ lang.text("oncall-how-title") }</summary>
                     <p>{ with_code(lang.text("oncall-how")) }</p>
-                    <p>{ with_code(lang.text("oncall-means")) }</p>
                 </details>
             </div>
             <div class="in-sight">
@@ -103,7 +107,7 @@ fn work(model: &Model, on_call: &OnCall, send: &Callback<Msg>) -> Html {
                     if let Some(reason) = reason {
                         <p class="reason">{ with_code(reason.get(lang)) }</p>
                     }
-                    <p class="what-next">{ lang.text(next) }</p>
+                    <p class="what-next">{ with_code(lang.text(next)) }</p>
                 </div>
                 { causes(model, &on_call.causes, |id| DrillMsg::Name(id).into(), send) }
                 <div class="button-row">

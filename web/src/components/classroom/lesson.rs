@@ -35,6 +35,7 @@ pub(super) fn panel(model: &Model, sitting: &Sitting, send: &Callback<Msg>) -> H
             <p class="kicker">{ place(model, sitting) }</p>
             <h1 id="course-title" tabindex="-1">{ with_code(scenario.title.get(lang)) }</h1>
             { problem(model, send) }
+            { super::earlier_run(model) }
             <ol class="steps-done">
                 { for listed().filter(|(at, _)| *at < current).map(|(at, _)| done(model, at)) }
             </ol>

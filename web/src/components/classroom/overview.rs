@@ -103,7 +103,7 @@ fn final_drills(model: &Model) -> Html {
         let (sign, word): (String, _) = match status {
             Status::New | Status::Begun => (usize::to_string(&place), None),
             Status::Shown | Status::Played => (place.to_string(), Some("overview-failed")),
-            Status::Assisted => (place.to_string(), Some("overview-assisted")),
+            Status::Assisted => (place.to_string(), Some("overview-second-attempt")),
             Status::Solved => ("✓".to_owned(), Some("overview-done")),
         };
         let title = drill.scenario.exercise.unwrap_or_default().title;

@@ -119,7 +119,7 @@ fn table(model: &Model, answers: &Answers, send: &Callback<Msg>) -> Html {
 fn row(model: &Model, row: &Row, lab: &str) -> Html {
     let (lang, result) = (model.lang, row.result_text(model.lang));
     let tone = match row.result {
-        Assessment::Solved if row.is_assisted => "open",
+        Assessment::Solved if !row.reason.is_empty() => "open",
         Assessment::Solved => "met",
         Assessment::Played | Assessment::NotChecked => "open",
         Assessment::NotSolved | Assessment::Unreadable => "bad",

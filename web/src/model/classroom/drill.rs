@@ -4,7 +4,7 @@
 use course::drill::Review;
 use course::{Debrief, Drill};
 use scenario::{Query, Request, Run, Text, is_change};
-use sim::{Command, Millis};
+use sim::{Command, Millis, PdCommand};
 use text::Lang;
 
 use crate::model::console::answers;
@@ -82,16 +82,33 @@ fn reveals_faults(query: &Query) -> bool {
     matches!(query, Query::Faults | Query::Precheck(_))
 }
 
+/// The cause whose repair is no command of an operator: only the network team can mend a link.
+pub(crate) const PARTITION: &str = "drill-partition";
+
 /// The text key of the reason why a concealed cluster refuses a request: no real cluster answers
-/// the query, or it is the `heal` that ends every fault. A drill also refuses a change before its
-/// cause is named.
-pub(crate) fn refusal(request: &Request, awaits_cause: bool) -> Option<&'static str> {
+/// the query, or it is the `heal` that ends every fault.
+pub(crate) fn refusal(request: &Request) -> Option<&'static str> {
     if matches!(request, Request::Query(query) if reveals_faults(query)) {
-        Some("oncall-no-query")
-    } else if awaits_cause && is_change(request) {
-        Some("oncall-name-first")
+        Some("oncall-not-real")
     } else if *request == Request::Command(Command::Heal(None)) {
         Some("oncall-no-heal")
+    } else {
+        None
+    }
+}
+
+/// The same in a drill, which takes only real commands, and a change only after a cause is `named`.
+/// It does not depend on the true cause, so a refusal gives nothing away.
+pub(crate) fn refusal_in_drill(request: &Request, named: Option<&str>) -> Option<&'static str> {
+    let Request::Command(command) = request else { return refusal(request) };
+    // TiUP's commands for the whole of PD are read as these two.
+    let is_tiup = matches!(command, Command::Pd(PdCommand::StartPd | PdCommand::StopPd));
+    if named == Some(PARTITION) && matches!(command, Command::Heal(_)) {
+        refusal(request)
+    } else if !request.is_real() && !is_tiup {
+        Some("oncall-not-real")
+    } else if named.is_none() && is_change(request) {
+        Some("oncall-name-first")
     } else {
         None
     }

@@ -52,6 +52,13 @@ impl Entry {
         }
     }
 
+    /// Whether the text is laid out in columns, as SQL clients, TiUP and `df` print them.
+    pub(crate) fn is_table(&self) -> bool {
+        let Some((head, _)) = self.text.trim_end().split_once('\n') else { return false };
+        let columns = head.split("  ").filter(|cell| !cell.is_empty()).count();
+        head.starts_with("+-") || head.starts_with("| ") || 3 <= columns
+    }
+
     /// An answer of the page itself, which is for all worlds.
     pub(super) fn of_page(line: &str, kind: EntryKind, text: String) -> Entry {
         Entry { world: None, ..Entry::answered(0, line, (kind, text)) }
@@ -105,7 +112,7 @@ fn entry(
     if *query == Query::Help {
         entry.text.insert_str(0, &help_first(&run.scenario().real_commands(), lang));
     }
-    entry.is_read_from_top = matches!(query, Query::Help | Query::HelpOn(_));
+    entry.is_read_from_top = entry.is_table() || matches!(query, Query::Help | Query::HelpOn(_));
     if query.asks_pd() && without_pd(cluster).is_some() {
         entry.asked = Some(Asked { world, question: Question::Pd });
     }

@@ -8,10 +8,12 @@ use view::guide::{fitting, switch};
 use view::picture::Target as Part;
 use view::scene::Layer;
 
+use super::course_tab::CourseTab;
+use super::tab::MemoryArea;
 use super::*;
 use crate::model::classroom::Page;
 use crate::model::classroom::answers::Budget;
-use crate::model::classroom::drill::DrillMsg;
+use crate::model::classroom::drill::{DrillMsg, PARTITION, refusal_in_drill};
 use crate::model::classroom::editor::{Checked, EXAMPLE, Editor, EditorMsg, Field};
 use crate::model::classroom::lesson::{LessonMsg, Stage};
 use crate::model::classroom::progress::ProgressMsg;
@@ -238,6 +240,7 @@ fn a_reworded_lesson_continues_its_run_and_a_changed_one_begins_anew() {
         visit(&mut again, "", &edited.link().expect("it has a link"));
         assert_eq!(again.stage(), Some(stage), "{new}");
         assert!(again.run().scenario().to_string().contains(new));
+        assert_eq!(again.classroom.earlier_run.is_some(), stage != Stage::Task, "{new}");
     }
 }
 
@@ -271,8 +274,6 @@ fn drill_hides_its_cause_until_the_debrief() {
     assert!(last_answer(&model).starts_with("Name the cause"));
     assert_eq!(model.run().record(), &before);
     send(&mut model, DrillMsg::Name(Number::Drill(7).kind()).into());
-    type_line(&mut model, "heal");
-    assert!(last_answer(&model).starts_with("Tell the network team"));
 
     solve(&mut model);
     assert!(model.is_concealed());
@@ -288,6 +289,74 @@ fn drill_hides_its_cause_until_the_debrief() {
         send(&mut model, DrillMsg::Review.into());
     }
     assert_eq!(marks(&model), Some(vec![Mark::Useful]));
+}
+
+#[test]
+fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
+    let mut model = opened("?ticket=12", "");
+    send(&mut model, DrillMsg::Name("drill-slow-store").into());
+    let before = model.run().record().clone();
+    for line in [
+        "slow disk of 2 by 0ms",
+        "fill disk of 2 to 0%",
+        "resize disk of 2 to 64GiB",
+        "mount disk of 2",
+        "start store 2",
+        "start pd 1",
+        "add store 70 tikv",
+        "heal",
+        "heal 2 pd",
+        "load off",
+    ] {
+        type_line(&mut model, line);
+        assert!(last_answer(&model).starts_with("A real cluster has no"), "{line}");
+    }
+    send(&mut model, DrillMsg::Name(PARTITION).into());
+    type_line(&mut model, "heal");
+    assert!(last_answer(&model).starts_with("Tell the network team"));
+    assert_eq!(model.run().record().inputs.len(), before.inputs.len() + 1, "only the other cause");
+
+    for (id, _) in library::DRILLS {
+        let steps = library::load(id).expect("it is listed").steps;
+        for line in steps.iter().filter(|step| step.optional).flat_map(|step| &step.lines) {
+            assert_eq!(refusal_in_drill(&line.request, Some(id)), None, "{id}: {}", line.request);
+        }
+    }
+}
+
+#[test]
+fn a_restart_after_the_first_change_is_a_second_attempt() {
+    let number = Number::Ticket(5);
+    for (line, status) in
+        [("pd-ctl health", Status::Solved), ("tiup cluster start regionscope", Status::Assisted)]
+    {
+        let mut tab = CourseTab::new(&MemoryArea::default(), &number.query());
+        tab.send(DrillMsg::Name(PARTITION));
+        type_line(&mut tab.model, line);
+        tab.send(DrillMsg::Restart);
+        assert!(tab.model.console.entries.is_empty());
+        let stored = tab.at("").model.classroom.learners.progress().drill(number);
+        assert_eq!(stored.is_helped(), status == Status::Assisted, "{line}");
+
+        tab.send(DrillMsg::Name(number.kind()));
+        solve(&mut tab.model);
+        tab.send(DrillMsg::Finish);
+        assert_eq!(tab.model.classroom.learners.progress().drill(number), status, "{line}");
+        tab.send(Msg::Exercise(ExerciseMsg::CopyAnswer));
+        let link = tab.model.exercise.answer.clone().and_then(Result::ok).expect("it has a link");
+        let answer = scenario::Opened::from_link(&link).expect("it opens");
+        assert_eq!(answer.hand_in.saw_solution, status == Status::Assisted, "{line}");
+        assert_eq!(answer.saved.looked_at, None, "although the debrief looks back");
+    }
+}
+
+#[test]
+fn a_task_without_a_picture_begins_with_an_empty_console() {
+    let mut model = opened("?lesson=first-five-minutes", "");
+    type_line(&mut model, "tiup cluster display regionscope");
+    assert!(model.console.entries[0].is_table());
+    lesson(&mut model, LessonMsg::ToTask);
+    assert_eq!(*model.console.entries, []);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use super::super::classroom::answers::Budget;
 use super::super::classroom::progress::ProgressMsg;
 use super::super::classroom::trainer::TrainerMsg;
 use super::super::storage::Area;
-use super::classroom::{opened, until};
+use super::classroom::{opened, until, visit};
 use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
 use super::*;
@@ -143,6 +143,33 @@ fn answers_of_89ff3086_show_their_results_in_the_lab() {
         (attempt.is_solved(), attempt.commands)
     });
     assert_eq!(Vec::from_iter(results), [(true, 4), (true, 3), (true, 2), (false, 1), (true, 1)]);
+}
+
+#[test]
+fn an_answer_of_89868bde_opens_at_its_end() {
+    let link = fixture!("compat/89868bde/hand-ins.txt").lines().nth(1).expect("it has four");
+    assert!(scenario::Saved::from_link(link).is_ok_and(|saved| saved.looked_at.is_some()));
+    let mut tab = Tab::new(&MemoryArea::default());
+    tab.paste(link);
+    assert_eq!((tab.model.run().named_cause().is_some(), tab.model.playback.cursor), (true, None));
+}
+
+#[test]
+fn a_lesson_and_a_drill_that_have_changed_since_89ff3086_offer_the_earlier_run() {
+    let shared = MemoryArea::from_json(fixture!("compat/89ff3086/local-storage.json"));
+    let runs = Tab::new(&shared).download();
+    for (query, earlier) in [
+        ("?lesson=bring-it-back", Some("bring-it-back")),
+        ("?drill=7", Some("drill-disks-lost")),
+        ("?lesson=scale-out", None),
+    ] {
+        let mut model = opened("", "").restored(&runs, Ended::Closed);
+        model.classroom.read_learner(&shared);
+        visit(&mut model, query, "");
+        let link = model.classroom.earlier_run;
+        let saved = link.map(|link| scenario::Saved::from_link(&link).expect("it opens"));
+        assert_eq!(saved.map(|saved| saved.scenario.id).as_deref(), earlier, "{query}");
+    }
 }
 
 /// Opens a link for a class, enters the name that it asks for, and names the page that follows.

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use scenario::{Record, Saved, Scenario};
+use scenario::{HandIn, Record, Saved, Scenario, library};
 
 use crate::model::classroom::drill::DrillMsg;
 use crate::model::classroom::lesson::LessonMsg;
@@ -11,6 +11,7 @@ use crate::model::classroom::progress::{ProgressMsg, ProgressRequest, attempt_ma
 use crate::model::classroom::shelf::Item;
 use crate::model::classroom::{Page, PageRequest, SHELF_HEADING};
 use crate::model::file::FileText;
+use crate::model::runs::RunKind;
 use crate::model::session::{OnReady, Session};
 use crate::model::share::Address;
 use crate::model::{BranchMsg, ClassroomMsg, Effect, Model, Msg, OverlayMsg, Sheet, Update};
@@ -90,6 +91,7 @@ impl Model {
     /// Continues the learner's last run of a scenario, or else begins with `start`.
     pub(super) fn resume(&mut self, start: Saved) {
         self.runs.reword(&start.scenario);
+        self.classroom.earlier_run = None;
         let (text, learners) = (start.scenario.to_string(), &self.classroom.learners);
         let is_own = |scenario: &Scenario, record: &Record| {
             scenario.id == start.scenario.id
@@ -106,10 +108,29 @@ impl Model {
                     self.exercise
                         .recall_help(&self.classroom.memory.help, &self.runs.shown.scenario);
                 }
-                None => self.begin_with(start),
+                None => {
+                    self.classroom.earlier_run = self.earlier_run(&start.scenario);
+                    self.begin_with(start);
+                }
             }
         }
         self.notice = None;
+    }
+
+    /// The link to the learner's last run of another version of a lesson or drill.
+    fn earlier_run(&self, lesson: &Scenario) -> Option<String> {
+        // Own lessons that have nothing in common may share an ID.
+        let is_built_in = library::text(&lesson.id).is_some();
+        let number = self.runs.last_saved(|run| {
+            (&run.scenario.id, run.scenario.variant) == (&lesson.id, lesson.variant)
+                && (is_built_in || run.scenario.title == lesson.title)
+                && run.kind == RunKind::Own
+                && run.record.worlds.len() == 1
+                && self.classroom.learners.may_continue(attempt_mark(&run.scenario, &run.record))
+        })?;
+        let run = self.runs.saved(number)?;
+        let (scenario, record) = ((*run.scenario).clone(), run.record.clone());
+        HandIn::default().link(&Saved { scenario, record, looked_at: None }).ok()
     }
 
     /// Shows a new run. The one before stays among the saved runs.

@@ -7,7 +7,7 @@ use sim::Millis;
 use sim::ids::SECOND;
 
 use crate::model::classroom::Page;
-use crate::model::classroom::drill::{DrillMsg, OnCall, refusal};
+use crate::model::classroom::drill::{DrillMsg, OnCall, refusal, refusal_in_drill};
 use crate::model::classroom::lesson::STAGE;
 use crate::model::{Effect, Model, Seek, Update};
 
@@ -43,22 +43,30 @@ impl Model {
                 Update { redraw: false, effects: vec![Effect::Later(DrillMsg::Review.into())] }
             }
             (DrillMsg::Replay(moment), Some(_)) => self.replay_from(moment),
-            (DrillMsg::Restart, debrief) => {
-                // The debrief has shown the solution.
-                self.exercise.saw_solution |= debrief.take().is_some();
-                let start = Saved::task(on_call.drill.scenario.clone());
-                self.begin_with(start);
-                self.play_freely();
-                let effects = vec![
-                    Effect::Focus(STAGE.into()),
-                    self.kept(),
-                    self.exercise.kept_help(&self.runs.shown.scenario),
-                ];
-                Update { redraw: true, effects }
-            }
+            (DrillMsg::Restart, _) => self.restart_drill(),
             (DrillMsg::Name(_) | DrillMsg::Finish, Some(_))
             | (DrillMsg::Review | DrillMsg::Replay(_), None) => Update::nothing(),
         }
+    }
+
+    /// Begins again. The attempt counts if it has shown what helps, by a change or by its debrief.
+    fn restart_drill(&mut self) -> Update {
+        let Some(Page::Drill(on_call)) = &mut self.classroom.page else { return Update::nothing() };
+        // A run that is still being replayed has not reached its changes.
+        if self.runs.shown.is_replaying() && on_call.debrief.is_none() {
+            return Update::nothing();
+        }
+        let start = Saved::task(on_call.drill.scenario.clone());
+        let mut effects = vec![Effect::Focus(STAGE.into())];
+        if on_call.debrief.take().is_some() || self.run().is_repair_begun() {
+            self.exercise.saw_solution = true;
+            effects.extend(self.classroom.note_status(Status::Shown, &self.runs));
+        }
+        self.begin_with(start);
+        self.console.clear();
+        self.play_freely();
+        effects.extend([self.kept(), self.exercise.kept_help(&self.runs.shown.scenario)]);
+        Update { redraw: true, effects }
     }
 
     /// Judges the run, notes the result, and opens the debrief with a replay of the repair.
@@ -105,9 +113,11 @@ impl Model {
             return None;
         }
         let is_drill = self.classroom.on_call().is_some() || self.is_like_drill();
-        let awaits_cause = is_drill && self.run().named_cause().is_none();
-        let (request, key) =
-            requests.iter().find_map(|it| Some((it, refusal(it, awaits_cause)?)))?;
+        let named = self.run().named_cause();
+        let (request, key) = requests.iter().find_map(|request| {
+            let key = if is_drill { refusal_in_drill(request, named) } else { refusal(request) };
+            Some((request, key?))
+        })?;
         self.console.refuse(request, self.lang.text(key));
         Some(Update::redraw())
     }

@@ -138,6 +138,10 @@ impl Model {
     /// The task starts from the state that the judge expects, however the steps were played.
     fn begin_task(&mut self) {
         let scenario = self.runs.shown.scenario.clone();
+        if scenario.exercise.as_ref().is_some_and(|task| task.is_without_picture) {
+            // The answers to the steps would pass for evidence of the task's fault.
+            self.console.clear();
+        }
         let record = Saved::task((*scenario).clone()).record;
         let session = Session::open(scenario, record, OnReady::default());
         self.change_run(|runs| runs.replace(session));

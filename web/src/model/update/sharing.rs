@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use figure::drawing::{SLIDE_SCENE, slide_file, svg_file};
-use scenario::{Opened, Saved};
+use scenario::{HandIn, Opened, Saved};
 use view::picture::Size;
 
 use crate::model::clock::Playing;
@@ -137,7 +137,7 @@ impl Model {
     /// Replays a run that was opened, then shows the moment that was looked at.
     fn open_saved(
         &mut self,
-        Opened { saved, notices, outcome, .. }: Opened,
+        Opened { saved, notices, outcome, hand_in }: Opened,
         kind: RunKind,
     ) -> Update {
         self.share.notice = None;
@@ -145,7 +145,9 @@ impl Model {
             self.share.set_up = Some(saved.clone());
         }
         let scenario = self.runs.shared(Rc::new(saved.scenario));
-        let on_ready = OnReady { inputs: Vec::new(), look_at: saved.looked_at };
+        // An answer is judged at its end, wherever its learner looked while handing it in.
+        let look_at = if hand_in == HandIn::default() { saved.looked_at } else { None };
+        let on_ready = OnReady { inputs: Vec::new(), look_at };
         let mut session = Session::open(scenario, saved.record, on_ready);
         session.is_viewed = kind == RunKind::Viewed;
         (session.notices, session.outcome) = (notices, outcome);

@@ -49,7 +49,7 @@ impl Harm {
             Harm::Outage(ms) => text!(lang, "harm-outage", time = Span(*ms)),
             Harm::Failures(most) => text!(lang, "harm-failures", most),
             Harm::StoppedStore(store) => text!(lang, "exercise-stopped", store),
-            Harm::StoppedWrites => text!(lang, "exercise-stopped-writes"),
+            Harm::StoppedWrites => text!(lang, "harm-stopped-writes"),
             Harm::Unwritable(table) => text!(lang, "harm-unwritable", table),
         }
     }
