@@ -25,9 +25,6 @@ use crate::{Ending, help, input, output, source};
 /// The time of a search that has no other limit.
 const USUAL_TIME_MS: u64 = 30 * SECOND;
 
-/// The first line of a written finding, by which a later search knows that it may replace the file.
-const MARK: &str = "# Found by regionscope search\n";
-
 /// The cluster, the releases and the limits.
 #[derive(Args)]
 pub(crate) struct Options {
@@ -165,12 +162,18 @@ fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
     Ok((Scenario::of_setup("cluster", setup, Releases::one(release)), Some(commands)))
 }
 
+/// Writes a finding under the first name that is free, or that has this very finding already.
 fn write(finding: &Finding, folder: &Path) -> Result<()> {
-    let path = folder.join(format!("{}.scn", finding.scenario.id));
-    let content = |file: &mut dyn Write| write!(file, "{MARK}{}", finding.scenario);
-    match std::fs::read_to_string(&path).is_ok_and(|text| text.starts_with(MARK)) {
-        true => output::replace(&path, content)?,
-        false => output::create(&path, content)?,
+    let id = &finding.scenario.id;
+    let content = format!("# Found by regionscope search\n{}", finding.scenario);
+    let is_same = |path: &Path| std::fs::read_to_string(path).is_ok_and(|old| old == content);
+    let (mut path, mut number) = (folder.join(format!("{id}.scn")), 1);
+    while path.symlink_metadata().is_ok() && !is_same(&path) {
+        number += 1;
+        path = folder.join(format!("{id}-{number}.scn"));
+    }
+    if !is_same(&path) {
+        output::create(&path, |file| file.write_all(content.as_bytes()))?;
     }
     terminal::print_note(&format!("Wrote {0}. `regionscope run {0}` plays it", path.display()));
     Ok(())

@@ -47,6 +47,16 @@ fn a_finding_is_written_as_a_scenario_that_meets_its_expectations() {
     let (status, text) =
         outcome(&mut regionscope(CAPS, &format!("run {}", file.path().display()), ""));
     assert!(status == Some(0) && text.contains("as expected"), "{text}");
+
+    // The same search keeps an edited file, and writes each finding only once.
+    let count = || std::fs::read_dir(&folder).expect("it exists").count();
+    let (before, found) = (count(), std::fs::read_to_string(file.path()).expect("it is there"));
+    let edited = found + "# Mine\n";
+    std::fs::write(file.path(), &edited).expect("it can be written");
+    for _ in 0..2 {
+        assert_eq!((json(&call, SCALE_IN).0, count()), (Some(1), before + 1));
+    }
+    assert_eq!(std::fs::read_to_string(file.path()).ok(), Some(edited));
 }
 
 #[test]
