@@ -89,6 +89,15 @@ pub(crate) fn render(options: &Options) -> Result<Ending> {
     let is_for_terminal = options.out.is_none() && io::stdout().is_terminal();
     ensure!(!is_image || !is_for_terminal, "a terminal cannot show an image: add `--out FILE`");
     ensure!(options.step.is_none() || options.format == Format::Png, "--step is only for png");
+    if let Some(out) = &options.out {
+        for (format, ending) in [(Format::Png, "png"), (Format::Gif, "gif"), (Format::Svg, "svg")] {
+            ensure!(
+                format == options.format || !has_ending(out, ending),
+                "{} is a name for `--format {ending}`: change the name or the format",
+                out.display()
+            );
+        }
+    }
     let saved = options.source.load()?;
     if !is_image {
         return render_moment(saved, options);
@@ -125,12 +134,22 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
 
     let png =
         |moment| raster::png(&painter.paint(&slides::slide(&story, moment, lang), PNG_WIDTH)?);
-    let is_file = |out: &Path| out.extension().is_some_and(|it| it.eq_ignore_ascii_case("png"));
-    if let (Some(folder), None) = (out.filter(|out| !is_file(out)), options.step) {
+    if let (Some(folder), None) = (out.filter(|out| !has_ending(out, "png")), options.step) {
         fs::create_dir_all(folder)
             .with_context(|| format!("cannot create {}", folder.display()))?;
+        let slide = |step: usize| folder.join(format!("{}-{step}.png", story.id));
         for (moment, step) in story.moments.iter().zip(1..) {
-            deliver(&png(moment)?, Some(&folder.join(format!("{}-{step}.png", story.id))))?;
+            deliver(&png(moment)?, Some(&slide(step)))?;
+        }
+        // An earlier version of the story may have had more steps.
+        for path in (story.moments.len() + 1..).map(slide).take_while(|path| path.exists()) {
+            let name = path.display();
+            if is_own(&path) {
+                fs::remove_file(&path).with_context(|| format!("cannot remove {name}"))?;
+                terminal::print_note(&format!("Removed {name}: the story has no such step"));
+            } else {
+                terminal::print_note(&format!("warning: {name} is no step of the story"));
+            }
         }
     } else {
         let count = story.moments.len();
@@ -140,12 +159,21 @@ fn render_story(saved: Saved, options: &Options) -> Result<Ending> {
     Ok(Ending::AsExpected)
 }
 
-/// Writes to standard output, or to a file whose name it prints. Only an image has a mark by which
-/// it can be replaced safely.
+fn has_ending(path: &Path, ending: &str) -> bool {
+    path.extension().is_some_and(|it| it.eq_ignore_ascii_case(ending))
+}
+
+/// Whether RegionScope made this file. Only an image has a mark that tells.
+fn is_own(path: &Path) -> bool {
+    let has_mark =
+        |old: Vec<u8>| old.windows(MARK.len()).take(1_000).any(|it| it == MARK.as_bytes());
+    fs::read(path).is_ok_and(has_mark)
+}
+
+/// Writes to standard output, or to a file whose name it prints.
 fn deliver(content: &[u8], out: Option<&Path>) -> Result<()> {
     let Some(path) = out else { return Ok(terminal::print_document(content)?) };
-    let is_own = |old: Vec<u8>| old.windows(MARK.len()).take(1_000).any(|it| it == MARK.as_bytes());
-    if fs::read(path).is_ok_and(is_own) {
+    if is_own(path) {
         output::replace(path, |file| file.write_all(content))?;
     } else {
         output::create(path, |file| file.write_all(content))?;

@@ -49,6 +49,17 @@ fn each_step_becomes_a_slide_with_its_title() {
     assert_eq!(call(folder.path(), &format!("{again} two.scn")).status.code(), Some(64));
     let past = call(folder.path(), "render two.scn --format png --step 3");
     assert_eq!((past.status.code(), past.stdout.len()), (Some(64), 0));
+    let other = call(folder.path(), "render two.scn --format gif --out slides/two-2.png");
+    assert_eq!(other.status.code(), Some(64));
+
+    // The slide of a removed step goes, and a picture that is not its own is only named.
+    let (shorter, _) = STORY.rsplit_once("step\n").expect("it has steps");
+    fs::write(folder.path().join("two.scn"), shorter).expect("a file can be written");
+    fs::write(folder.path().join("slides/two-3.png"), "theirs").expect("a file can be written");
+    let output = call(folder.path(), "render two.scn --format png --out slides");
+    let exists = |step| folder.path().join(format!("slides/two-{step}.png")).exists();
+    assert_eq!([1, 2, 3].map(exists), [true, false, true]);
+    assert!(String::from_utf8_lossy(&output.stderr).contains("two-3.png"), "{output:?}");
 }
 
 #[test]
