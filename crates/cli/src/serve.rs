@@ -36,6 +36,7 @@ pub(crate) fn serve(options: &Options) -> Result<Ending> {
     let listener = server::listen(options.host.trim_matches(['[', ']']), ports.clone())
         .with_context(|| format!("cannot listen on {}, port {}", options.host, ports.start()))?;
     let address = listener.local_addr()?;
+    terminal::print_note("Simulating the incidents and building the pages…");
     let files = site::build(&bundle, &site::stories(), None)?;
     let server = Server::start(listener, move |request| {
         let response = server::respond(request, |path| files.get(path).cloned());
