@@ -12,11 +12,11 @@ use view::Lang;
 use view::console::log::{self, LogFile, LogLine};
 use view::export::summary::WorldSummary;
 
-use crate::Ending;
 use crate::report::{self, Expected};
 use crate::source::{self, Playback, Played, Source};
 use crate::terminal::{self, BAD, WARNING};
 use crate::transcript::{Exchange, Transcript};
+use crate::{Ending, checks};
 
 /// What to run, until when, and what to print.
 #[derive(Args)]
@@ -113,6 +113,11 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
         }
     }
     out.flush()?;
+    if source::is_whole(&run)
+        && let Some(warning) = checks::unexpected_outage(&run)
+    {
+        terminal::print_note(&warning);
+    }
     let failed = (!failures.is_empty()).then_some(Ending::NotAsExpected);
     Ok(cut_short.or(failed).unwrap_or(Expected::ending(&expected)))
 }

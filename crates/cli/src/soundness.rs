@@ -5,6 +5,7 @@ use scenario::story::{Look, Subject};
 use scenario::{Condition, Origin, Outcome, Request, Run, Scenario, Wait};
 use sim::{Cluster, Command, Release};
 
+use crate::checks::unexpected_outage;
 use crate::run::{failed_lines, other_cluster_names};
 use crate::terminal;
 use crate::transcript::Transcript;
@@ -92,6 +93,9 @@ fn flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
     }
     if !scenario.expectations.is_empty() {
         run.advance(scenario.end.max(run.now()));
+    }
+    if let Some(warning) = unexpected_outage(&run) {
+        terminal::print_note(&format!("{warning} (in {release})"));
     }
     if let Some((expected, met)) = run.expectation(0) {
         for (check, _) in expected.checks.iter().zip(met).filter(|(_, is_met)| !is_met) {

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::sync::mpsc::{self, Receiver};
 
-use scenario::{Issued, LineFilter, Origin, Outcome, Request, Run, Scenario, World};
+use scenario::{Issued, LineFilter, Origin, Outcome, Request, Run, Scenario, Wait, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
 use view::Lang;
@@ -11,7 +11,7 @@ use view::console::{Answer, Status};
 use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 
-use crate::checks::{CheckResult, Checks};
+use crate::checks::{CheckResult, Checks, obstacles};
 use crate::jq_process;
 use crate::terminal::{BAD, BOLD, DIM, GOOD};
 
@@ -79,7 +79,11 @@ impl Exchange {
                 }
                 None => match outcome {
                     Some(Outcome::NotReached(at)) => {
-                        (format!("not reached by {}", Elapsed(*at)), None, true)
+                        let mut sentences = vec![format!("not reached by {}", Elapsed(*at))];
+                        if let Request::Wait(Wait::Until { condition, .. }) = request {
+                            sentences.extend(obstacles(condition, cluster));
+                        }
+                        (sentences.join(". "), None, true)
                     }
                     _ => (String::new(), None, false),
                 },

@@ -21,8 +21,8 @@ mod run;
 mod link;
 
 pub use commands::{
-    Candidate, Completion, Condition, DEFAULT_LIMIT_MS, LineFilter, Names, ParseError, Problem,
-    Query, Request, Wait, complete, help_first, is_real, parse, pasted,
+    Bound, Candidate, Completion, Condition, DEFAULT_LIMIT_MS, LineFilter, Measure, Names,
+    ParseError, Problem, Query, Request, Wait, complete, help_first, is_real, parse, pasted,
 };
 pub use divergence::{Comparison, Divergence};
 pub mod story {

@@ -78,6 +78,38 @@ fn checks_and_strictness_decide_the_exit_status() {
 }
 
 #[test]
+fn an_outage_at_the_end_gets_a_warning_unless_the_file_expects_it() {
+    for (lines, warns) in [
+        ("stop store 1\nwait 1m", false),
+        ("stop store 1,2\nwait 1m", true),
+        ("stop store 1,2\nwait 1m\ncheck not writable a.b", false),
+        ("stop store 1,2\nwait 1m\nexpect 8.5.8\nnot writable a.b", false),
+    ] {
+        let file = format!(
+            "scenario x\nend 0s\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.b\nstep\n{lines}"
+        );
+        let (status, text) = outcome(&mut regionscope(CAPS, "run - --strict", &file));
+        assert_eq!((status, text.contains("ends in an outage")), (Some(0), warns), "{text}");
+    }
+}
+
+#[test]
+fn a_wait_in_vain_says_what_it_found_and_why() {
+    let run = |regions: u32| {
+        let file = format!(
+            "scenario x\nend 0s\nstore 1,2,3 tikv\ntable a.b regions {regions}\nstep\nwait 20s\n\
+             pd-ctl scheduler add evict-leader-scheduler 2\nwait until leaders on 2 at most 0\n\
+             pd-ctl scheduler remove evict-leader-scheduler-2\n\
+             wait until leaders on 2 at least 1 for at most 1m"
+        );
+        outcome(&mut regionscope(CAPS, "run -", &file)).1
+    };
+    let (few, many) = (run(6), run(22));
+    assert!(few.contains("Found 0. PD balances leaders only"), "{few}");
+    assert!(!many.contains("not reached"), "{many}");
+}
+
+#[test]
 fn a_split_brain_is_explained_once() {
     let arguments = "run ../../../tests/scenarios/reports/tikv-8685.scn";
     let (_, text) = outcome(&mut regionscope(CAPS, arguments, ""));
