@@ -1,8 +1,10 @@
 //! The lines of a step as one types them for a real cluster.
 
-use scenario::{Line, Query, Request, Scenario, Step, Text, Wait, is_real};
-use sim::Command;
+use scenario::{
+    Bound, Condition, Line, Measure, Query, Request, Scenario, Step, Text, Wait, is_real,
+};
 use sim::ids::{MINUTE, SECOND};
+use sim::{Command, StoreId};
 use text::{Lang, text};
 use view::words::phrases;
 
@@ -37,9 +39,7 @@ pub(crate) fn of_step(step: &Step, scenario: &Scenario) -> Text {
 /// What one types for a real cluster. Where only the simulation has such a command, a comment.
 fn of_request(request: &Request, scenario: &Scenario, lang: Lang) -> String {
     let text = match request {
-        Request::Wait(Wait::Until { condition, .. }) => {
-            text!(lang, "cure-wait-until", goal = phrases::goal(condition, true, lang))
-        }
+        Request::Wait(Wait::Until { condition, .. }) => wait_until(condition, lang),
         Request::Wait(Wait::For(ms)) if *ms < 2 * MINUTE => {
             text!(lang, "cure-wait-seconds", count = ms.div_ceil(SECOND))
         }
@@ -58,4 +58,69 @@ fn of_request(request: &Request, scenario: &Scenario, lang: Lang) -> String {
         Request::Command(_) | Request::Query(_) => scenario.as_operator(request).to_string(),
     };
     if is_real(&text) { scenario.named(text) } else { format!("# {text}") }
+}
+
+/// A wait as a sentence. Most goals are clauses already, and the usual others get words here.
+fn wait_until(condition: &Condition, lang: Lang) -> String {
+    let of_stores = |key, ids: &[StoreId]| {
+        let stores = lang.list(&Vec::from_iter(ids.iter().map(StoreId::to_string)));
+        lang.format(key, &[("count", &ids.len()), ("stores", &stores)])
+    };
+    let goal = phrases::goal(condition, true, lang);
+    match condition {
+        Condition::Running(ids) => of_stores("cure-wait-running", ids),
+        Condition::Down(ids) => of_stores("cure-wait-down", ids),
+        Condition::Disconnected(ids) => of_stores("cure-wait-disconnected", ids),
+        Condition::Within(measure, bound) => {
+            let bound = match *bound {
+                Bound::AtMost(0) => 0.to_string(),
+                Bound::Exactly(count) => count.to_string(),
+                Bound::AtMost(count) => text!(lang, "goal-at-most", count),
+                Bound::AtLeast(count) => text!(lang, "goal-at-least", count),
+            };
+            match measure {
+                Measure::Leaders(store) => text!(lang, "cure-wait-leaders", store, bound),
+                Measure::Regions(store) => text!(lang, "cure-wait-regions", store, bound),
+                Measure::Replicas(table) => text!(lang, "cure-wait-replicas", table, bound),
+                Measure::Progress(table) => text!(lang, "cure-wait-progress", table, bound),
+                Measure::Operators => text!(lang, "cure-wait-operators", bound),
+                _ => text!(lang, "cure-wait-for", goal),
+            }
+        }
+        // These begin with a name, which keeps its case.
+        Condition::Healthy(_)
+        | Condition::Alert(_)
+        | Condition::PdHasLeader
+        | Condition::PdMembersRun(_)
+        | Condition::TiupFinished => text!(lang, "cure-wait-until", goal),
+        _ => {
+            let mut goal = goal;
+            if lang == Lang::En {
+                goal[..1].make_ascii_lowercase();
+            }
+            text!(lang, "cure-wait-until", goal)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wait_reads_as_a_sentence() {
+        for (condition, sentence) in [
+            ("running 2", "store 2 runs"),
+            ("down 2,3", "PD shows stores 2, 3 as Down"),
+            ("leaders on 2 at most 0", "the leader count of store 2 is 0"),
+            ("available a.b", "the TiFlash replicas of a.b are complete"),
+        ] {
+            let Ok(Request::Wait(Wait::Until { condition, .. })) =
+                scenario::parse(&format!("wait until {condition}"))
+            else {
+                panic!("{condition} is no condition");
+            };
+            assert_eq!(wait_until(&condition, Lang::En), format!("Wait until {sentence}"));
+        }
+    }
 }

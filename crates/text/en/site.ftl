@@ -33,7 +33,10 @@ figure-unknown = The address asks for { $asked }. There is: { $known }
 figure-step = Step { $step } of { $count }
 figure-full-screen = Full screen
 figure-lab = Open in the lab
-figure-return = Back to the story (Page Down)
+figure-return = Back to the story (Page Up)
+figure-fixed = Fixed in { $release }
+figure-search = Let the simulator search
+figure-search-loading = Starting the search…
 cure-seconds = { $result } after { $count } s
 cure-minutes = { $result } after { $count } min
 cure-works = Helps
@@ -46,7 +49,25 @@ cure-load-off = Pause the writes of the clients
 cure-load-on = Let the clients write again
 cure-add-stores = Scale out: add store { $stores }
 cure-metrics = See the metrics of the address lookups
-cure-wait-until = Wait until this holds: { $goal }
+cure-wait-until = Wait until { $goal }
+cure-wait-for = Wait for this number. { $goal }
+cure-wait-running = { $count ->
+    [one] Wait until store { $stores } runs
+   *[other] Wait until stores { $stores } run
+}
+cure-wait-down = { $count ->
+    [one] Wait until PD shows store { $stores } as Down
+   *[other] Wait until PD shows stores { $stores } as Down
+}
+cure-wait-disconnected = { $count ->
+    [one] Wait until PD shows store { $stores } as Disconnected
+   *[other] Wait until PD shows stores { $stores } as Disconnected
+}
+cure-wait-leaders = Wait until the leader count of store { $store } is { $bound }
+cure-wait-regions = Wait until the Region count of store { $store } is { $bound }
+cure-wait-replicas = Wait until each Region of { $table } has { $bound } running replicas
+cure-wait-progress = Wait until the TiFlash progress of { $table } is { $bound }%
+cure-wait-operators = Wait until the number of running operators is { $bound }
 site-causes = Why it came to this
 site-cures = What you can do now, simulated on { $release }
 site-prevention = What prevents it, tried on { $release }

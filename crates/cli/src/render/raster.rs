@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use anyhow::{Context, Result, ensure};
 use figure::drawing::SLIDE;
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::fontdb::Database;
+use resvg::usvg::fontdb::{Database, Style};
 use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, FontdbResolver};
 use view::Lang;
 
@@ -21,11 +21,16 @@ const LATIN: [&str; 6] =
 const CHINESE: [&str; 5] =
     ["Noto Sans CJK SC", "Noto Sans SC", "PingFang SC", "Microsoft YaHei", "WenQuanYi Micro Hei"];
 
+/// Families for commands. Their letters are at most 0.6 em wide.
+const MONOSPACE: [&str; 5] =
+    ["DejaVu Sans Mono", "Menlo", "Consolas", "Liberation Mono", "Noto Sans Mono"];
+
 const INSTALL: &str = "Install one, such as the Debian package fonts-noto-cjk";
 
 pub(super) struct Painter {
     fonts: FontdbResolver,
-    family: String,
+    /// Gives each text its family.
+    style_sheet: String,
     /// The characters that no font has.
     missing: Mutex<BTreeSet<char>>,
 }
@@ -45,16 +50,34 @@ impl Painter {
             Lang::En => [&LATIN[..], &CHINESE, &["DejaVu Sans"]].concat(),
             Lang::Zh => [&CHINESE[..], &LATIN, &["DejaVu Sans"]].concat(),
         };
-        let family = wanted.into_iter().find(|name| installed.contains(name));
-        let family = family.or(installed.first().copied()).map(str::to_owned);
+        let family = wanted.iter().copied().find(|name| installed.contains(name));
+        let family = family.or(installed.first().copied());
         let family = family.with_context(|| format!("no font was found. {INSTALL}"))?;
-        let fonts = Arc::new(fonts);
-        Ok(Painter { fonts: FontdbResolver::new(|| fonts), family, missing: Mutex::default() })
+        let monospace = MONOSPACE.into_iter().find(|name| installed.contains(name));
+        let style_sheet = format!(
+            "text {{ font-family: '{family}' }} text[font-family] {{ font-family: '{}' }}",
+            monospace.unwrap_or(family)
+        );
+
+        // A label with a sign that its family lacks, such as ✓, is set in the first face that has
+        // the sign. So the upright faces of the wanted families come first.
+        let mut faces = Vec::from_iter(fonts.faces().cloned());
+        faces.sort_by_key(|face| {
+            let is_of = |name: &&str| face.families.iter().any(|(own, _)| own == name);
+            let place = wanted.iter().position(is_of).unwrap_or(wanted.len());
+            (place, face.style != Style::Normal, face.weight.0.abs_diff(400))
+        });
+        let mut sorted = Database::new();
+        for face in faces {
+            sorted.push_face_info(face);
+        }
+        let fonts = FontdbResolver::new(|| Arc::new(sorted));
+        Ok(Painter { fonts, style_sheet, missing: Mutex::default() })
     }
 
     /// A slide in this width. Fails if it would have a box in place of a character.
     pub(super) fn paint(&self, svg: &str, width: u32) -> Result<Pixmap> {
-        let style_sheet = Some(format!("text {{ font-family: '{}' }}", self.family));
+        let style_sheet = Some(self.style_sheet.clone());
         let options = usvg::Options { style_sheet, ..usvg::Options::default() };
         let resolvers = usvg::Resolvers { font: self, ..usvg::Resolvers::default() };
         let tree = usvg::Tree::from_data(svg.as_bytes(), &options, &resolvers)?;

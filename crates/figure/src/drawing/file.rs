@@ -64,9 +64,13 @@ pub const SLIDE_SCENE: Size = Size { width: 1200, height: 530, font: 18 };
 /// The height of a line of commands on a slide.
 const COMMAND_LINE: u32 = 28;
 
+/// The space between the scene and the commands.
+const COMMAND_GAP: u32 = 14;
+
 /// The room of a slide's scene above so many lines of commands.
 pub fn slide_scene(commands: usize) -> Size {
-    Size { height: SLIDE_SCENE.height - COMMAND_LINE * commands as u32, ..SLIDE_SCENE }
+    let below = if commands == 0 { 0 } else { COMMAND_GAP + COMMAND_LINE * commands as u32 };
+    Size { height: SLIDE_SCENE.height - below, ..SLIDE_SCENE }
 }
 
 /// A drawing on a light slide of 16:9, above lines of commands. It begins in the same place on
@@ -88,10 +92,10 @@ pub fn slide_file(
 
     let scene_height = f64::from(slide_scene(commands.len()).height);
     for (number, command) in (1..).zip(commands) {
-        let bottom = scene_top + scene_height + f64::from(COMMAND_LINE * number);
+        let bottom = scene_top + scene_height + f64::from(COMMAND_GAP + COMMAND_LINE * number);
         lines.push(html! {
             <text class={if command.starts_with('#') { "f-soft" } else { "f-ink" }} x={px(margin)}
-                y={px(bottom)} font-size="20">{ plain(command) }</text>
+                y={px(bottom)} font-size="18" font-family="monospace">{ plain(command) }</text>
         });
     }
 
