@@ -12,6 +12,9 @@
   const mediaTypes = { css: "text/css", js: "text/javascript", wasm: "application/wasm" };
   /** @type {Map<string, string>} */
   const addresses = new Map();
+  // Scripts look up the large wasm modules here. Each script that imports another is encoded once
+  // more with all that is in it, which would take many seconds.
+  Object.assign(window, { packedAddresses: addresses });
 
   /** @type {(packed: string) => Promise<Response>} */
   const unpack = async (packed) => {
@@ -22,7 +25,8 @@
   const link = (text) =>
     text.replace(/"(?:\.|\.\.\/assets)\/([\w.-]+)"/g, (reference, name) => {
       const address = addresses.get(`assets/${name}`);
-      return address ? `"${address}"` : reference;
+      if (!address) return reference;
+      return name.endsWith(".wasm") ? `packedAddresses.get("assets/${name}")` : `"${address}"`;
     });
   /** @type {(content: Blob) => Promise<string>} */
   const dataAddress = (content) =>
