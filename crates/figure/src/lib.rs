@@ -9,6 +9,7 @@ pub mod action_bar;
 pub mod drawing;
 mod goals;
 pub mod header;
+mod issue;
 pub mod moment;
 mod render;
 pub mod screen;
@@ -19,6 +20,7 @@ pub mod strip;
 pub mod terms;
 mod typed;
 
+pub use issue::issue;
 pub use render::render;
 pub use staging::release;
 pub use story::{Cure, Half, Moment, Story, Task};

@@ -3,7 +3,6 @@
 use figure::{Moment, Story};
 use yew::{Html, html};
 
-use crate::layout;
 use crate::pages::Place;
 
 /// The text key of each group's name, and its incidents. Any other story comes after them.
@@ -70,7 +69,7 @@ fn card(story: &Story, place: Place<'_>) -> Html {
                 } else {
                     <span>{ name(story.releases[0]) }</span>
                 }
-                if let Some((issue, _)) = layout::issue(&story.id) {
+                if let Some((issue, _)) = figure::issue(&story.id) {
                     <span>{ issue }</span>
                 }
             </p>
