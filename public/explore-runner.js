@@ -1,9 +1,7 @@
-// Starts and ends the workers of web/src/model/exploring.rs, and hands their reports to the page.
+// Starts and ends the worker of each task of web/src/model/exploring.rs, and hands its reports to the page.
 
 /** The page draws once for all reports of so many milliseconds. */
 const BATCH_MS = 90;
-/** More workers would hardly shorten a search, and each has a copy of the simulation. */
-const MOST_WORKERS = 4;
 
 /** @type {Map<string, () => void>} The function that ends each task that is under way. */
 const stops = new Map();
@@ -21,46 +19,33 @@ export function stopExploring(task) {
  */
 export function startExploring(task, run, report) {
   stopExploring(task);
-  /** @type {Set<Worker>} */
-  const workers = new Set();
+  /** @type {Worker | undefined} */
+  let worker;
   /** @type {string[]} */
   const waiting = [];
   const timer = setInterval(() => {
-    if (workers.size === 0) clearInterval(timer);
+    if (!worker) clearInterval(timer);
     if (waiting.length > 0) report(waiting.splice(0).join("\f"));
   }, BATCH_MS);
-  /** @param {Worker} worker */
-  const end = (worker) => {
-    worker.terminate();
-    workers.delete(worker);
-  };
   stops.set(task, () => {
     clearInterval(timer);
-    workers.forEach(end);
+    worker?.terminate();
   });
 
-  /** @type {(worker: Worker, text: string) => void} */
-  const receive = (worker, text) => {
-    if (!workers.has(worker)) return;
-    const [word] = text.split("\n", 1);
-    // The first worker with a hit has the screen, and the cores, for itself.
-    if (word === "shrinking") workers.forEach((other) => other !== worker && end(other));
-    const isLast = ["compared", "found", "nothing", "failed"].includes(word);
-    if (isLast) end(worker);
-    if (!isLast || workers.size === 0) waiting.push(text);
+  /** @param {string} text */
+  const receive = (text) => {
+    waiting.push(text);
+    if (!["compared", "found", "nothing", "failed"].includes(text.split("\n", 1)[0])) return;
+    worker?.terminate();
+    worker = undefined;
   };
 
-  const count = task === "search" ? Math.min(navigator.hardwareConcurrency || 1, MOST_WORKERS) : 1;
-  const wasm = new URL("./regionscope_bg.wasm", import.meta.url).href;
   try {
-    while (workers.size < count) {
-      const worker = new Worker(new URL("./explore-worker.js", import.meta.url), { type: "module" });
-      workers.add(worker);
-      worker.onmessage = ({ data }) => receive(worker, data);
-      worker.onerror = () => receive(worker, "failed");
-      worker.postMessage({ wasm, task, run, seed: Math.floor(Math.random() * 1e6) });
-    }
+    worker = new Worker(new URL("./explore-worker.js", import.meta.url), { type: "module" });
+    worker.onmessage = ({ data }) => receive(data);
+    worker.onerror = () => receive("failed");
+    worker.postMessage({ wasm: new URL("./regionscope_bg.wasm", import.meta.url).href, task, run });
   } catch {
-    if (workers.size === 0) waiting.push("failed");
+    receive("failed");
   }
 }

@@ -6,6 +6,8 @@ import { startExploring, stopExploring } from "./explore-runner.js";
 import { filterJson } from "./jq-runner.js";
 import { keepOffline } from "./offline.js";
 
+const { dataset } = document.documentElement;
+
 // A click elsewhere closes a panel that lies over the page. The app does the same for Escape.
 addEventListener("click", ({ target }) => {
   for (const panel of document.querySelectorAll(".knobs[open], .layers[open], .ran[open]")) {
@@ -14,13 +16,16 @@ addEventListener("click", ({ target }) => {
 });
 
 // A frame named "stage" lies over a story. A presentation remote leads back, also from a menu or the
-// console.
+// console. In a search, Page Down leads on instead, once there is a result.
 if (window.name === "stage") {
   const leave = (event) => {
     if (!["PageDown", "PageUp"].includes(event.key)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    parent.postMessage("back", "*");
+    const isSearching = document.getElementById("hunt")?.open ?? dataset.touch === "search";
+    if (event.repeat) return;
+    if (isSearching && event.key === "PageDown") document.getElementById("hunt-next")?.click();
+    else parent.postMessage("back", "*");
   };
   addEventListener("keydown", leave, true);
 }
@@ -29,7 +34,6 @@ if (window.name === "stage") {
 Object.assign(window, { crashGuard, filterJson, startExploring, stopExploring });
 
 // An embed loads the simulation at the first touch, and the playground after its first picture.
-const { dataset } = document.documentElement;
 if ("waits" in dataset || "leaving" in dataset) {
   await new Promise((resolve) => addEventListener("regionscope-touched", resolve));
 }

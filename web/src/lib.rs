@@ -21,6 +21,6 @@ pub fn start(tag: &str) {
 
 /// Does a task of `explore-worker.js` on a run file, and posts its reports to the page.
 #[wasm_bindgen]
-pub fn explore(task: &str, run: &str, seed: u32) {
-    effects::exploring::work(task, run, seed);
+pub fn explore(task: &str, run: &str) {
+    effects::exploring::work(task, run);
 }

@@ -144,6 +144,21 @@ impl Behaviors {
         Some(source)
     }
 
+    /// The pull requests by which a later release has got these behaviors.
+    pub fn fixes(&self, from: Release, to: Release) -> Vec<&'static str> {
+        let mut fixes = Vec::new();
+        for knob in &self.knobs {
+            let [own, other] = [from, to].map(|it| knob.get(&it.knobs()));
+            if let Some((source, value)) = knob::pull_request(*knob, own, other)
+                && value == other
+                && from < to
+            {
+                fixes.push(source);
+            }
+        }
+        fixes
+    }
+
     /// The words before the list of [`Behaviors::changes`].
     pub fn heading(&self, lang: Lang) -> &'static str {
         lang.text(match (self.knobs.len(), self.are_together) {

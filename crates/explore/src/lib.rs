@@ -23,4 +23,4 @@ pub use deciding::Behaviors;
 pub use host::{Host, OneCore, Progress};
 pub use outcome::{Aspect, Fact, Outcome};
 pub use rerun::Rerun;
-pub use search::{Finding, Goal, Search};
+pub use search::{Finding, Goal, Search, step_title};

@@ -1,26 +1,58 @@
 ### The search for differences
 
+## A finding as a story
+
 found-start = The cluster runs
 found-difference = Only in { $release }, and not in { $spared }: { $fact }.
 found-damage = In { $release }: { $fact }.
 found-affected = Affected
 found-spared = Not affected
+
+## Its steps. The page shows what follows the colon on a line of its own.
+
+found-load = Clients write: table { $tables }
+found-delay = Slow link: from { $from } to { $to }
+found-cut = Broken link: between { $from } and { $to }
+found-stop = { $count ->
+    [one] A store fails: { $stores }
+   *[other] Stores fail: { $stores }
+}
+found-replicas = Set TiFlash replicas: { $count } for { $table }
+found-split = Split a Region: table { $table }
+found-recover = Unsafe recovery: gives up { $stores }
+found-recover-all = Unsafe recovery: gives up the stores that PD does not know
+found-delete = Scale in a store: { $store }
+found-remove-tombstone = Clean up PD: it forgets the removed stores
+found-new-pd = Rebuild PD: one member starts alone
+found-recover-pd = Recover PD: it forgets all stores
+
+## The page
+
 hunt-open = Find a difference
-hunt-title = { $a } against { $b }
-hunt-trying = Trying failures and repairs at random, in both releases
-hunt-shrinking = They ended differently. Leaving out every step that does not matter
-hunt-tries = Tries: { $count }
-hunt-lines = { $count } of { $all } lines left
-hunt-nothing = Nothing in { $count } tries. That does not show that the releases are alike.
+hunt-trying = The simulator is looking for a bug.
+hunt-trying-how = It tries random failures on { $a } and { $b }, until the two end differently.
+hunt-shrinking = The releases end differently.
+hunt-shrinking-how = The simulator checks that this is no luck, and leaves out every step that is not needed.
+hunt-found = The simulator found a difference by itself.
+hunt-found-issue = The simulator found { $issue } by itself.
+hunt-found-how = It tried random failures on both releases, then left out every step that was not needed.
+hunt-nothing = No difference in { $count } tries.
+hunt-nothing-how = That does not show that { $a } and { $b } are alike. The next search tries other failures.
+hunt-failed = The search could not start.
+hunt-tries = Tries
+hunt-hit = try { $number } differs
+hunt-dropped = { $count ->
+    [one] Try { $numbers } differed too, but that did not hold when it was played again.
+   *[other] Tries { $numbers } differed too, but that did not hold when they were played again.
+}
+hunt-steps = Steps
+hunt-not-needed = not needed
+hunt-progress = TiFlash replica
+hunt-spared-lost-writes = No acknowledged write is lost
+hunt-spared-unavailable = The table can be written
+hunt-spared-tiflash = The TiFlash replica comes back
+hunt-incident = The same cause as in the incident: { $title }.
+hunt-fixed = Fixed by { $fixes }.
+hunt-play = Watch it happen →
 hunt-again = Search again
-hunt-play = Play it
-hunt-cancel = Cancel
-found-load = Clients write to { $tables }
-found-delay = The link from store { $from } to store { $to } becomes slow
-found-cut = Store { $from } loses its link to store { $to }
-found-stop = Store { $stores } stops
-found-stop-several = Stores { $stores } stop
-found-recover = An operator runs unsafe recovery
-found-delete = An operator scales in store { $store }
-hunt-hit = ended differently
-hunt-soon = It plays in a moment. Any key or click holds it.
+hunt-commands = As commands

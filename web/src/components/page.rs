@@ -47,9 +47,9 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             { screen(if shows_cluster { rows(model, feed, send) } else { Screen::default() }) }
             if has_panel(model) { { instruments(model, send) } }
             { above(model, send) }
+            { hunt_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
-                { hunt_dialog(model, send) }
                 { settings(model, send) }
                 <Deferred may_wait={false} after=4>
                     <Glossary {lang} is_lab={model.mode == Mode::Lab} />

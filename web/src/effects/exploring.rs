@@ -30,7 +30,6 @@ pub(crate) fn stop(task: Task) {
 }
 
 /// Does a task in the worker that calls this, and posts its reports.
-pub(crate) fn work(task: &str, run: &str, seed: u32) {
-    let began = js_sys::Date::now();
-    exploring::work(task, run, seed.into(), |report| post(&report), || js_sys::Date::now() - began);
+pub(crate) fn work(task: &str, run: &str) {
+    exploring::work(task, run, |report| post(&report));
 }

@@ -1,33 +1,42 @@
-//! "Find a difference": workers search the cluster on the screen, and the page shows their tries,
-//! then the sequence as it shrinks, and then plays it.
+//! "Find a difference": a worker searches a cluster, and the page shows its tries, then the
+//! sequence as it shrinks, and then the result.
+
+pub(crate) mod worker;
 
 use std::collections::VecDeque;
 
-use scenario::{Saved, Scenario};
-use sim::Release;
+use scenario::{Saved, Scenario, library};
+use sim::{Command, Release};
 
-use super::exploring::{Report, Task};
-use super::{Effect, Model, Update};
+use super::exploring::Task;
+use super::{Effect, Mode, Model, Update};
+use worker::{Found, Report};
 
 pub(crate) const HUNT: &str = "hunt";
 
-/// The ID of the button that plays a result, or searches again.
+/// The ID of the dialog's headline.
+pub(crate) const TITLE: &str = "hunt-title";
+
+/// The ID of the button that plays a result, or else searches again.
 pub(crate) const NEXT: &str = "hunt-next";
 
-/// The milliseconds for which each shorter sequence is shown. A worker is faster than the eye.
-const SHRINK_MS: u32 = 450;
+/// The seed of a cluster's first search. It is one with which the clusters of the tour and of
+/// tikv-18440 show their bug within a few seconds.
+const FIRST_SEED: u64 = 2;
 
-/// The milliseconds for which the result is shown before it plays.
-const RESULT_MS: u32 = 8_000;
+/// The milliseconds for which a hit is shown, and each shorter sequence. A worker is faster than
+/// the eye.
+const HIT_MS: u32 = 1_500;
+const SHRINK_MS: u32 = 600;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum HuntMsg {
     Begin,
+    /// Search with the next seed.
+    Again,
     Reports(String),
     /// The pause of the search with this number has ended.
     Paused(u32),
-    /// A key or a click in the dialog: a result then waits for its button.
-    Hold,
     Play,
     /// The dialog has closed, for whatever reason.
     Closed,
@@ -37,21 +46,31 @@ pub(crate) enum HuntMsg {
 pub(crate) enum Phase {
     Trying,
     Shrinking,
-    Found(Box<Scenario>),
+    Found(Box<Found>),
     Nothing,
     Failed,
 }
 
+/// How the releases ended in a try.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Try {
+    Alike,
+    Hit,
+    /// They differed by luck, or only for a while.
+    Dropped,
+}
+
 #[derive(Debug)]
 pub(crate) struct Hunt {
+    pub(crate) cluster: Scenario,
     pub(crate) releases: [Release; 2],
+    seed: u64,
     pub(crate) phase: Phase,
-    /// For each try, whether the releases ended differently.
-    pub(crate) tries: Vec<bool>,
-    /// The lines of the sequence, each with whether it is still part of it.
-    pub(crate) lines: Vec<(String, bool)>,
-    /// Whether the result waits for its button.
-    pub(crate) is_held: bool,
+    pub(crate) tries: Vec<Try>,
+    /// The commands that are left of the hit.
+    pub(crate) steps: Vec<Command>,
+    /// Those that it does not need.
+    pub(crate) left_out: Vec<Command>,
     /// The reports that wait until the one before has been seen.
     queue: VecDeque<Report>,
     is_pausing: bool,
@@ -59,70 +78,68 @@ pub(crate) struct Hunt {
     number: u32,
 }
 
-pub(crate) fn is_wait(line: &str) -> bool {
-    line.starts_with("wait ")
-}
-
 impl Hunt {
-    /// Shows further reports, unless the last one is still being seen.
+    /// Shows the waiting reports, up to one that needs time to be seen.
     fn go_on(&mut self) -> Vec<Effect> {
-        let mut effects = Vec::new();
-        if self.is_pausing {
-            return effects;
+        while !self.is_pausing
+            && let Some(report) = self.queue.pop_front()
+        {
+            if let Some(ms) = self.show(report) {
+                self.is_pausing = true;
+                return vec![Effect::After(ms, HuntMsg::Paused(self.number).into())];
+            }
         }
-        if let Some(ms) = self.show_reports() {
-            self.is_pausing = true;
-            effects.push(Effect::After(ms, HuntMsg::Paused(self.number).into()));
+        match self.phase {
+            Phase::Trying | Phase::Shrinking => Vec::new(),
+            Phase::Found(_) | Phase::Nothing | Phase::Failed => vec![Effect::Focus(NEXT.into())],
         }
-        if matches!(self.phase, Phase::Found(_) | Phase::Nothing) {
-            effects.push(Effect::Focus(NEXT.into()));
-        }
-        effects
     }
 
-    /// Shows the waiting reports, up to one that needs time to be seen. Returns that time.
-    fn show_reports(&mut self) -> Option<u32> {
-        let all_kept = |lines: Vec<String>| lines.into_iter().map(|line| (line, true)).collect();
-        while let Some(report) = self.queue.pop_front() {
-            match report {
-                Report::Tried { lines, is_hit } => {
-                    self.tries.push(is_hit);
-                    (self.phase, self.lines) = (Phase::Trying, all_kept(lines));
-                }
-                Report::Shrinking(lines) => {
-                    if self.phase != Phase::Shrinking || !self.shorten(&lines) {
-                        (self.phase, self.lines) = (Phase::Shrinking, all_kept(lines));
-                    }
-                    return Some(SHRINK_MS);
-                }
-                Report::Nothing => (self.phase, self.lines) = (Phase::Nothing, Vec::new()),
-                Report::Found(story) => {
-                    self.phase = Phase::Found(story);
-                    return Some(RESULT_MS);
-                }
-                Report::Failed | Report::Played(_) | Report::Compared(_) => {
-                    self.phase = Phase::Failed;
-                    return Some(RESULT_MS);
-                }
+    /// Returns the milliseconds for which the report has to be seen.
+    fn show(&mut self, report: Report) -> Option<u32> {
+        match report {
+            Report::Tried => {
+                self.end_try(Phase::Trying);
+                self.tries.push(Try::Alike);
             }
+            Report::Hit(steps) => {
+                self.end_try(Phase::Shrinking);
+                self.tries.push(Try::Hit);
+                self.steps = steps;
+                return Some(HIT_MS);
+            }
+            // A shorter wait changes nothing on the screen.
+            Report::Shrinking(steps) if steps == self.steps => {}
+            Report::Shrinking(steps) => {
+                self.shorten(steps);
+                return Some(SHRINK_MS);
+            }
+            Report::Found(found) => self.phase = Phase::Found(found),
+            Report::Nothing => self.end_try(Phase::Nothing),
+            Report::Failed => self.phase = Phase::Failed,
         }
         None
     }
 
-    /// Marks the lines that a shorter sequence has left out. Returns false if it is another one.
-    fn shorten(&mut self, sequence: &[String]) -> bool {
-        let mut left = sequence.iter().map(String::as_str).peekable();
-        let is_as_long =
-            self.lines.iter().filter(|(_, is_kept)| *is_kept).count() == sequence.len();
-        for (line, is_kept) in self.lines.iter_mut().filter(|(_, is_kept)| *is_kept) {
-            // Waits are joined and shortened, and a command may lose a store.
-            match left.next_if(|next| is_as_long || next == line || is_wait(next) && is_wait(line))
-            {
-                Some(next) => next.clone_into(line),
-                None => *is_kept = false,
+    /// Leaves the last try behind. If that was a hit, it did not hold.
+    fn end_try(&mut self, next: Phase) {
+        if let Some(last @ Try::Hit) = self.tries.last_mut() {
+            *last = Try::Dropped;
+        }
+        (self.phase, self.steps, self.left_out) = (next, Vec::new(), Vec::new());
+    }
+
+    /// Takes a smaller sequence. Either it lacks some steps, or one step has lost a store.
+    fn shorten(&mut self, steps: Vec<Command>) {
+        if steps.len() < self.steps.len() {
+            let mut kept = steps.iter().peekable();
+            for step in &self.steps {
+                if kept.next_if_eq(&step).is_none() {
+                    self.left_out.push(step.clone());
+                }
             }
         }
-        left.next().is_none()
+        self.steps = steps;
     }
 }
 
@@ -130,26 +147,23 @@ impl Model {
     pub(super) fn use_hunt(&mut self, msg: HuntMsg) -> Update {
         let mut effects = Vec::new();
         match (msg, &mut self.hunt) {
-            (HuntMsg::Begin, _) => effects = self.begin_hunt(),
+            (HuntMsg::Begin, _) => effects = self.begin_hunt(FIRST_SEED),
+            (HuntMsg::Again, Some(hunt)) => {
+                let seed = hunt.seed + 1;
+                effects = self.begin_hunt(seed);
+            }
             (HuntMsg::Reports(batch), Some(hunt)) => {
                 hunt.queue.extend(Report::all_in(&batch));
-                effects.extend(hunt.go_on());
+                effects = hunt.go_on();
             }
             (HuntMsg::Paused(number), Some(hunt)) if hunt.number == number => {
                 hunt.is_pausing = false;
-                match hunt.phase {
-                    Phase::Found(_) if hunt.is_held => {}
-                    Phase::Found(_) => return self.use_hunt(HuntMsg::Play),
-                    Phase::Trying | Phase::Shrinking | Phase::Nothing | Phase::Failed => {
-                        effects.extend(hunt.go_on());
-                    }
-                }
+                effects = hunt.go_on();
             }
-            (HuntMsg::Hold, Some(Hunt { phase: Phase::Found(_), is_held, .. })) => *is_held = true,
-            (HuntMsg::Play, Some(Hunt { phase: Phase::Found(story), .. })) => {
-                let story = Saved::opening((**story).clone());
+            (HuntMsg::Play, Some(Hunt { phase: Phase::Found(found), .. })) => {
+                let story = Saved::opening(found.story.clone());
                 self.hunt = None;
-                effects = vec![Effect::CloseDialog(HUNT), Effect::ScrollToPicture];
+                effects.extend([Effect::CloseDialog(HUNT), Effect::ScrollToPicture]);
                 effects.extend(self.open_and_play(story).effects);
             }
             (HuntMsg::Closed, Some(_)) => {
@@ -157,38 +171,61 @@ impl Model {
                 if self.runs_by_itself() {
                     self.play_freely();
                 }
-                effects = vec![Effect::StopExploring(Task::Search), Effect::CloseDialog(HUNT)];
+                effects.extend([Effect::StopExploring(Task::Search), Effect::CloseDialog(HUNT)]);
+                if self.mode == Mode::Embed {
+                    effects.push(Effect::TellParent("back".into()));
+                }
             }
             (HuntMsg::Reports(_) | HuntMsg::Paused(_), _)
-            | (HuntMsg::Hold | HuntMsg::Play | HuntMsg::Closed, _) => {
+            | (HuntMsg::Again | HuntMsg::Play | HuntMsg::Closed, _) => {
                 return Update::nothing();
             }
         }
         Update { redraw: true, effects }
     }
 
-    /// Searches with the two releases on the screen, or else with those of the scenario.
-    fn begin_hunt(&mut self) -> Vec<Effect> {
-        let mut run = Saved::opening(self.run().scenario().clone());
-        let releases = match self.runs.on_screen().releases()[..] {
-            [Some(a), Some(b), ..] if a != b => [a, b],
-            _ => run.scenario.releases.compared(),
-        };
+    fn begin_hunt(&mut self, seed: u64) -> Vec<Effect> {
+        let (cluster, releases) = self.to_search();
+        let mut run = Saved::opening(cluster.clone());
         run.record.worlds = releases.map(|release| (Some(release), release.knobs())).into();
+        run.record.seed = seed;
         self.hunts += 1;
         self.hunt = Some(Hunt {
+            cluster,
             releases,
+            seed,
             phase: Phase::Trying,
             tries: Vec::new(),
-            lines: Vec::new(),
-            is_held: false,
+            steps: Vec::new(),
+            left_out: Vec::new(),
             queue: VecDeque::new(),
             is_pausing: false,
             number: self.hunts,
         });
-        // The workers need the cores.
+        // The worker needs the core.
         let mut effects = self.pause().effects;
-        effects.extend([Effect::ShowDialog(HUNT), Effect::Explore(Task::Search, run.short_file())]);
+        effects.extend([Effect::ShowDialog(HUNT), Effect::Focus(TITLE.into())]);
+        effects.push(Effect::Explore(Task::Search, run.short_file()));
+        if self.mode == Mode::Embed {
+            effects.push(Effect::TellParent("searching".into()));
+        }
         effects
+    }
+
+    /// The cluster on the screen with its two releases, or else with those of its scenario. The
+    /// tour's ending is about the first act, whichever act was seen last.
+    fn to_search(&self) -> (Scenario, [Release; 2]) {
+        if self.shows_ending()
+            && let Some(first_act) = library::tour().next().and_then(library::load)
+        {
+            let releases = first_act.releases.compared();
+            return (first_act, releases);
+        }
+        let cluster = self.run().scenario().clone();
+        let releases = match self.runs.on_screen().releases()[..] {
+            [Some(a), Some(b), ..] if a != b => [a, b],
+            _ => cluster.releases.compared(),
+        };
+        (cluster, releases)
     }
 }

@@ -9,6 +9,7 @@ use view::picture::{Size, Target};
 use view::scene::Distance;
 
 use super::guide::GuideMsg;
+use super::hunt::HuntMsg;
 use super::session::is_begun;
 use super::stage::StoryFrame;
 use super::viewing::ViewMsg;
@@ -98,6 +99,10 @@ impl Model {
             }
             ScreenMsg::Touch(target, world, at) => return self.touch(target, world, at),
             ScreenMsg::Ready(clicks) => effects = self.go_live(&clicks),
+            // A story ends with this, in a frame of its own.
+            ScreenMsg::EarlyClick(name) if name == "search" => {
+                return self.use_hunt(HuntMsg::Begin);
+            }
             ScreenMsg::EarlyClick(name) => {
                 let (name, world) = name.split_once('@').unwrap_or((&name, ""));
                 let world = world.parse().ok().filter(|world| *world < self.frame.worlds.len());

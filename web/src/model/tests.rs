@@ -376,6 +376,7 @@ mod exploring;
 mod fading;
 mod gone;
 mod guide;
+mod hunt;
 mod limits;
 mod overlays;
 mod refused;

@@ -114,12 +114,21 @@ impl<'a> Script<'a> {
             return;
         }
         self.stopped.extend(failed.iter().copied());
+        // A disturbance holds back one store. With more than three replicas several voters
+        // survive, so the links to all of them may slow down before a large failure.
+        let failing = self.of_engine(&failed, Engine::TiKv);
+        let surviving = self.of_engine(&self.running(), Engine::TiKv);
+        if 2 < failing.len() && 1 < surviving.len() && self.prng.once_in(2) {
+            let links = Links::one_way(&failing, &surviving);
+            self.ask(Command::Delay { links, by_ms: 8 * SECOND });
+            self.rest(&[5 * SECOND]);
+        }
         self.ask(Command::StopStores(failed.clone()));
         if !self.prng.once_in(4) {
             self.ask(Command::Heal(None));
         }
         self.rest(&WHILES_MS);
-        let is_one = self.of_engine(&failed, Engine::TiKv).len() < 2;
+        let is_one = failing.len() < 2;
         match self.prng.between(1, if is_one { 4 } else { 10 }) {
             1 | 2 => {
                 self.stopped.retain(|store| !failed.contains(store));

@@ -29,9 +29,18 @@ impl Search {
             Some(spared) => Plays::new(&sequence, host).deciding(&hit.fact, hit.release, spared),
             None => Behaviors::default(),
         };
-        let scenario = self.story(&hit, &behaviors)?;
+        let (scenario, progress) = self.story(&hit, &behaviors)?;
         let Hit { fact, release, spared, actions, number } = hit;
-        Some(Finding { fact, release, spared, behaviors, actions, found_in: number, scenario })
+        Some(Finding {
+            fact,
+            release,
+            spared,
+            behaviors,
+            actions,
+            found_in: number,
+            progress,
+            scenario,
+        })
     }
 
     /// Whether other seeds end in the same way.

@@ -6,6 +6,7 @@
 
 mod investigate;
 mod story;
+mod words;
 
 use scenario::variant::mix;
 use scenario::{Request, Scenario};
@@ -17,8 +18,18 @@ use crate::reduce::{MOST_REGIONS, reduce};
 use crate::rerun::{Playable, Sequence};
 use crate::script::{Action, Script, failures};
 use crate::{Aspect, Behaviors, Fact, Host, Outcome, Progress};
+pub use words::step_title;
 
 const ROUND: u64 = 24;
+
+/// The tries after which a search for an audience gives up.
+const MOST_TRIES: u64 = 240;
+
+/// The tries in which it passes over differences that applications do not notice.
+const PATIENT_TRIES: u64 = 160;
+
+/// It reduces a cluster with more Regions, so that nobody waits long.
+const FEW_REGIONS: usize = 12;
 
 /// The time before the first try's action. Every Region has elected a leader by then.
 const WARM_UP_MS: u64 = 30 * SECOND;
@@ -47,6 +58,8 @@ pub struct Finding {
     pub actions: Vec<Action>,
     /// The number of the try that hit it, from 1.
     pub found_in: u64,
+    /// If a TiFlash replica is missing, its table's `PROGRESS` in each release, in percent.
+    pub progress: Vec<u64>,
     /// The sequence as a story that expects the harm.
     pub scenario: Scenario,
 }
@@ -90,13 +103,45 @@ impl Search {
     /// # Errors
     /// If the cluster cannot be built.
     pub fn new(cluster: Scenario, goal: Goal, seed: u64) -> Result<Search, SetupError> {
+        Search::within(MOST_REGIONS, cluster, goal, seed)
+    }
+
+    /// Searches for an audience: one try after the other, up to the first finding. The result
+    /// depends on the arguments alone, so it can be rehearsed.
+    ///
+    /// # Errors
+    /// If the cluster cannot be built.
+    pub fn first(
+        cluster: Scenario,
+        [a, b]: [Release; 2],
+        seed: u64,
+        host: &impl Host,
+    ) -> Result<Option<Finding>, SetupError> {
+        let mut search = Search::within(FEW_REGIONS, cluster, Goal::Difference(a, b), seed)?;
+        for number in 1..=MOST_TRIES {
+            search.least =
+                if number <= PATIENT_TRIES { Aspect::TiflashMissing } else { Aspect::Lookups };
+            search.round(number, host);
+            if !search.found.is_empty() {
+                break;
+            }
+        }
+        Ok(search.found.pop())
+    }
+
+    fn within(
+        most_regions: usize,
+        cluster: Scenario,
+        goal: Goal,
+        seed: u64,
+    ) -> Result<Search, SetupError> {
         let lines = cluster.steps.iter().take(1).flat_map(|step| &step.lines);
         let settings = lines.map_while(|line| {
             let Request::Command(command) = &line.request else { return None };
             is_setting(command).then(|| command.clone())
         });
         let settings = settings.collect();
-        if MOST_REGIONS < cluster.setup.regions.len() {
+        if most_regions < cluster.setup.regions.len() {
             return Search::reduced(cluster, settings, goal, seed);
         }
         Search::after(cluster, settings, goal, seed)

@@ -1,27 +1,28 @@
 //! Writes a finding as a scenario that plays as a story, and that expects what it claims.
 
-use commands::{Bound, Condition, Measure, holds};
+use commands::{Bound, Condition, Measure, holds, measured};
 use scenario::story::{Cause, Expectation, Health, Look, Subject};
 use scenario::{Check, Line, Releases, Request, Run, Scenario, Step, Text};
 use sim::store::{Engine, StoreState};
-use sim::{Cluster, Command, PdCommand, Release, StoreId};
+use sim::{Cluster, Release, StoreId};
 use text::{Lang, text};
 
-use super::{Goal, Hit, Search};
+use super::{Goal, Hit, Search, step_title};
 use crate::outcome::LONGEST_SETTLING_MS;
 use crate::script::Action;
 use crate::shrink::stores_of;
 use crate::{Aspect, Behaviors, Fact};
 
 impl Search {
-    /// `None` unless the harm is still there when the longest time to settle has passed.
-    pub(super) fn story(&self, hit: &Hit, behaviors: &Behaviors) -> Option<Scenario> {
+    /// `None` unless the harm is still there when the longest time to settle has passed. The
+    /// numbers are [`Finding::progress`](super::Finding::progress).
+    pub(super) fn story(&self, hit: &Hit, behaviors: &Behaviors) -> Option<(Scenario, Vec<u64>)> {
         let Hit { fact, release, spared, .. } = hit;
         let mut steps = vec![step(words("found-start"), &self.prelude)];
         for actions in hit.actions.chunk_by(|_, next| matches!(next, Action::Wait(_))) {
             match &actions[0] {
                 Action::Command(command) => {
-                    let title = Text::of(|lang| title(command, lang));
+                    let title = Text::of(|lang| step_title(command, &self.cluster.setup, lang));
                     steps.push(Step { looks: looks_at(&actions[0]), ..step(title, actions) });
                 }
                 Action::Wait(_) | Action::Upgrade(_) => steps[0].lines.extend(lines(actions)),
@@ -80,35 +81,12 @@ impl Search {
             story.steps[last].text = text.clone();
             story.causes.push(Cause { text, step: last });
         }
-        Scenario::parse(&story.id, &story.to_string()).ok()
-    }
-}
-
-/// The headline of a step. Rarer commands get the sentence that the lab's history has for them.
-fn title(command: &Command, lang: Lang) -> String {
-    fn list(items: &[impl ToString], lang: Lang) -> String {
-        lang.list(&Vec::from_iter(items.iter().map(ToString::to_string)))
-    }
-    if let Command::StopStores(stopped) = command {
-        let stores = list(stopped, lang);
-        match stopped.len() {
-            1 => text!(lang, "found-stop", stores),
-            _ => text!(lang, "found-stop-several", stores),
+        let mut progress = Vec::new();
+        if fact.aspect == Aspect::TiflashMissing {
+            let measure = Measure::Progress(fact.subject.clone());
+            progress.extend(clusters.iter().filter_map(|cluster| measured(&measure, cluster)));
         }
-    } else if let Command::SetLoad { tables, writes_per_minute: 1.. } = command
-        && !tables.is_empty()
-    {
-        text!(lang, "found-load", tables = list(tables, lang))
-    } else if let Command::Delay { links, .. } = command {
-        text!(lang, "found-delay", from = list(&links.from, lang), to = list(&links.to, lang))
-    } else if let Command::Cut(links) = command {
-        text!(lang, "found-cut", from = list(&links.from, lang), to = list(&links.to, lang))
-    } else if let Command::Pd(PdCommand::RemoveFailedStores { .. }) = command {
-        text!(lang, "found-recover")
-    } else if let Command::Pd(PdCommand::DeleteStore(store)) = command {
-        text!(lang, "found-delete", store)
-    } else {
-        commands::sentence(command, lang)
+        Some((Scenario::parse(&story.id, &story.to_string()).ok()?, progress))
     }
 }
 

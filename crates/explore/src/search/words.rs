@@ -1,0 +1,64 @@
+//! The steps of a sequence in plain words.
+
+use sim::fault::Node;
+use sim::store::Engine;
+use sim::{Command, PdCommand, Setup, StoreId, TableCommand};
+use text::{Lang, text};
+
+/// What happens, and after a colon to what. Rarer commands get the sentence that the lab's history
+/// has for them.
+#[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
+pub fn step_title(command: &Command, setup: &Setup, lang: Lang) -> String {
+    let named = |stores: &[StoreId]| names(stores, setup, lang);
+    let ends = |nodes: &[Node]| {
+        let store = |node: &Node| if let Node::Store(id) = node { Some(*id) } else { None };
+        named(&Vec::from_iter(nodes.iter().filter_map(store)))
+    };
+    match command {
+        Command::SetLoad { tables, writes_per_minute: 1.. } if !tables.is_empty() => {
+            text!(lang, "found-load", tables = lang.list(tables))
+        }
+        Command::Delay { links, .. } => {
+            text!(lang, "found-delay", from = ends(&links.from), to = ends(&links.to))
+        }
+        Command::Cut(links) => {
+            text!(lang, "found-cut", from = ends(&links.from), to = ends(&links.to))
+        }
+        Command::StopStores(stores) => {
+            text!(lang, "found-stop", count = stores.len(), stores = named(stores))
+        }
+        Command::SetTiflashReplica { table, count } => text!(lang, "found-replicas", table, count),
+        Command::Table(TableCommand::Split { table, .. }) => text!(lang, "found-split", table),
+        Command::Pd(PdCommand::RemoveFailedStores { auto_detect: true, .. }) => {
+            text!(lang, "found-recover-all")
+        }
+        Command::Pd(PdCommand::RemoveFailedStores { stores, .. }) => {
+            text!(lang, "found-recover", stores = named(stores))
+        }
+        Command::Pd(PdCommand::DeleteStore(store)) => {
+            text!(lang, "found-delete", store = named(&[*store]))
+        }
+        Command::Pd(PdCommand::RemoveTombstone) => text!(lang, "found-remove-tombstone"),
+        Command::Pd(PdCommand::ForceNewPdCluster) => text!(lang, "found-new-pd"),
+        Command::Pd(PdCommand::RecoverPd) => text!(lang, "found-recover-pd"),
+        _ => commands::sentence(command, lang),
+    }
+}
+
+/// Stores as the picture names them: `TiKV 1, 2, TiFlash 502`. One that the sequence itself has
+/// added is only a store.
+fn names(stores: &[StoreId], setup: &Setup, lang: Lang) -> String {
+    let mut groups = Vec::new();
+    for (engine, name) in
+        [(Some(Engine::TiKv), "TiKV"), (Some(Engine::TiFlash), "TiFlash"), (None, "store")]
+    {
+        let is_of_engine = |id: &&StoreId| {
+            setup.stores.iter().find(|it| it.meta.id == **id).map(|it| it.meta.engine) == engine
+        };
+        let ids = Vec::from_iter(stores.iter().filter(is_of_engine).map(StoreId::to_string));
+        if !ids.is_empty() {
+            groups.push(format!("{name} {}", lang.list(&ids)));
+        }
+    }
+    lang.list(&groups)
+}
