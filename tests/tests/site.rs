@@ -31,8 +31,8 @@ fn pages() -> Vec<(&'static str, &'static str)> {
         pages.map(|(path, page)| (&**path, str::from_utf8(page).expect("text"))).collect();
     assert_eq!(
         pages.len(),
-        24,
-        "the lab, 404, and per language: seven pages, and two for each incident"
+        26,
+        "the lab, 404, and per language: eight pages, and two for each incident"
     );
     pages
 }

@@ -8,7 +8,7 @@ use yew::{Html, classes, html};
 
 use crate::drawing::{self, Drawing, SceneView};
 use crate::story::Moment;
-use crate::terms;
+use crate::terms::Glossary;
 
 /// The room that a static scene is laid out for. A page has every format, and its style sheet shows
 /// one that it need not scale down.
@@ -48,8 +48,14 @@ impl Format {
 
 /// A moment under an element ID, with `commands` above its scene. The parts of an interactive scene
 /// are buttons and switches.
-pub fn moment(moment: &Moment, id: &str, commands: Html, interactive: bool, lang: Lang) -> Html {
-    let title = format!("{id}-title");
+pub fn moment(
+    moment: &Moment,
+    id: &str,
+    commands: Html,
+    interactive: bool,
+    glossary: &Glossary,
+) -> Html {
+    let (title, lang) = (format!("{id}-title"), glossary.lang);
     let scene = |format: Format| {
         let Size { width, height, font } = format.size();
         html! {
@@ -62,7 +68,7 @@ pub fn moment(moment: &Moment, id: &str, commands: Html, interactive: bool, lang
     html! {
         <section class="moment" id={id.to_owned()} aria-labelledby={title.clone()}>
             <h2 id={title}>{ moment.title.get(lang) }</h2>
-            <p class="say">{ terms::linked_with_code(&moment.sentence(lang)) }</p>
+            <p class="say">{ glossary.linked_with_code(&moment.sentence(lang)) }</p>
             { commands }
             { for Format::ALL.map(scene) }
         </section>

@@ -40,33 +40,54 @@ pub fn explained() -> impl Iterator<Item = (&'static Entry, Option<&'static str>
     EXPLAINED.iter().filter_map(move |(id, key)| Some((entry(id)?, zh(*key))))
 }
 
-/// The sentence, with its first two terms as links, each once.
-pub fn linked(sentence: &str) -> Html {
-    link(sentence, 2, &mut Vec::new())
-}
-
-/// A longer text, with each term that it explains as a link, and with what stands in backquotes as
-/// code.
-pub fn linked_with_code(text: &str) -> Html {
-    let mut linked = Vec::new();
-    with_code_and(text, |part| link(part, EXPLAINED.len(), &mut linked))
-}
-
-/// Makes links of terms that are not in `linked`, until there are `most`.
-fn link(text: &str, most: usize, linked: &mut Vec<&'static str>) -> Html {
-    let text = unbroken(text);
-    let (mut rest, mut parts) = (text.as_str(), Vec::new());
-    while let Some((at, length, entry)) = first_term(rest, linked).filter(|_| linked.len() < most) {
-        linked.push(entry.id);
-        parts.push(html! { { rest[..at].to_owned() } });
-        parts.push(html! {
-            <a class="term" href={format!("#term-{}", entry.id)}>
-                { rest[at..at + length].to_owned() }
-            </a>
-        });
-        rest = &rest[at + length..];
+/// A term as the glossary lists it. In Chinese, its name in TiDB's documentation follows.
+pub fn name(entry: &Entry, lang: Lang) -> String {
+    match explained().find(|(it, _)| *it == entry) {
+        Some((_, Some(zh))) if lang == Lang::Zh => format!("{} ({zh})", entry.term),
+        _ => entry.term.to_owned(),
     }
-    html! { <>{ for parts }{ rest.to_owned() }</> }
+}
+
+/// Where the terms of a page lead. Each link also has the meaning as its tooltip.
+#[derive(Clone)]
+pub struct Glossary {
+    pub lang: Lang,
+    /// The address of the page that lists the terms; empty if the page itself does.
+    pub page: String,
+}
+
+impl Glossary {
+    /// The sentence, with its first two terms as links, each once.
+    pub fn linked(&self, sentence: &str) -> Html {
+        self.link(sentence, 2, &mut Vec::new())
+    }
+
+    /// A longer text, with each term that it explains as a link, and with what stands in backquotes
+    /// as code.
+    pub fn linked_with_code(&self, text: &str) -> Html {
+        let mut linked = Vec::new();
+        with_code_and(text, |part| self.link(part, EXPLAINED.len(), &mut linked))
+    }
+
+    /// Makes links of terms that are not in `linked`, until there are `most`.
+    fn link(&self, text: &str, most: usize, linked: &mut Vec<&'static str>) -> Html {
+        let text = unbroken(text);
+        let (mut rest, mut parts) = (text.as_str(), Vec::new());
+        while linked.len() < most
+            && let Some((at, length, entry)) = first_term(rest, linked)
+        {
+            linked.push(entry.id);
+            parts.push(html! { { rest[..at].to_owned() } });
+            parts.push(html! {
+                <a class="term" href={format!("{}#term-{}", self.page, entry.id)}
+                    data-name={name(entry, self.lang)} title={entry.meaning(self.lang)}>
+                    { rest[at..at + length].to_owned() }
+                </a>
+            });
+            rest = &rest[at + length..];
+        }
+        html! { <>{ for parts }{ rest.to_owned() }</> }
+    }
 }
 
 /// A text in which `store 502` is not broken into two lines.

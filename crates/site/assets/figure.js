@@ -52,16 +52,23 @@ const begin = () => {
     const shown = document.querySelector("[data-of]");
     shown?.remove();
     if (shown?.dataset.of === term.hash) return;
-    const [name, meaning] = document.querySelector(term.hash).children;
     const card = document.createElement("p");
     card.className = "card";
     card.dataset.of = term.hash;
     card.setAttribute("role", "status");
-    card.append(Object.assign(document.createElement("b"), { textContent: name.textContent }));
-    card.append(" ", meaning.textContent);
+    card.append(Object.assign(document.createElement("b"), { textContent: term.dataset.name }));
+    card.append(" ", term.title);
     term.closest("p").after(card);
     card.scrollIntoView({ block: "nearest" });
   };
+  // The terms are listed in the manual, except in a single file.
+  const followTerm = () => {
+    if (!/^#term(s$|-)/.test(location.hash) || !document.querySelector(".story") || document.getElementById("terms")) return;
+    const folder = document.documentElement.lang === "en" ? "" : "zh/";
+    location.replace(new URL(`${folder}docs/glossary.html${location.hash}`, root));
+  };
+  followTerm();
+  addEventListener("hashchange", followTerm);
   // What has been opened over the picture closes with Escape, and with a click beside it.
   const closeOthers = (kept) => {
     if (isNotes) return;
@@ -89,16 +96,17 @@ const begin = () => {
     const [steps, dots, headline] = [all(".step"), all(".steps li a"), find("h1")];
     const [back, go, stage] = [".back", ".go", ".stage"].map(find);
     const causes = document.querySelector("#causes, #cures");
-    const hasEndingSlide = () => document.fullscreenElement === story || document.body.matches(".embedded");
-    // In full screen and in a frame the causes and cures are one step more.
-    const ending = Object.assign(document.createElement("div"), { className: "ending", tabIndex: 0 });
-    for (const part of document.querySelectorAll("#causes, #cures")) {
+    const isOnStage = () => document.fullscreenElement === story;
+    const isEmbedded = document.body.matches(".embedded");
+    // The causes and cures are one step more, and the search follows. A frame has no room for that.
+    const ending = find(".ending");
+    const canSearch = () => "search" in story.dataset && !isNotes && (isOnStage() || !isEmbedded);
+    for (const part of [...document.querySelectorAll("#causes, #cures")].reverse()) {
       const copy = part.cloneNode(true);
       copy.removeAttribute("id");
       copy.querySelector(".solutions")?.replaceWith(copy.querySelector("ol"));
-      ending.append(copy);
+      ending.prepend(copy);
     }
-    story.append(ending);
     // 0 is what came of it all: the last moment under the story's own headline.
     const first = Number(story.dataset.first);
     let at = first;
@@ -109,6 +117,7 @@ const begin = () => {
       const shown = steps.at(at - 1);
       steps.forEach((step) => step.classList.toggle("now", step === shown));
       story.classList.remove("ended");
+      story.classList.toggle("opening", at === 0);
       headline.classList.toggle("unseen", at !== 0);
       shown.querySelector("h2").hidden = at === 0;
       dots.forEach((dot, index) => {
@@ -121,7 +130,8 @@ const begin = () => {
       count.textContent = at === 0 ? count.dataset.all : `${at} / ${steps.length}`;
       const isLast = at === steps.length;
       go.textContent = at === 0 ? go.dataset.begin : isLast ? go.dataset.end : go.dataset.next;
-      go.hidden = isLast && !causes;
+      go.hidden = isLast && !causes && !canSearch();
+      if (isLast && !causes) go.textContent = go.dataset.search;
       story.dispatchEvent(new CustomEvent("step", { detail: { isNext: before > 0 && at === before + 1 } }));
       const said = [...shown.querySelectorAll("h2, .say")].map((one) => one.textContent);
       said.push(shown.querySelector(".picture").getAttribute("aria-label"));
@@ -129,11 +139,13 @@ const begin = () => {
     };
     const move = (by) => {
       const isOver = story.matches(".ended");
-      if (hasEndingSlide() && at === steps.length && (isOver || 0 < by)) {
+      if (at === steps.length && (isOver || 0 < by)) {
+        if (0 < by && (isOver || !causes)) return search();
         show(at);
-        if (0 < by && causes) {
+        if (0 < by) {
           story.classList.add("ended");
-          go.hidden = true;
+          go.textContent = go.dataset.search;
+          go.hidden = !canSearch();
           back.disabled = false;
           ending.focus({ preventScroll: true });
         }
@@ -176,27 +188,44 @@ const begin = () => {
     // On a stage the lab opens over the story, at the same moment. The next key of a clicker leads
     // back to the story as it was left: here, or by a message from the lab.
     const lab = find("dialog.lab");
+    const openLab = (src, isSearch) => {
+      const frame = Object.assign(document.createElement("iframe"), { name: "stage", src });
+      lab.classList.toggle("loading", isSearch);
+      lab.prepend(frame);
+      lab.showModal();
+      frame.focus();
+    };
     story.addEventListener("click", (event) => {
       const link = event.target.closest('a[href*="?incident="], a[href*="#v"]');
       if (!link || !(document.fullscreenElement || document.getElementById("packed-lab"))) return;
       event.preventDefault();
-      const frame = Object.assign(document.createElement("iframe"), { name: "stage", src: link.href });
-      lab.prepend(frame);
-      lab.showModal();
-      frame.focus();
+      openLab(link.href, false);
     });
+    // The search opens in the same way. Its frame is hidden until it has begun, or says why not.
+    const search = () => {
+      if (!canSearch()) return;
+      const url = new URL(story.dataset.search, location.href);
+      const { lang, dataset } = document.documentElement;
+      const parameters = { embed: "1", touch: "search", lang: lang.slice(0, 2), theme: dataset.theme };
+      for (const [name, value] of Object.entries(parameters)) if (value) url.searchParams.set(name, value);
+      openLab(url.href, true);
+    };
     lab.lastChild.onclick = () => lab.close();
     lab.onclose = () => lab.firstChild.remove();
-    addEventListener("message", ({ data }) => data === "back" && lab.close());
+    addEventListener("message", ({ data, source }) => {
+      if (source !== lab.firstChild.contentWindow) return;
+      if (data === "back") lab.close();
+      if (["searching", "failed"].includes(data)) lab.classList.remove("loading");
+    });
 
     // A clicker sends PageUp and PageDown, and `b` or `.` for a black screen.
     addEventListener("keydown", (event) => {
       if (lab.open) {
-        if (["PageDown", "PageUp"].includes(event.key)) lab.close();
+        if (event.key === "PageUp" || (event.key === "PageDown" && !lab.matches(".loading"))) lab.close();
         return;
       }
       if (event.target.matches("input, textarea, select") || event.ctrlKey || event.metaKey || event.altKey) return;
-      const onStage = document.fullscreenElement === story;
+      const onStage = isOnStage();
       if (onStage && (story.matches(".black") || ["b", "."].includes(event.key))) {
         story.classList.toggle("black");
         event.preventDefault();
@@ -222,7 +251,7 @@ const begin = () => {
     back.onclick = () => move(-1);
     go.onclick = () => {
       const isLast = at === steps.length || steps.length === 1;
-      if (isLast && causes && !hasEndingSlide()) causes.scrollIntoView();
+      if (isLast && causes && !isOnStage() && !isEmbedded && !story.matches(".ended")) causes.scrollIntoView();
       else move(1);
     };
     stage.hidden = !document.fullscreenEnabled;

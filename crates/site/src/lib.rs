@@ -8,6 +8,7 @@
 mod assets;
 mod bundle;
 mod embedding;
+mod glossary;
 mod incidents_page;
 mod layout;
 mod live_pages;

@@ -43,7 +43,10 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
     let mut files = Files::new();
     let Some(sources) = Sources::of(bundle)? else {
         for place in places {
-            files.insert(folder(place.lang).to_owned() + INDEX, page::absent(place).into());
+            for name in [INDEX, crate::glossary::PAGE] {
+                files
+                    .insert(folder(place.lang).to_owned() + name, page::absent(name, place).into());
+            }
         }
         return Ok(files);
     };

@@ -2,6 +2,7 @@
 //! be read without a script.
 
 use figure::header::{Section, folder};
+use figure::terms::Glossary;
 use figure::{Story, moment};
 use futures::executor::block_on;
 use scenario::{Scenario, library};
@@ -11,7 +12,7 @@ use yew::{Html, html};
 use crate::assets::{Assets, PLAN_EXAMPLE};
 use crate::live_pages::{LivePage, Mode};
 use crate::poster::Poster;
-use crate::{Files, embedding, incidents_page, layout, plan_page, sides, story_page};
+use crate::{Files, embedding, glossary, incidents_page, layout, plan_page, sides, story_page};
 use explore::Comparison;
 
 /// The Content Security Policy of the static pages: the site's own files, and nothing inline.
@@ -43,6 +44,12 @@ impl Place<'_> {
     /// The way to a page in a language.
     pub(crate) fn to(self, lang: Lang, page: &str) -> String {
         format!("{}{}{page}", self.root, folder(lang))
+    }
+
+    /// Where the terms lead. A single file lists them itself.
+    pub(crate) fn glossary(self) -> Glossary {
+        let page = if self.has_site { self.to(self.lang, glossary::PAGE) } else { String::new() };
+        Glossary { lang: self.lang, page }
     }
 
     /// The way to the lab, which a single file has in itself. `run` follows its address, and begins
@@ -108,9 +115,10 @@ pub(crate) fn all(
         put(&mut pages, PLAN, &plan(top));
         put(&mut pages, INCIDENTS, &incidents(stories, below));
         for (story, sides) in stories.iter().zip(&sides) {
-            let moments = story_page::moments(story, lang);
+            let moments = story_page::moments(story, below);
             add_story(&mut pages, story, &moments, sides, below);
             if own.is_some() {
+                let moments = story_page::moments(story, top);
                 put(&mut pages, FRONT, &whole_story(story, &moments, sides, FRONT, top));
             }
         }
@@ -181,7 +189,7 @@ fn add_story(
     let name = format!("incidents/{id}.html");
     put(files, &name, &whole_story(story, moments, sides, &name, place));
     let name = format!("embed/{id}.html");
-    let body = story_page::alone(story, moments, Place { is_embedded: true, ..place });
+    let body = story_page::alone(story, moments, sides, Place { is_embedded: true, ..place });
     let sides = sides::attribute(&story.scenario, sides);
     put(files, &name, &page(place, about(story, lang), &name, Some(&sides), body));
     for (at, moment) in story.moments.iter().enumerate() {
@@ -239,9 +247,9 @@ fn add_map(files: &mut Files, stories: &[Story], address: &str) {
 pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     let place =
         Place { lang, assets, root: "", address: None, has_site: false, is_embedded: false };
-    let sides = sides::attribute(&story.scenario, &sides::of(&story.scenario));
-    let body = story_page::alone(story, &story_page::moments(story, lang), place);
-    page(place, about(story, lang), "", Some(&sides), body)
+    let sides = sides::of(&story.scenario);
+    let body = story_page::alone(story, &story_page::moments(story, place), &sides, place);
+    page(place, about(story, lang), "", Some(&sides::attribute(&story.scenario, &sides)), body)
 }
 
 fn put(files: &mut Files, name: &str, content: &str) {

@@ -1,4 +1,4 @@
-//! The content of a story's page: its steps, its ending and the glossary.
+//! The content of a story's page: its steps and its ending.
 
 mod ending;
 mod steps;
@@ -7,9 +7,9 @@ use explore::Comparison;
 use figure::strip::{self, Choice};
 use scenario::Saved;
 use sim::Release;
-use text::Lang;
 use yew::{Html, html};
 
+use crate::glossary;
 use crate::pages::Place;
 use ending::ending;
 use figure::{Story, terms};
@@ -24,17 +24,30 @@ pub(crate) fn whole(
     place: Place<'_>,
 ) -> Html {
     html! {
-        <main>{ steps(story, moments, place) }{ every_release(story, releases, place) }
+        <main>{ steps(story, moments, releases, place) }{ every_release(story, releases, place) }
             { ending(story, place) }
-            { crate::embedding::section(story, place) }{ glossary(place.lang) }</main>
+            { crate::embedding::section(story, place) }</main>
     }
 }
 
 /// A story without the site around it, for a frame or the single file.
-pub(crate) fn alone(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
+pub(crate) fn alone(
+    story: &Story,
+    moments: &[Html],
+    releases: &Comparison,
+    place: Place<'_>,
+) -> Html {
+    let explained = terms::explained().map(|(entry, _)| entry).collect();
     html! {
-        <main>{ steps(story, moments, place) }{ ending(story, place) }
-            { glossary(place.lang) }</main>
+        <main>
+            { steps(story, moments, releases, place) }{ ending(story, place) }
+            if !place.has_site {
+                <section>
+                    <h2>{ place.lang.text("glossary") }</h2>
+                    { glossary::list(explained, place.lang) }
+                </section>
+            }
+        </main>
     }
 }
 
@@ -58,27 +71,6 @@ fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Ht
             <h2>{ lang.text("releases-of-story") }</h2>
             { strip::cells(comparison, &story.releases, &Choice::Link(&address), lang) }
             { strip::legend(comparison, Some(first), lang) }
-        </section>
-    }
-}
-
-fn glossary(lang: Lang) -> Html {
-    let mut entries: Vec<_> = terms::explained().collect();
-    entries.sort_by_key(|(entry, _)| entry.term.to_lowercase());
-    html! {
-        <section class="glossary" id="terms">
-            <h2>{ lang.text("glossary") }</h2>
-            <dl>
-                { for entries.into_iter().map(|(entry, zh)| html! {
-                    <div id={format!("term-{}", entry.id)}>
-                        <dt>{ match zh.filter(|_| lang == Lang::Zh) {
-                            Some(zh) => format!("{} ({zh})", entry.term),
-                            None => entry.term.to_owned(),
-                        } }</dt>
-                        <dd>{ entry.meaning(lang) }</dd>
-                    </div>
-                }) }
-            </dl>
         </section>
     }
 }

@@ -36,7 +36,8 @@ fn places_of_the_former_front_page_lead_to_the_story() -> Result<()> {
         ("#cures", "#cures:target"),
         ("#exercise", "#exercise:target"),
         ("#embed", "#embed:target"),
-        ("#terms", "#terms:target"),
+        ("#terms", ".manual #terms:target"),
+        ("zh/#term-learner", ".manual #term-learner:target:lang(zh)"),
         ("zh/#incidents", ".incidents:lang(zh)"),
     ] {
         browser.visit(&format!("../{address}"))?;

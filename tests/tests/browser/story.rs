@@ -220,12 +220,26 @@ fn speaker_continues_live_and_returns_with_a_clickers_key() -> Result<()> {
     // The same from one file, with nothing beside it and no server.
     let scenario = library::load("tikv-18440").context("the incident is in the library")?;
     let lab = site::Bundle::of_site(&project::root().join("dist"))?;
-    let file = std::env::temp_dir().join(format!("regionscope-{}.html", std::process::id()));
+    let folder = tempfile::tempdir()?;
+    let file = folder.path().join("talk.html");
     fs::write(&file, site::single_file(&Story::tell(&scenario), Lang::En, &lab)?)?;
     browser.go(&format!("file://{}", file.display()))?;
-    let outcome = leave_and_return(&browser).context("in a single file");
-    fs::remove_file(&file)?;
-    outcome
+    leave_and_return(&browser).context("in a single file")?;
+
+    // One more press starts the search, the next plays its finding, and the last leads back.
+    browser.press(PAGE_DOWN)?;
+    browser.find("dialog.lab[open]:not(.loading)")?;
+    browser.within("dialog.lab iframe", || {
+        browser.test_id("hunt-play")?;
+        let headline = browser.find("#hunt-title")?.text()?;
+        ensure!(headline.contains("found tikv#18440"), "the search ends with {headline:?}");
+        browser.without_waiting(|| {
+            browser.press(PAGE_DOWN)?;
+            browser.wait_for_count("dialog[open]", 0)
+        })
+    })?;
+    turn_page(&browser, PAGE_DOWN)?;
+    browser.wait_for_count(OVER_THE_STORY, 0)
 }
 
 /// In full screen, starts a store at the third step, comes back, and goes on to the ending.
@@ -233,6 +247,8 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     browser.find(".live .stage")?.click()?;
     let is_full = "return document.fullscreenElement !== null";
     browser.wait_until("full screen", || Ok(browser.execute(is_full, &[])? == true))?;
+    let name = browser.find(".story-name")?.text()?;
+    ensure!(name.starts_with("tikv#18440"), "the talk begins with {name:?}");
     for _ in 0..3 {
         browser.press(PAGE_DOWN)?;
     }
@@ -251,7 +267,8 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
         browser.press(PAGE_DOWN)?;
     }
     let ending = browser.find(".ended .ending")?.text()?;
-    ensure!(ending.contains("Why it came to this"), "the talk ends with {ending:?}");
+    let is_whole = ending.contains("Why it came to this") && ending.contains("tikv#18440");
+    ensure!(is_whole && ending.ends_with("Fixed in 8.5.5"), "the talk ends with {ending:?}");
     Ok(())
 }
 

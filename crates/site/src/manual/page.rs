@@ -3,6 +3,7 @@
 use figure::header::Section;
 use pulldown_cmark::{Event, Tag, TagEnd};
 use text::Lang;
+use view::words::glossary::GLOSSARY;
 use yew::{Html, html};
 
 use super::INDEX;
@@ -11,8 +12,8 @@ use super::figures::Figures;
 use super::headings::{Heading, headings, words_until};
 use super::markdown::Article;
 use super::sources::{README, Sources, page_name, parse};
-use crate::layout;
 use crate::pages::{self, Place};
+use crate::{glossary, layout};
 
 /// The ID of the table of contents, which is a popover in a narrow window.
 const CONTENTS: &str = "manual-contents";
@@ -38,7 +39,9 @@ pub(super) fn whole(
                 if text_lang != lang {
                     <p class="manual-notice">{ lang.text("manual-untranslated") }</p>
                 }
-                <article lang={text_lang.tag()}>{ article.html() }</article>
+                <article lang={text_lang.tag()}>
+                    { article.html() }{ terms(&name, lang) }
+                </article>
                 { neighbors(groups, &name, place) }
             </div>
             { contents(groups, &name, place) }
@@ -52,15 +55,22 @@ pub(super) fn whole(
     document(main, [title, &first_paragraph(text)], &name, place)
 }
 
-/// The first page of a site whose bundle has no manual. The header links to it all the same.
-pub(super) fn absent(place: Place<'_>) -> String {
+/// A page of a site whose bundle has no manual. The header and the stories link to it all the same.
+pub(super) fn absent(name: &str, place: Place<'_>) -> String {
     let about = [Section::Manual.name(place.lang), place.lang.text("manual-absent")];
     let main = html! {
         <main class="manual">
-            <article class="manual-column"><h1>{ about[0] }</h1><p>{ about[1] }</p></article>
+            <article class="manual-column">
+                <h1>{ about[0] }</h1><p>{ about[1] }</p>{ terms(name, place.lang) }
+            </article>
         </main>
     };
-    document(main, about, INDEX, place)
+    document(main, about, name, place)
+}
+
+/// What the glossary's page has below its Markdown.
+fn terms(name: &str, lang: Lang) -> Html {
+    html! { if name == glossary::PAGE { { glossary::list(GLOSSARY.iter().collect(), lang) } } }
 }
 
 fn document(main: Html, about: [&str; 2], name: &str, place: Place<'_>) -> String {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use figure::drawing::SceneView;
-use figure::{Cure, Story, moment, terms};
+use figure::{Cure, Story, moment};
 use scenario::story::Health;
 use sim::ids::{MINUTE, SECOND};
 use text::text;
@@ -16,7 +16,7 @@ const OWN_CLUSTER: &str = "?incident=own-cluster&a=8.5.8";
 
 /// Why it came to this, and what helps.
 pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
-    let lang = place.lang;
+    let (lang, glossary) = (place.lang, place.glossary());
     let is_early = story.task.as_ref().is_some_and(|task| task.is_early);
     let thumbnail = |step: usize| Rc::new(moment::thumbnail(&story.moments[step], lang));
     html! {
@@ -33,7 +33,7 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
                                 {
                                     <SceneView drawing={thumbnail(cause.step)} />
                                 }
-                                <p>{ terms::linked(cause.text.get(lang)) }</p>
+                                <p>{ glossary.linked(cause.text.get(lang)) }</p>
                                 <a href={format!("#step-{}", cause.step + 1)}>
                                     { lang.text("site-show-moment") }
                                 </a>
@@ -45,7 +45,7 @@ pub(super) fn ending(story: &Story, place: Place<'_>) -> Html {
             if let Some(task) = story.task.as_ref().filter(|_| !place.is_embedded) {
                 <section class="exercise" id="exercise">
                     <h2>{ lang.text("site-exercise") }</h2>
-                    { moment::moment(&task.start, "goal", Html::default(), false, lang) }
+                    { moment::moment(&task.start, "goal", Html::default(), false, &glossary) }
                     <a class="go" href={place.lab_at(&task.address)}>
                         { lang.text(if is_early { "site-prevent" } else { "site-repair" }) }
                     </a>
@@ -105,7 +105,7 @@ fn cure(cure: &Cure, place: Place<'_>) -> Html {
         <li>
             <h3>{ cure.title.get(lang) }</h3>
             <p><b {class}>{ result }</b></p>
-            <p>{ terms::linked_with_code(cure.text.get(lang)) }</p>
+            <p>{ place.glossary().linked_with_code(cure.text.get(lang)) }</p>
             <a href={place.lab_at(&cure.address)}>{ lang.text("cure-watch") }</a>
             <details>
                 <summary>{ lang.text("cure-commands") }</summary>

@@ -1,8 +1,10 @@
 //! The steps of a story, and the controls that lead through them.
 
+use explore::Comparison;
 use figure::story::Moment;
-use figure::{Story, moment, terms};
-use scenario::Text;
+use figure::{Story, moment};
+use scenario::{Saved, Text};
+use sim::Release;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
@@ -10,29 +12,37 @@ use crate::pages::{Place, rendered};
 
 /// The moments of a story, already rendered. Their pictures take most of the time of rendering a
 /// site, so a story's page and its page for frames share them.
-pub(crate) fn moments(story: &Story, lang: Lang) -> Vec<Html> {
+pub(crate) fn moments(story: &Story, place: Place<'_>) -> Vec<Html> {
+    let (lang, glossary) = (place.lang, place.glossary());
     let render = |(one, step): (&Moment, usize)| {
         // In a runbook, a step without commands keeps their room, so that the scene stays in place.
         let commands =
             html! { if story.is_runbook() { { commands(one.commands.get(lang), lang) } } };
-        rendered(moment::moment(one, &format!("step-{step}"), commands, true, lang))
+        rendered(moment::moment(one, &format!("step-{step}"), commands, true, &glossary))
     };
     let texts = story.moments.iter().zip(1..).map(render);
     texts.map(|text| Html::from_html_unchecked(text.into())).collect()
 }
 
 /// All steps; the script shows one at a time. A comparison opens on its outcome, which is step 0.
-pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
+pub(super) fn steps(
+    story: &Story,
+    moments: &[Html],
+    releases: &Comparison,
+    place: Place<'_>,
+) -> Html {
     let lang = place.lang;
     let count = story.moments.len();
     let (first, shown) = if story.is_comparison() { ("0", count) } else { ("1", 1) };
     let (title, opening) = (story.title.get(lang), story.opening.get(lang));
     let sides: Vec<String> = story.releases.iter().map(|it| figure::release(*it, lang)).collect();
+    let issue = figure::issue(&story.id).map(|(name, _)| name);
     html! {
         <article class={classes!("story", story.is_runbook().then_some("runbook"))}
-            data-story={story.id.clone()} data-first={first}
+            data-story={story.id.clone()} data-first={first} data-search={search(story, place)}
             data-releases={story.releases.names().join(" ")} data-sides={sides.join("|")}>
             <p class="story-name">
+                if let Some(issue) = &issue { <b>{ issue }</b>{ " · " } }
                 { text!(lang, "figure-simulation", title) }
                 if !story.is_comparison() && !opening.is_empty() {
                     { format!(" · {opening}") }
@@ -51,6 +61,7 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
                     </div>
                 }) }
             </div>
+            { last_words(story, issue, releases, lang) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}>
                 <button type="button" class="go">{ lang.text("figure-live-return") }</button>
@@ -58,10 +69,36 @@ pub(super) fn steps(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
             </div>
             <p class="unseen" role="status"></p>
             <dialog class="lab" aria-label={lang.text("figure-lab")}>
+                <p role="status">{ lang.text("figure-search-loading") }</p>
                 <button type="button">{ lang.text("figure-return") }</button>
             </dialog>
         </article>
     }
+}
+
+/// The last slide, with the issue and the first release that has its fix. The script puts the
+/// causes and cures before these.
+fn last_words(story: &Story, issue: Option<String>, releases: &Comparison, lang: Lang) -> Html {
+    let fix = Release::ALL.into_iter().find(|it| story.releases[0] < *it && releases.is_fix(*it));
+    html! {
+        <div class="ending" tabindex="0">
+            if issue.is_some() || fix.is_some() {
+                <p class="last-words">
+                    if let Some(issue) = issue { <span>{ issue }</span> }
+                    if let Some(release) = fix {
+                        <b class="whole">{ text!(lang, "figure-fixed", release) }</b>
+                    }
+                </p>
+            }
+        </div>
+    }
+}
+
+/// The address of the story's cluster in the lab, if it has two releases to search.
+fn search(story: &Story, place: Place<'_>) -> Option<String> {
+    story.releases.pair()?;
+    let saved = Saved::opening(story.scenario.clone());
+    Some(place.lab_at(&saved.query().unwrap_or_else(|| format!("#{}", saved.link()))))
 }
 
 fn controls(story: &Story, lang: Lang) -> Html {
@@ -77,7 +114,8 @@ fn controls(story: &Story, lang: Lang) -> Html {
             </ol>
             <span class="step-count" data-all={text!(lang, "figure-step-count", count)}></span>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
-                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}>
+                data-next={lang.text("figure-next")} data-end={lang.text("site-what-helps")}
+                data-search={lang.text("figure-search")}>
                 { lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" }) }
             </button>
             <button type="button" class="stage" aria-label={lang.text("figure-full-screen")}>
@@ -112,7 +150,7 @@ fn doors(story: &Story, step: usize, place: Place<'_>) -> Html {
                         { lang.text(if has_reasons { "figure-why" } else { "figure-more" }) }
                     </summary>
                     <div tabindex="0">
-                        <p>{ terms::linked_with_code(more) }</p>
+                        <p>{ place.glossary().linked_with_code(more) }</p>
                         if !typed.is_empty() { { commands(typed, lang) } }
                         if let Some(causes) = causes {
                             <h3>{ lang.text("figure-what-happened") }</h3>

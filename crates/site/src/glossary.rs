@@ -1,0 +1,24 @@
+//! The list of terms: a page of the manual, and the end of a single file.
+
+use figure::terms;
+use text::Lang;
+use view::words::glossary::Entry;
+use yew::{Html, html};
+
+/// The path of the manual's page, within the folder of its language.
+pub(crate) const PAGE: &str = "docs/glossary.html";
+
+/// The terms in alphabetical order, with the meanings that their tooltips have.
+pub(crate) fn list(mut entries: Vec<&Entry>, lang: Lang) -> Html {
+    entries.sort_by_key(|entry| entry.term.to_lowercase());
+    html! {
+        <dl class="glossary" id="terms">
+            { for entries.into_iter().map(|entry| html! {
+                <div id={format!("term-{}", entry.id)}>
+                    <dt>{ terms::name(entry, lang) }</dt>
+                    <dd>{ entry.meaning(lang) }</dd>
+                </div>
+            }) }
+        </dl>
+    }
+}
