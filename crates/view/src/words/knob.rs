@@ -234,8 +234,8 @@ const WORDS: [Words; Knob::ALL.len()] = [
         question: "behavior-answer-words",
         values: &[
             ("value-success-alone", "7.3"),
-            ("value-pd-words-stray-quote", "pd#8309"),
-            ("value-pd-words", "8.2"),
+            ("value-pd-words-stray-quote", "pd#6927"),
+            ("value-pd-words", "pd#8309"),
         ],
     },
     Words {
