@@ -1,15 +1,27 @@
 //! A run in every release, and the search for runs that end differently.
 
+use std::fmt::Write as _;
+
 use commands::Condition;
 use explore::script::Action;
-use explore::{Aspect, Comparison, Finding, Goal, Host, OneCore, Outcome, Rerun, Search};
+use explore::{Answer, Aspect, Comparison, Finding, Goal, Host, OneCore, Outcome, Rerun, Search};
+use scenario::story::Health;
 use scenario::{Run, Saved, Scenario, library};
 use sim::Release;
 use sim::release::Knob;
 use site::sides;
+use tests::golden;
+use view::Lang;
 
 fn recorded(id: &str) -> Comparison {
     sides::recorded(id).expect("each incident is recorded")
+}
+
+/// The first act of the tour and each incident, with its comparison.
+fn stories() -> impl Iterator<Item = (Scenario, Comparison)> {
+    let act = library::tour().find_map(library::load).expect("the tour has an act");
+    let incidents = library::ids().map(|id| (library::load(id).expect("it is one"), recorded(id)));
+    [(act, Comparison::of_first_act())].into_iter().chain(incidents)
 }
 
 /// The fact that an `expect` line speaks of, and whether the condition says that it is there.
@@ -66,9 +78,9 @@ fn tikv_18440_is_fixed_in_8_5_5_by_two_behaviors() {
     };
     let behaviors = &comparison.boundaries.iter().find(is_fix).expect("it is one").behaviors;
     assert_eq!(behaviors.knobs, [Knob::LearnersOnDemotion, Knob::OrphanedPeers]);
-    assert!(behaviors.are_together && comparison.is_fix(Release::V8_5_5));
-    // These mend the recovery itself, and still lose the replica.
-    assert!(!comparison.is_fix(Release::V8_5_2) && !comparison.is_fix(Release::V7_5_7));
+    assert!(behaviors.are_together);
+    let story = library::load("tikv-18440").expect("it is an incident");
+    assert_eq!(comparison.first_fixed(&story), Some(Release::V8_5_5));
     let upgrades = [Release::V8_5_5, Release::V8_5_7, Release::V8_5_8];
     assert_eq!(comparison.upgrades(Release::V8_5_2), upgrades);
     let old = &comparison.group(Release::V5_4_3).expect("it has a group").outcome;
@@ -76,16 +88,124 @@ fn tikv_18440_is_fixed_in_8_5_5_by_two_behaviors() {
 }
 
 #[test]
-fn every_release_gets_an_answer_that_names_what_an_upgrade_leaves() {
-    for (id, release, told) in [
-        ("tikv-18440", Release::V8_5_2, "8.5.5–8.5.8 prevents this: a TiFlash replica of"),
-        ("tikv-18440", Release::V7_5_2, "In 7.5.7, 8.5.2–8.5.4, applications still notice"),
-        ("tikv-18440", Release::V5_4_3, "says nothing about 5.4.3"),
-        ("tikv-17875", Release::V8_5_7, "An upgrade to 8.5.8 would make it end worse"),
-    ] {
-        let advice = recorded(id).advice(release, view::Lang::En).expect("it was played");
-        assert!(advice.contains(told), "{id}, {release}: {advice}");
+fn fixed_in_and_the_advice_obey_their_rules_for_every_question_and_release() {
+    let (mut fixes, mut upgrades) = (0, 0);
+    for (story, comparison) in stories() {
+        let facts = |release| comparison.group(release).and_then(|it| it.outcome.facts());
+        for question in comparison.questions(&story) {
+            let name = format!("{}: {}", story.id, question.text(Lang::En));
+            let common = comparison.common();
+            let has_harm = |release| {
+                let mut own = facts(release).into_iter().flatten();
+                own.any(|fact| Some(fact.aspect) == question.aspect && !common.contains(fact))
+            };
+            for (fix, _) in question.rows(&[]).into_iter().filter_map(|row| row.fix) {
+                let line = Release::ALL.into_iter().filter(|it| it.line() == fix.line());
+                let (before, from): (Vec<Release>, Vec<Release>) = line.partition(|it| *it < fix);
+                assert!(before.last().is_some_and(|it| question.answer(*it).is_affected()));
+                for release in from {
+                    assert!(!has_harm(release), "{name} {release}");
+                    assert_eq!(question.answer(release), Answer::Yes, "{name} {release}");
+                }
+                fixes += 1;
+            }
+            for present in Release::ALL {
+                let Some(advised) = question.advised(present) else { continue };
+                assert_eq!(advised.newest_of_line(), Some(advised), "{name} {present}");
+                assert!(present < advised && !has_harm(advised), "{name} {present}");
+                let [own, then] = [present, advised].map(|it| facts(it).expect("it can be played"));
+                for new in then.difference(own) {
+                    assert!(question.aspect < Some(new.aspect), "{name} {present}: {new:?}");
+                }
+                upgrades += 1;
+            }
+        }
     }
+    assert!(10 < fixes && 100 < upgrades, "{fixes} {upgrades}");
+}
+
+#[test]
+fn a_fix_that_was_taken_back_is_no_fix_and_leads_to_the_outage() {
+    for id in ["tikv-17875", "cache-masks-the-change"] {
+        let (story, comparison) = (library::load(id).expect("it is an incident"), recorded(id));
+        let question = comparison.question(&story);
+        assert_eq!(question.answer(Release::V8_5_7), Answer::TakenBack);
+        assert_eq!(question.fixed_in(Release::V8_5_7), None);
+        assert!(Release::ALL.into_iter().all(|it| question.advised(it).is_none()));
+        let (early, why) = question.taken_back().expect("8.5.8 has taken it back");
+        let why = library::load(why).expect("it is an incident");
+        assert_eq!(why.releases.pair(), Some([early, Release::V8_5_8]));
+    }
+}
+
+#[test]
+fn a_cure_that_helps_or_names_a_release_upgrades_to_the_newest_of_a_line() {
+    let newest = Release::ALL.into_iter().filter_map(Release::newest_of_line);
+    let newest = Vec::from_iter(newest.map(Release::last_patch));
+    let mut checked = 0;
+    for (story, _) in stories() {
+        for step in story.steps.iter().filter(|step| step.optional) {
+            let mut outcomes = step.looks.iter().filter_map(|look| look.outcome.as_ref());
+            let helps = outcomes.any(|(health, _)| *health == Health::Whole);
+            for line in &step.lines {
+                if let Some((_, release)) = line.written.split_once("upgrade regionscope v")
+                    && (helps || step.title.en.contains(release))
+                {
+                    assert!(newest.contains(&release), "{}: {}", story.id, line.written);
+                    checked += 1;
+                }
+            }
+        }
+    }
+    assert!(7 < checked, "{checked}");
+}
+
+#[test]
+fn each_story_has_the_recorded_question_and_answer() {
+    let mut printed = String::new();
+    for (story, comparison) in stories() {
+        let question = comparison.question(&story);
+        let mut lines = vec![format!("# {}", story.id)];
+        for lang in Lang::ALL {
+            lines.extend([question.text(lang), question.summary(story.releases[0], lang)]);
+            lines.extend(question.common(lang));
+        }
+        for row in question.rows(&story.releases) {
+            let bars = row.bars.iter().map(|bar| match row.bars.len() {
+                1 => bar.answer.text(Lang::En),
+                _ => format!("{} ({})", bar.answer.text(Lang::En), bar.span(Lang::En)),
+            });
+            let fix = row.fix.iter().map(|(fix, by)| format!("fixed in {fix} {}", by.join(" ")));
+            let cells = Vec::from_iter(bars.chain(fix));
+            lines.push(format!("    {}: {}", row.names.join(", "), cells.join(" | ")));
+        }
+        writeln!(printed, "{}\n", lines.join("\n")).expect("a string takes all");
+    }
+    golden::compare("questions.golden", &printed);
+}
+
+#[test]
+fn the_ending_of_the_tour_has_what_the_first_act_really_does() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/explore/first-act.txt");
+    expect_test::expect_file![file].assert_eq(&sides::first_act().to_string());
+}
+
+/// From 8.5.7 on, a recovery that has timed out takes 40 s longer to fail.
+#[test]
+fn a_recovery_that_ends_late_is_awaited() {
+    let file = "scenario late\nend 30s\nstore 1,2,3,4 tikv\ntable a.b\n\
+                region 10 before a.b leader 1 voters 1 2 3\n\
+                region 20 table a.b rows .. leader 1 voters 1 2 4\n\
+                region 30 after a.b leader 1 voters 1 2 3\n\
+                step\nwait 30s\nload a.b 1/s\nslow disk of 4 by 20m\n\
+                pd-ctl unsafe remove-failed-stores --auto-detect";
+    let run = Rerun::of(Saved::opening(Scenario::parse("late", file).expect("it is sound")));
+    let has = |release, aspect| {
+        run.outcome(release).has(&explore::Fact { aspect, subject: String::new() })
+    };
+    assert!(has(Release::V7_5_2, Aspect::RecoveryFailed));
+    assert!(has(Release::V8_5_8, Aspect::RecoveryFailed));
+    assert!(has(Release::V6_5_0, Aspect::RecoveryStuck));
 }
 
 /// Before 7.0, `PROGRESS` stays 1 when a TiFlash store is given up.

@@ -60,7 +60,7 @@ impl Host for Cores {
     fn show(&self, progress: explore::Progress<'_>) {
         let count = || self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let text = match progress {
-            explore::Progress::Played(..) => {
+            explore::Progress::Played => {
                 format!("{} of {} releases", count(), Release::ALL.len())
             }
             explore::Progress::Tried { .. } => format!("try {}", count()),

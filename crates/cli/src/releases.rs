@@ -1,12 +1,13 @@
-//! `regionscope releases`: one run in every release, and the releases grouped by how it ends.
+//! `regionscope releases`: one question about a run, and how each release answers it.
 
 use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::Args;
-use explore::{Behaviors, Comparison, Fact, Group, Outcome, Rerun};
+use explore::{Behaviors, Comparison, Fact, Group, Outcome, Question, Rerun, is_lts};
 use serde_json::{Value, json};
 use sim::Release;
+use sim::ids::MINUTE;
 use view::Lang;
 
 use crate::Ending;
@@ -16,6 +17,9 @@ use crate::terminal::{self, BOLD};
 
 /// The version of the JSON of `releases` and `search`.
 pub(crate) const FORMAT: u64 = 1;
+
+/// The simulated hours from which a run takes minutes to play in every release.
+const LONG_RUN_HOURS: u64 = 4;
 
 /// The run to play, and the form of the result.
 #[derive(Args)]
@@ -30,51 +34,95 @@ pub(crate) struct Options {
     json: bool,
 }
 
-/// Prints the groups, the boundaries between them, and the upgrades that help.
+/// Plays the run in every release, and prints the answer for the user's release first.
 pub(crate) fn releases(options: &Options) -> Result<Ending> {
     let saved = options.source.load()?;
     let own = saved.record.worlds.first().and_then(|(release, _)| *release);
     let present = options.tikv.or(own).unwrap_or(saved.scenario.releases[0]);
-    let id = saved.scenario.id.clone();
-    let comparison = Comparison::of(&Rerun::of(saved), &Cores::begin());
+    let scenario = saved.scenario.clone();
+    let rerun = Rerun::of(saved);
+    let hours = rerun.length().0 / (60 * MINUTE);
+    if LONG_RUN_HOURS <= hours {
+        terminal::print_note(&format!(
+            "This will take long: each of {} releases has to play {hours} simulated hours. \
+             Ctrl-C stops it, and a shorter run is answered sooner.",
+            Release::ALL.len()
+        ));
+    }
+    let comparison = Comparison::of(&rerun, &Cores::begin());
+    let questions = comparison.questions(&scenario);
     let mut out = terminal::stdout();
     if options.json {
-        serde_json::to_writer_pretty(&mut out, &report(&id, &comparison, present))?;
+        let report = report(&scenario.id, &comparison, &questions[0], present);
+        serde_json::to_writer_pretty(&mut out, &report)?;
         writeln!(out)?;
     } else {
-        print(&mut out, &comparison, present)?;
+        print_answer(&mut out, &questions[0], present)?;
+        print_rows(&mut out, &questions[0], present)?;
+        print_deciding(&mut out, &questions[0])?;
+        if 1 < questions.len() {
+            writeln!(out, "\n{BOLD}Other questions that releases answer differently{BOLD:#}")?;
+        }
+        for other in &questions[1..] {
+            writeln!(out, "{}", wrapped(&other.text(Lang::En), "    ", "    "))?;
+            writeln!(out, "{}", wrapped(&other.summary(present, Lang::En), "      ", "      "))?;
+        }
     }
     out.flush()?;
     Ok(Ending::AsExpected)
 }
 
-fn print(out: &mut impl Write, comparison: &Comparison, present: Release) -> io::Result<()> {
+fn print_answer(out: &mut impl Write, question: &Question<'_>, present: Release) -> io::Result<()> {
     let lang = Lang::En;
-    // The harm of all releases is often the worst, and the groups leave it out.
-    let common = comparison.describe_common(lang);
-    if !common.is_empty() {
-        writeln!(out, "{BOLD}{}{BOLD:#}", lang.text("releases-common"))?;
-        common.iter().try_for_each(|it| writeln!(out, "{}", wrapped(it, "    ", "      ")))?;
-        writeln!(out)?;
+    writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&question.text(lang), "", ""))?;
+    writeln!(out, "{}", wrapped(&question.summary(present, lang), "", ""))?;
+    if question.advised(present).is_some() {
+        writeln!(out, "{}", wrapped(lang.text("releases-no-repair"), "", ""))?;
     }
-    for group in &comparison.groups {
-        let sign = figure::strip::sign(comparison.standing(group));
-        let ranges = Comparison::ranges(&group.releases, lang);
-        writeln!(out, "{BOLD}{}{BOLD:#}", wrapped(&format!("{sign} {ranges}"), "", "  "))?;
-        for clause in comparison.describe(group, lang) {
-            writeln!(out, "{}", wrapped(&clause, "    ", "      "))?;
+    if let Some((_, incident)) = question.taken_back() {
+        writeln!(out, "To see that outage: regionscope contrast {incident}")?;
+    }
+    if let Some(common) = question.common(lang) {
+        writeln!(out, "{}", wrapped(&common, "", ""))?;
+    }
+    Ok(())
+}
+
+/// A line for each bar, and then the releases that have no row.
+fn print_rows(out: &mut impl Write, question: &Question<'_>, present: Release) -> io::Result<()> {
+    let lang = Lang::En;
+    let mut lines = Vec::new();
+    for row in question.rows(&[present]) {
+        for bar in &row.bars {
+            let releases = if row.bars.len() == 1 { lang.list(&row.names) } else { bar.span(lang) };
+            lines.push((releases, bar.answer));
         }
     }
-    for boundary in &comparison.boundaries {
-        let (from, to) = (boundary.from, boundary.to);
+    let width = lines.iter().map(|(releases, _)| releases.len()).max().unwrap_or(0);
+    writeln!(out)?;
+    for (releases, answer) in lines {
+        writeln!(out, "    {releases:width$}  {} {}", answer.sign(), answer.text(lang))?;
+    }
+
+    writeln!(out, "\n{BOLD}Older releases, previews and branches{BOLD:#}")?;
+    for (answer, mut releases) in question.by_answer() {
+        releases.retain(|release| !is_lts(release));
+        if !releases.is_empty() {
+            let (sign, releases) = (answer.sign(), Comparison::ranges(&releases, lang));
+            let line = format!("{sign} {}: {releases}", answer.text(lang));
+            writeln!(out, "{}", wrapped(&line, "    ", "      "))?;
+        }
+    }
+    Ok(())
+}
+
+fn print_deciding(out: &mut impl Write, question: &Question<'_>) -> io::Result<()> {
+    for boundary in question.deciding() {
         writeln!(out, "\n{BOLD}{}{BOLD:#}", boundary.title())?;
-        for clause in comparison.describe_change(boundary, lang) {
+        for clause in question.describe_change(boundary, Lang::En) {
             writeln!(out, "{}", wrapped(&clause, "    ", "      "))?;
         }
-        print_behaviors(out, &boundary.behaviors, from, to)?;
-    }
-    if let Some(advice) = comparison.advice(present, lang) {
-        writeln!(out, "\n{}", wrapped(&advice, "", ""))?;
+        print_behaviors(out, &boundary.behaviors, boundary.from, boundary.to)?;
     }
     Ok(())
 }
@@ -98,7 +146,8 @@ pub(crate) fn wrapped(text: &str, first: &str, others: &str) -> String {
     textwrap::fill(text, options.initial_indent(first).subsequent_indent(others))
 }
 
-fn report(id: &str, comparison: &Comparison, present: Release) -> Value {
+fn report(id: &str, comparison: &Comparison, question: &Question<'_>, present: Release) -> Value {
+    let common = comparison.common();
     let names = |releases: &[Release]| Vec::from_iter(releases.iter().map(|it| it.name()));
     let group = |group: &Group| {
         let facts = group.outcome.facts().into_iter().flatten().map(|it| {
@@ -110,12 +159,14 @@ fn report(id: &str, comparison: &Comparison, present: Release) -> Value {
             Outcome::NotApplicable(command) => Some(command),
             Outcome::Ends(_) => None,
         };
+        let mut own = group.outcome.facts().into_iter().flatten();
+        let is_affected = own.any(|fact| fact.is_harm() && !common.contains(fact));
         json!({
             "releases": names(&group.releases),
             "outcome": {
                 "applicable": lacks.is_none(),
                 "lacks": lacks,
-                "affected": comparison.standing(group).is_affected(),
+                "affected": is_affected,
                 "facts": Vec::from_iter(facts),
             },
         })
@@ -136,6 +187,8 @@ fn report(id: &str, comparison: &Comparison, present: Release) -> Value {
         "boundaries": Vec::from_iter(boundaries),
         "release": present.name(),
         "upgrades": names(&comparison.upgrades(present)),
+        "question": question.text(Lang::En),
+        "advised": question.advised(present).map(Release::last_patch),
     })
 }
 

@@ -1,8 +1,5 @@
 //! The services of the program or the worker in which an exploration runs.
 
-use sim::Release;
-
-use crate::Outcome;
 use crate::script::Action;
 
 /// Cores, a clock and a screen. No result depends on them, except for where a search stops.
@@ -29,8 +26,8 @@ impl Host for OneCore {}
 /// A piece of work that is done.
 #[derive(Clone, Copy, Debug)]
 pub enum Progress<'a> {
-    /// The run was played in a release. Other seeds may yet show that luck decided.
-    Played(Release, &'a Outcome),
+    /// The run was played in a release. Some are played again later, with other seeds.
+    Played,
     /// A sequence was tried.
     Tried {
         actions: &'a [Action],

@@ -18,7 +18,7 @@ mod search;
 pub mod shrink;
 mod rerun;
 
-pub use comparison::{Boundary, Comparison, Group, Standing};
+pub use comparison::{Answer, Bar, Boundary, Comparison, Group, Question, Row, is_lts};
 pub use deciding::Behaviors;
 pub use host::{Host, OneCore, Progress};
 pub use outcome::{Aspect, Fact, Outcome};

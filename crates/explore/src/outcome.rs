@@ -3,18 +3,17 @@
 use std::collections::BTreeSet;
 
 use commands::{Condition, has_rows, holds};
-use sim::event::RecoveryStage;
 use sim::ids::{MINUTE, SECOND};
 use sim::region::Peer;
 use sim::store::{Engine, StoreState};
 use sim::tidb::Table;
-use sim::{Cluster, Millis};
+use sim::{Cluster, DeadReason, Millis};
 use text::{Lang, text};
 
 /// A way in which a run can end badly, the most harmful first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Aspect {
-    /// A table has lost acknowledged writes.
+    /// A table has lost acknowledged writes, or the rows of a Region that was created empty.
     LostWrites,
     /// Rows of a table cannot be written.
     Unavailable,
@@ -27,7 +26,8 @@ pub enum Aspect {
     StuckStore,
     /// A member on a running store stays behind its leader's log.
     LaggingMembers,
-    /// Regions list members that cannot answer.
+    /// Regions list members that cannot answer. The subject is a store that runs without its
+    /// replica; members on stores that are stopped or removed have none.
     DeadMembers,
     /// Lookups of store addresses keep failing.
     Lookups,
@@ -85,20 +85,20 @@ impl Aspect {
         }
     }
 
-    /// The key of the clause that states it.
-    fn text_key(self) -> &'static str {
-        match self {
-            Aspect::LostWrites => "fact-lost-writes",
-            Aspect::Unavailable => "fact-unavailable",
-            Aspect::RecoveryStuck => "fact-recovery-stuck",
-            Aspect::RecoveryFailed => "fact-recovery-failed",
-            Aspect::TiflashMissing => "fact-tiflash-missing",
+    /// A few words without a subject, which follow a Yes or a No.
+    pub(crate) fn brief(self, lang: Lang) -> &'static str {
+        lang.text(match self {
+            Aspect::LostWrites => "harm-rows-lost",
+            Aspect::Unavailable => "harm-writes-fail",
+            Aspect::RecoveryStuck => "harm-recovery-hangs",
+            Aspect::RecoveryFailed => "harm-recovery-fails",
+            Aspect::TiflashMissing => "harm-tiflash-missing",
             Aspect::StuckStore => "fact-stuck-store",
-            Aspect::LaggingMembers => "fact-lagging-members",
-            Aspect::DeadMembers => "fact-dead-members",
+            Aspect::LaggingMembers => "harm-replica-behind",
+            Aspect::DeadMembers => "harm-dead-members",
             Aspect::Lookups => "fact-failing-lookups",
-            Aspect::Refused => "fact-refused",
-        }
+            Aspect::Refused => "harm-refusal",
+        })
     }
 }
 
@@ -106,7 +106,7 @@ impl Aspect {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Fact {
     pub aspect: Aspect,
-    /// The table or the command that it is about; empty if it is about the cluster.
+    /// The table, the store or the command that it is about; empty if it is about the cluster.
     pub subject: String,
 }
 
@@ -121,18 +121,41 @@ impl Fact {
         Fact::texts([self], lang).concat()
     }
 
-    /// One clause for each aspect among sorted facts. It names the first three subjects.
+    /// One clause for each aspect among sorted facts.
     pub fn texts<'a>(facts: impl IntoIterator<Item = &'a Fact>, lang: Lang) -> Vec<String> {
         let facts = Vec::from_iter(facts);
         let clause = |alike: &[&Fact]| {
-            let named = Vec::from_iter(alike.iter().take(3).map(|fact| fact.subject.clone()));
-            let mut subject = lang.list(&named);
-            if named.len() < alike.len() {
-                subject = text!(lang, "fact-more", subject, count = alike.len() - named.len());
-            }
-            lang.format(alike[0].aspect.text_key(), &[("subject", &subject)])
+            lang.format(alike[0].text_key(), &[("subject", &Fact::subjects(alike, lang))])
         };
-        facts.chunk_by(|one, next| one.aspect == next.aspect).map(clause).collect()
+        facts.chunk_by(|one, next| one.text_key() == next.text_key()).map(clause).collect()
+    }
+
+    /// "a, b and c", or the first two and the number of the others.
+    pub(crate) fn subjects(facts: &[&Fact], lang: Lang) -> String {
+        let names = Vec::from_iter(facts.iter().map(|fact| fact.subject.clone()));
+        match &names[..] {
+            [] | [_] => names.concat(),
+            [first @ .., last] if first.len() < 3 => {
+                text!(lang, "fact-and", first = lang.list(first), last)
+            }
+            _ => text!(lang, "fact-more", first = lang.list(&names[..2]), count = names.len() - 2),
+        }
+    }
+
+    fn text_key(&self) -> &'static str {
+        match self.aspect {
+            Aspect::LostWrites => "fact-lost-writes",
+            Aspect::Unavailable => "fact-unavailable",
+            Aspect::RecoveryStuck => "fact-recovery-stuck",
+            Aspect::RecoveryFailed => "fact-recovery-failed",
+            Aspect::TiflashMissing => "fact-tiflash-missing",
+            Aspect::StuckStore => "fact-stuck-store",
+            Aspect::LaggingMembers => "fact-lagging-members",
+            Aspect::DeadMembers if self.subject.is_empty() => "fact-dead-members",
+            Aspect::DeadMembers => "fact-destroyed-members",
+            Aspect::Lookups => "fact-failing-lookups",
+            Aspect::Refused => "fact-refused",
+        }
     }
 }
 
@@ -165,12 +188,19 @@ const LOOK_EVERY_MS: u64 = 30 * SECOND;
 /// The looks in a row that have to agree. They span a minute, in which each Region reports once.
 const STEADY_LOOKS: usize = 3;
 
-/// The longest time that a cluster gets to settle. It covers a recovery's timeout, and the ten
-/// minutes after which a leader reports a peer as down.
+/// The longest time that a cluster gets to settle, unless a recovery is under way. It covers the
+/// ten minutes after which a leader reports a peer as down.
 pub(crate) const LONGEST_SETTLING_MS: u64 = 12 * MINUTE;
+
+/// A recovery is stuck if it still runs so long after its own deadline.
+const RECOVERY_OVERDUE_MS: u64 = 2 * MINUTE;
+
+/// A recovery is also stuck if it still runs so long after the run, whatever its `--timeout`.
+const LONGEST_RECOVERY_MS: u64 = 60 * MINUTE;
 
 /// Looks at a cluster until it has settled, so that a release that is merely slower ends alike.
 pub(crate) struct Settling {
+    began: Millis,
     deadline: Millis,
     failed_resolves: u64,
     last: BTreeSet<Fact>,
@@ -183,9 +213,10 @@ impl Settling {
     /// Begins after the last action of a run.
     pub(crate) fn begin(cluster: &Cluster) -> Settling {
         let failed_resolves = cluster.failed_resolves();
-        let deadline = cluster.now().after(LONGEST_SETTLING_MS);
+        let began = cluster.now();
+        let deadline = began.after(LONGEST_SETTLING_MS);
         let (last, lasting) = Default::default();
-        Settling { deadline, failed_resolves, last, lasting, steady_looks: 0 }
+        Settling { began, deadline, failed_resolves, last, lasting, steady_looks: 0 }
     }
 
     /// The moment of the next look; `None` once the cluster has settled.
@@ -202,6 +233,14 @@ impl Settling {
         self.steady_looks = if facts == self.last && !is_busy { self.steady_looks + 1 } else { 1 };
         self.lasting = facts.intersection(&self.last).cloned().collect();
         self.last = facts;
+
+        // A recovery has no outcome before it ends. PD moves its deadline when a failed recovery
+        // begins to leave the force leader stage, which takes longer in some releases.
+        if is_recovering(cluster) {
+            let latest = self.began.after(LONGEST_RECOVERY_MS);
+            let due = cluster.pd().recovery().deadline().min(latest);
+            self.deadline = self.deadline.max(due.after(RECOVERY_OVERDUE_MS));
+        }
     }
 
     pub(crate) fn finish(self) -> BTreeSet<Fact> {
@@ -210,8 +249,7 @@ impl Settling {
 }
 
 fn is_recovering(cluster: &Cluster) -> bool {
-    let ended = [RecoveryStage::Idle, RecoveryStage::Finished, RecoveryStage::Failed];
-    !ended.contains(&cluster.pd().recovery().stage())
+    cluster.pd().recovery().stage().is_running()
 }
 
 /// The harms of the present moment, by the conditions that scenario files have for them.
@@ -238,7 +276,16 @@ fn facts(cluster: &Cluster, have_lookups_failed: bool) -> BTreeSet<Fact> {
         info.pending_peers.iter().any(|peer| cluster.dead_reason(info.region.id, *peer).is_none())
     });
     note(Aspect::LaggingMembers, "", is_lagging);
-    note(Aspect::DeadMembers, "", holds(&Condition::DeadPeers { at_least: 1 }, cluster));
+    if holds(&Condition::DeadPeers { at_least: 1 }, cluster) {
+        let dead = cluster.dead_peers();
+        let (destroyed, lost): (Vec<_>, Vec<_>) =
+            dead.iter().partition(|(_, _, reason)| *reason == DeadReason::NoPeerOnStore);
+        for (_, peer, _) in &destroyed {
+            note(Aspect::DeadMembers, &peer.store.to_string(), true);
+        }
+        // The condition also counts the members of a Region whose stores have all stopped.
+        note(Aspect::DeadMembers, "", !lost.is_empty() || destroyed.is_empty());
+    }
     note(Aspect::Lookups, "", have_lookups_failed);
     facts
 }

@@ -1,8 +1,8 @@
 //! A run that can be played with any behaviors and any seed.
 
-use scenario::{Record, Replay, Request, Run, Saved, Scenario};
+use scenario::{Record, Replay, Request, Run, Saved, Scenario, Wait};
 use sim::config_fault::ConfigFault;
-use sim::{Cluster, Knobs, Refusal, Setup};
+use sim::{Cluster, Knobs, Millis, Refusal, Setup};
 
 use crate::outcome::Settling;
 use crate::script::Action;
@@ -29,6 +29,28 @@ impl Rerun {
         let awaits_script = record.begin_all(&scenario);
         record.keep_clusters(1);
         Rerun { scenario, record, awaits_script }
+    }
+
+    /// Takes all steps of a story, which shows nothing of the time between the last and its `end`.
+    pub fn of_story(story: &Scenario) -> Rerun {
+        let mut saved = Saved::opening(Scenario { end: Millis::ZERO, ..story.clone() });
+        // An act of the tour opens after its first step, which would count as a run that has begun.
+        (saved.record.inputs, saved.record.until) = (Vec::new(), Millis::ZERO);
+        Rerun::of(saved)
+    }
+
+    /// The simulated time that each release takes at least.
+    pub fn length(&self) -> Millis {
+        let mut waited = Millis::ZERO;
+        if self.awaits_script {
+            let steps = self.scenario.steps.iter().filter(|step| !step.optional);
+            for line in steps.flat_map(|step| &step.lines) {
+                if let Request::Wait(Wait::For(ms)) = line.request {
+                    waited = waited.after(ms);
+                }
+            }
+        }
+        waited.max(self.record.until)
     }
 
     /// The outcome in one release, with the run's own seed.
@@ -68,6 +90,14 @@ impl Playable for Rerun {
         let mut facts = settling.finish();
         for (request, _) in refusals(&run) {
             facts.insert(Fact { aspect: Aspect::Refused, subject: request.to_string() });
+        }
+        // Nobody need have written to a Region for its rows to be lost. A search leaves this out,
+        // since the `expect` lines of a finding cannot state it.
+        let cluster = &run.worlds()[0].cluster;
+        for table in cluster.tidb().tables() {
+            if 0 < cluster.client_stats().created_empty_in(table.id) {
+                facts.insert(Fact { aspect: Aspect::LostWrites, subject: table.name.clone() });
+            }
         }
         Outcome::Ends(facts)
     }

@@ -1,137 +1,183 @@
-//! The strip of all releases: one cell for each, and below it how each group ends and why.
+//! One question for all releases: the answer in a sentence, and a row of bars for each LTS line.
+//!
+//! All questions are in the HTML, and `strip.css` shows the one that the menu has selected. So the
+//! menu needs no script, and is the same in static and live pages.
 
-use explore::{Comparison, Standing};
+use std::collections::BTreeMap;
+
+use explore::{Answer, Question, Row};
 use sim::Release;
 use text::{Lang, text};
 use yew::{Callback, Html, classes, html};
 
+use crate::header::folder;
+
 /// The effect of a click on a release.
-pub enum Choice<'a> {
-    /// It follows this address, if there is one.
-    Link(&'a dyn Fn(Release) -> Option<String>),
+pub enum Choice {
+    /// It follows the release's address, if there is one.
+    Link(BTreeMap<Release, String>),
     /// It is reported.
     Button(Callback<Release>),
 }
 
-/// The mark of a standing, which tells it without color.
-pub fn sign(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Broken => "✗",
-        Standing::Flawed => "!",
-        Standing::Spared => "✓",
-        Standing::Alike => "=",
-        Standing::NotApplicable => "–",
-    }
+/// The surroundings of the questions.
+pub struct Strip<'a> {
+    /// The releases on the screen. The answer is for the first.
+    pub shown: &'a [Release],
+    pub choice: Choice,
+    /// The way to the site's root, if the site has the pages of the incidents.
+    pub root: Option<&'a str>,
+    pub lang: Lang,
 }
 
-fn class(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Broken => "is-broken",
-        Standing::Flawed => "is-flawed",
-        Standing::Spared => "is-spared",
-        Standing::Alike => "is-alike",
-        Standing::NotApplicable => "is-void",
-    }
-}
-
-/// The cells by line, with the `shown` releases outlined. Releases that the comparison lacks so far
-/// have empty cells.
-pub fn cells(comparison: &Comparison, shown: &[Release], choice: &Choice<'_>, lang: Lang) -> Html {
-    let mut releases = Release::ALL;
-    releases.sort_by_key(|release| release.is_interim());
-    let lines = releases.chunk_by(|one, next| one.line() == next.line()).map(|line| {
-        let fix = line.iter().find(|release| comparison.is_fix(**release));
+impl Strip<'_> {
+    /// The first question with its answers, and the others in a menu. `lead` precedes each.
+    pub fn html(&self, questions: &[Question<'_>], lead: &str) -> Html {
+        let lang = self.lang;
+        let texts = Vec::from_iter(questions.iter().map(|question| question.text(lang)));
+        let space = if lead.is_empty() || lang == Lang::Zh { "" } else { " " };
         html! {
-            <div class="strip-line">
-                <div>{ for line.iter().map(|it| cell(comparison, *it, shown, choice, lang)) }</div>
-                <p>
-                    { line[0].line().unwrap_or(lang.text("releases-others")) }
-                    if let Some(release) = fix { <b>{ text!(lang, "releases-fixed", release) }</b> }
-                </p>
+            <div class="strip" data-testid="strip">
+                <div class="strip-head">
+                    { for texts.iter().enumerate().map(|(at, text)| html! {
+                        <h3 data-question={at.to_string()}>{ format!("{lead}{space}{text}") }</h3>
+                    }) }
+                    if 1 < texts.len() {
+                        <div class="strip-menu">
+                            <span aria-hidden="true">{ lang.text("releases-ask") }</span>
+                            <select aria-label={lang.text("releases-ask")}>
+                                { for texts.iter().enumerate().map(|(at, text)| html! {
+                                    <option selected={at == 0}>{ text.as_str() }</option>
+                                }) }
+                            </select>
+                        </div>
+                    }
+                </div>
+                { for questions.iter().enumerate().map(|(at, question)| html! {
+                    <div data-question={at.to_string()}>{ self.answers(question) }</div>
+                }) }
             </div>
         }
-    });
-    html! { <div class="strip" data-testid="strip">{ for lines }</div> }
-}
-
-fn cell(
-    comparison: &Comparison,
-    release: Release,
-    shown: &[Release],
-    choice: &Choice<'_>,
-    lang: Lang,
-) -> Html {
-    let group = comparison.group(release);
-    let standing = group.map(|group| comparison.standing(group));
-    let class =
-        classes!("strip-cell", standing.map(class), shown.contains(&release).then_some("is-shown"));
-    let outcome = group.map(|group| comparison.describe(group, lang).join("; "));
-    let title = format!("{}: {}", release.range(), outcome.as_deref().unwrap_or("…"));
-    let patch = release.line().and_then(|line| release.name().strip_prefix(line));
-    let content = html! {
-        <>
-            <b aria-hidden="true">{ standing.map(sign).unwrap_or_default() }</b>
-            <small aria-hidden="true">{ patch.unwrap_or(release.name()) }</small>
-        </>
-    };
-    let (name, label) = (release.name(), title.clone());
-    match choice {
-        Choice::Button(chosen) => html! {
-            <button type="button" {class} {title} aria-label={label} data-release={name}
-                onclick={chosen.reform(move |_| release)}>{ content }</button>
-        },
-        Choice::Link(address) => match address(release) {
-            Some(href) => html! { <a {class} {title} aria-label={label} {href}>{ content }</a> },
-            None => {
-                html! { <span {class} {title} aria-label={label} role="img">{ content }</span> }
-            }
-        },
     }
-}
 
-/// The advice for `present`, the outcome of each group, and the deciding behaviors.
-pub fn legend(comparison: &Comparison, present: Option<Release>, lang: Lang) -> Html {
-    let joined = |clauses: Vec<String>| clauses.join(if lang == Lang::Zh { "；" } else { "; " });
-    let groups = comparison.groups.iter().map(|group| {
-        let standing = comparison.standing(group);
+    fn answers(&self, question: &Question<'_>) -> Html {
+        let lang = self.lang;
         html! {
-            <li class={class(standing)}>
-                <b aria-hidden="true">{ sign(standing) }</b>
-                <span>{ joined(comparison.describe(group, lang)) }</span>
-                <small>{ Comparison::ranges(&group.releases, lang) }</small>
-            </li>
+            <>
+                <p class="strip-summary">
+                    { question.summary(self.shown[0], lang) }
+                    if let Some((root, (_, incident))) = self.root.zip(question.taken_back()) {
+                        { " " }
+                        <a href={format!("{root}{}incidents/{incident}.html", folder(lang))}>
+                            { lang.text("releases-see-outage") }
+                        </a>
+                    }
+                </p>
+                if let Some(common) = question.common(lang) { <p>{ common }</p> }
+                <div class="strip-rows">
+                    { for question.rows(self.shown).iter().map(|row| self.row(row)) }
+                </div>
+                { self.fold(question) }
+            </>
         }
-    });
-    let boundaries = comparison.boundaries.iter().map(|it| {
+    }
+
+    fn row(&self, row: &Row) -> Html {
+        let lang = self.lang;
+        let bars = row.bars.iter().map(|bar| {
+            let content = html! {
+                <>
+                    { answer(bar.answer, lang) }
+                    if 1 < row.bars.len() {
+                        { " " }<span>{ bar.span(lang) }</span>
+                    } else {
+                        <span class="strip-unseen">{ format!(" {}", lang.list(&row.names)) }</span>
+                    }
+                </>
+            };
+            self.release(bar.last, bar.answer, content)
+        });
         html! {
-            <li>
-                <strong>{ it.title() }</strong>{ " " }
-                { joined(comparison.describe_change(it, lang)) }
-                <small>
+            <div class="strip-row">
+                <b>{ lang.list(&row.names) }</b>
+                <div class="strip-bars">{ for bars }</div>
+                if let Some((release, pull_requests)) = &row.fix {
+                    <p class="strip-fix">
+                        <span>{ text!(lang, "releases-fixed", release) }</span>
+                        { for pull_requests.iter().copied().map(pull_request) }
+                    </p>
+                }
+            </div>
+        }
+    }
+
+    /// Each single release, and the behaviors that decide the answer.
+    fn fold(&self, question: &Question<'_>) -> Html {
+        let lang = self.lang;
+        let joined =
+            |clauses: Vec<String>| clauses.join(if lang == Lang::Zh { "；" } else { "; " });
+        let groups = question.by_answer().into_iter().map(|(given, releases)| {
+            let one = |release: Release| self.release(release, given, html! { release.range() });
+            html! {
+                <div class={classes!("strip-group", class(given))}>
+                    { answer(given, lang) }{ for releases.into_iter().map(one) }
+                </div>
+            }
+        });
+        let boundaries = question.deciding().into_iter().map(|it| {
+            html! {
+                <p>
+                    <b>{ it.title() }</b>{ " " }{ joined(question.describe_change(it, lang)) }
+                    <br />
                     { it.behaviors.heading(lang) }{ " " }
                     { joined(it.behaviors.changes(it.from, it.to, lang)) }
-                </small>
-            </li>
-        }
-    });
-    let common = comparison.describe_common(lang);
-    html! {
-        <div class="strip-legend" data-testid="strip-legend">
-            if let Some(advice) = present.and_then(|release| comparison.advice(release, lang)) {
-                <p class="strip-advice">{ advice }</p>
-            }
-            if !common.is_empty() {
-                <p class="strip-common">
-                    { lang.text("releases-common") }{ " " }{ joined(common) }
                 </p>
             }
-            <ul>{ for groups }</ul>
-            if !comparison.boundaries.is_empty() {
-                <details>
-                    <summary>{ lang.text("releases-why") }</summary>
-                    <ol>{ for boundaries }</ol>
-                </details>
-            }
-        </div>
+        });
+        html! {
+            <details>
+                <summary>{ lang.text("releases-every") }</summary>
+                { for groups }
+                { for boundaries }
+                if question.advised(self.shown[0]).is_some() {
+                    <p>{ lang.text("releases-no-repair") }</p>
+                }
+            </details>
+        }
     }
+
+    /// The control that shows a release beside the present one.
+    fn release(&self, release: Release, given: Answer, content: Html) -> Html {
+        let class = classes!("strip-release", class(given));
+        match &self.choice {
+            Choice::Button(chosen) => html! {
+                <button type="button" {class} data-release={release.name()}
+                    onclick={chosen.reform(move |_| release)}>{ content }</button>
+            },
+            Choice::Link(addresses) => match addresses.get(&release) {
+                Some(href) => html! { <a {class} href={href.clone()}>{ content }</a> },
+                None => html! { <span {class}>{ content }</span> },
+            },
+        }
+    }
+}
+
+fn answer(answer: Answer, lang: Lang) -> Html {
+    html! { <b><span aria-hidden="true">{ answer.sign() }{ " " }</span>{ answer.text(lang) }</b> }
+}
+
+fn class(answer: Answer) -> &'static str {
+    match answer {
+        Answer::Yes => "says-yes",
+        Answer::YesBut(_) | Answer::TakenBack | Answer::Sometimes => "says-but",
+        Answer::No | Answer::NoAnd(_) => "says-no",
+        Answer::NotPlayable => "says-nothing",
+    }
+}
+
+/// A link for a name such as `pd#9554`.
+fn pull_request(name: &'static str) -> Html {
+    let owner = if name.starts_with("tidb#") { "pingcap" } else { "tikv" };
+    let href = format!("https://github.com/{owner}/{}", name.replace('#', "/pull/"));
+    html! { <>{ " " }<a {href}>{ name }</a></> }
 }

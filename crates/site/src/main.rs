@@ -1,6 +1,6 @@
 //! Writes the site for `cargo xtask`: `site BUNDLE FOLDER [ADDRESS]`. For the author of a story,
 //! `site FILE.scn` prints what its figure shows after each step. `site --sides` rewrites
-//! `sides.txt`.
+//! `sides.txt` and `first-act.txt`.
 #![expect(clippy::print_stdout, reason = "what is written for a terminal")]
 
 use std::{env, fs, path::Path};
@@ -14,7 +14,9 @@ use text::Lang;
 fn main() -> Result<()> {
     match env::args().skip(1).collect::<Vec<_>>().as_slice() {
         [flag] if flag == "--sides" => {
-            fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/sides.txt"), site::sides::table())?;
+            let here = Path::new(env!("CARGO_MANIFEST_DIR"));
+            fs::write(here.join("../explore/first-act.txt"), site::sides::first_act().to_string())?;
+            fs::write(here.join("sides.txt"), site::sides::table())?;
         }
         [file] => {
             let story = Story::tell(&Scenario::parse(file, &fs::read_to_string(file)?)?);

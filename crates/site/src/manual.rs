@@ -38,6 +38,7 @@ pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> 
         root,
         address,
         has_site: true,
+        has_library: true,
         is_embedded: false,
     });
     let mut files = Files::new();

@@ -30,6 +30,8 @@ pub(crate) struct Place<'a> {
     pub(crate) address: Option<&'a str>,
     /// Whether the lab and the other pages are there as well, or all is in a single file.
     pub(crate) has_site: bool,
+    /// Whether all incidents have a page. An author's site has only its own story.
+    pub(crate) has_library: bool,
     /// Whether the figure stands alone, in a page of documentation.
     pub(crate) is_embedded: bool,
 }
@@ -94,8 +96,16 @@ pub(crate) fn all(
     let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
     let sides: Vec<_> = stories.iter().map(|story| sides::of(&story.scenario)).collect();
     let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
-    let place =
-        |lang, root| Place { lang, assets, root, address, has_site: true, is_embedded: false };
+    let has_library = library::ids().all(|id| stories.iter().any(|story| story.id == id));
+    let place = |lang, root| Place {
+        lang,
+        assets,
+        root,
+        address,
+        has_site: true,
+        has_library,
+        is_embedded: false,
+    };
     for (lang, roots) in [(Lang::En, ["", "../"]), (Lang::Zh, ["../", "../../"])] {
         let [top, below] = roots.map(|root| place(lang, root));
         let mut pages = Files::new();
@@ -238,8 +248,15 @@ fn add_map(files: &mut Files, stories: &[Story], address: &str) {
 
 /// The page of a single file, without its styles and scripts.
 pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
-    let place =
-        Place { lang, assets, root: "", address: None, has_site: false, is_embedded: false };
+    let place = Place {
+        lang,
+        assets,
+        root: "",
+        address: None,
+        has_site: false,
+        has_library: false,
+        is_embedded: false,
+    };
     let sides = sides::attribute(&story.scenario, &sides::of(&story.scenario));
     let body = story_page::alone(story, &story_page::moments(story, lang), place);
     page(place, about(story, lang), "", Some(&sides), body)

@@ -12,8 +12,8 @@ use std::thread;
 use explore::{Comparison, OneCore, Rerun};
 use scenario::{Saved, Scenario, library};
 use serde_json::json;
+use sim::Release;
 use sim::release::Likeness;
-use sim::{Millis, Release};
 
 /// The comparison of each incident, after a line with its ID.
 const TABLE: &str = include_str!("../sides.txt");
@@ -38,6 +38,12 @@ pub fn table() -> String {
     format!("# Generated: cargo run -p regionscope-site -- --sides\n{entries}")
 }
 
+/// Simulates the first act of the tour, for [`Comparison::of_first_act`].
+pub fn first_act() -> Comparison {
+    let act = library::tour().next().and_then(library::load).expect("the tour has an act");
+    Comparison::of(&Rerun::of_story(&act), &OneCore)
+}
+
 /// The comparison of a story. One of a single release has none, which has no groups.
 pub(crate) fn of(scenario: &Scenario) -> Comparison {
     if let Some(recorded) = recorded(&scenario.id)
@@ -48,9 +54,7 @@ pub(crate) fn of(scenario: &Scenario) -> Comparison {
     if scenario.releases.pair().is_none() {
         return Comparison::default();
     }
-    // A story shows nothing of the time between its last step and its `end`.
-    let told = Scenario { end: Millis::ZERO, ..scenario.clone() };
-    Comparison::of(&Rerun::of(Saved::opening(told)), &OneCore)
+    Comparison::of(&Rerun::of_story(scenario), &OneCore)
 }
 
 /// Whether a release agrees with the second of a story's two wherever those differ.

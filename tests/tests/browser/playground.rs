@@ -78,6 +78,7 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
+    wait_for_text(&browser, ".tour-ending .strip-summary", "so install 8.5.8")?;
     ensure_no_errors(&browser)
 }
 

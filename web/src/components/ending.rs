@@ -1,12 +1,14 @@
-//! The ending of the tour: the three causes of the incident with their cures.
+//! The ending of the tour: the three causes with their cures, and the release to install.
 
 use figure::header::{Section, folder};
+use figure::strip::{Choice, Strip};
 use scenario::Scenario;
 use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::hunt::hunt_button;
 use super::sends;
+use crate::model::strip::StripMsg;
 use crate::model::tour::{ENDING, TourMsg};
 use crate::model::{Model, Msg};
 
@@ -43,14 +45,19 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
             </li>
         }
     };
+    let first_act = &tour.parts()[0];
+    let choose = send.reform(|release| StripMsg::ChooseForFirstAct(release).into());
+    let (shown, choice) = (&first_act.releases, Choice::Button(choose));
+    let strip = Strip { shown, choice, root: super::strip::library_root(model), lang };
+    let questions = model.strip.first_act().questions(first_act);
     html! {
         <section class="tour-ending" id={ENDING} tabindex="-1" aria-labelledby="ending-title">
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
-            { super::strip::strip(model, send) }
+            { strip.html(&questions, lang.text("releases-of-first-cause")) }
             <div class="tour-links">
-                { hunt_button(model, "primary", send) }
+                { hunt_button(model, if next.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"
                     onclick={sends(send, TourMsg::WithoutSlowLink.into())}>
                     { lang.text("tour-without-link") }

@@ -60,11 +60,8 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             </p>
             <div class="unseen" aria-hidden="true">{ fingerprints(model) }</div>
         </div>
-        if model.shows_ending() {
-            { ending::ending(model, send) }
-        } else if model.shows_strip() {
-            <div class="tour-ending">{ strip(model, send) }</div>
-        }
+        if model.shows_strip() { { strip(model, send) } }
+        if model.shows_ending() { { ending::ending(model, send) } }
         </>
     }
 }

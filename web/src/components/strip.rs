@@ -1,28 +1,44 @@
 //! The section with the visitor's run in every release.
 
-use figure::strip::{Choice, cells, legend};
+use figure::strip::{Choice, Strip};
+use sim::{Knobs, Release};
 use yew::{Callback, Html, html};
 
 use super::with_code;
 use crate::model::strip::{STRIP, StripMsg, Work};
 use crate::model::{Model, Msg};
 
-/// The strip, which fills in while the worker plays, and then its legend.
+/// The question and its answers, or how far the worker is with them.
 pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
-    let (lang, strip, releases) = (model.lang, &model.strip, model.runs.on_screen().releases());
-    let shown = Vec::from_iter(releases.iter().flatten().copied());
-    let choice = Choice::Button(send.reform(|release| StripMsg::Choose(release).into()));
-    let status = match strip.work {
-        Work::Playing => "releases-working",
-        Work::Done => "releases-hint",
-        Work::Failed => "explore-failed",
+    let (lang, session) = (model.lang, model.runs.on_screen());
+    let (status, content) = match &model.strip.work {
+        Work::Waiting => ("releases-outdated", Html::default()),
+        Work::Playing(played) => {
+            let (value, max) = (played.to_string(), Release::ALL.len().to_string());
+            ("releases-working", html! { <progress {value} {max} aria-labelledby="strip-title" /> })
+        }
+        Work::Done(comparison) => {
+            // Behaviors that were switched by hand count as the release that is most like them.
+            let release = |(named, knobs): &(Option<Release>, Knobs)| {
+                named.unwrap_or_else(|| Release::like(knobs))
+            };
+            let shown = Vec::from_iter(session.knobs().iter().map(release));
+            let choice = Choice::Button(send.reform(|release| StripMsg::Choose(release).into()));
+            let strip = Strip { shown: &shown, choice, root: library_root(model), lang };
+            ("releases-hint", strip.html(&comparison.questions(session.run().scenario()), ""))
+        }
+        Work::Failed => ("explore-failed", Html::default()),
     };
     html! {
         <section class="every-release" id={STRIP} tabindex="-1" aria-labelledby="strip-title">
-            <h3 id="strip-title">{ lang.text("releases-of-run") }</h3>
+            <h2 id="strip-title">{ lang.text("releases-of-run") }</h2>
             <p role="status">{ with_code(lang.text(status)) }</p>
-            { cells(&strip.comparison, &shown, &choice, lang) }
-            if strip.work == Work::Done { { legend(&strip.comparison, releases[0], lang) } }
+            { content }
         </section>
     }
+}
+
+/// The way to the site's root. An author's site has neither the playground's story nor any other.
+pub(super) fn library_root(model: &Model) -> Option<&str> {
+    model.screen.story.as_ref().and(model.screen.root.as_deref())
 }

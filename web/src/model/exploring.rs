@@ -3,7 +3,6 @@
 //! A worker has the page's own module. It gets a run file, and posts each [`Report`] as a text.
 
 use std::fmt;
-use std::sync::Mutex;
 
 use explore::script::Action;
 use explore::{Aspect, Comparison, Goal, Host, Progress, Rerun, Search};
@@ -36,7 +35,8 @@ impl Task {
 /// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
-    Played(Comparison),
+    /// The run was played in one more release.
+    Played,
     Compared(Comparison),
     /// A sequence of commands was tried. It is a hit if the releases ended differently.
     Tried {
@@ -54,7 +54,7 @@ pub(crate) enum Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Report::Played(comparison) => write!(f, "played\n{comparison}"),
+            Report::Played => f.write_str("played"),
             Report::Compared(comparison) => write!(f, "compared\n{comparison}"),
             Report::Tried { lines, is_hit: false } => write!(f, "tried\n{}", lines.join("\n")),
             Report::Tried { lines, is_hit: true } => write!(f, "hit\n{}", lines.join("\n")),
@@ -76,7 +76,7 @@ impl Report {
         let (word, content) = text.split_once('\n').unwrap_or((text, ""));
         let lines = || content.lines().map(str::to_owned).collect();
         Some(match word {
-            "played" => Report::Played(Comparison::parse(content)?),
+            "played" => Report::Played,
             "compared" => Report::Compared(Comparison::parse(content)?),
             "tried" => Report::Tried { lines: lines(), is_hit: false },
             "hit" => Report::Tried { lines: lines(), is_hit: true },
@@ -92,18 +92,13 @@ impl Report {
 /// A worker, as an exploration sees it.
 struct Worker<P> {
     post: P,
-    played: Mutex<Comparison>,
 }
 
 impl<P: Fn(String) + Sync> Host for Worker<P> {
     fn show(&self, progress: Progress<'_>) {
         let lines = |actions: &[Action]| Vec::from_iter(actions.iter().map(Action::to_string));
         let report = match progress {
-            Progress::Played(release, outcome) => {
-                let mut played = self.played.lock().expect("a worker has one thread");
-                played.add(release, outcome.clone());
-                Report::Played(played.clone())
-            }
+            Progress::Played => Report::Played,
             Progress::Tried { actions, is_hit } => Report::Tried { lines: lines(actions), is_hit },
             Progress::Shrinking(actions) => Report::Shrinking(lines(actions)),
         };
@@ -119,7 +114,7 @@ pub(crate) fn work(
     post: impl Fn(String) + Sync,
     spent_ms: impl Fn() -> f64,
 ) {
-    let worker = Worker { post, played: Mutex::default() };
+    let worker = Worker { post };
     let task = [Task::Releases, Task::Search].into_iter().find(|it| it.name() == task);
     let last = match (task, Saved::from_file("run", run)) {
         (Some(Task::Releases), Ok(saved)) => {

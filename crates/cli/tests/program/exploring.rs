@@ -24,6 +24,22 @@ fn releases_are_grouped_by_outcome() {
     assert_eq!(report["boundaries"][0]["behaviors"][0]["name"], "store_delete_check");
     let upgrades = report["upgrades"].as_array().expect("it is a list");
     assert_eq!((&upgrades[0], upgrades.last()), (&"6.1.0".into(), Some(&"8.5.8".into())));
+    assert_eq!((&report["advised"], &old["outcome"]["affected"]), (&"8.5.8".into(), &true.into()));
+}
+
+#[test]
+fn releases_begins_with_the_answer_for_the_users_release() {
+    let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
+    let start = "Is a stuck scale-in avoided?\nNot in 5.4.3. Yes from 6.1.0 on, so install 8.5.8";
+    assert!(text.starts_with(start), "{text}");
+}
+
+#[test]
+fn releases_says_at_once_that_a_long_run_takes_long() {
+    let month = SCALE_IN.replace("wait 20s", "load all 10/s\n    wait 720h");
+    let output = regionscope("ulimit -c 0; ulimit -t 1", "releases -", &month).output();
+    let said = String::from_utf8(output.expect("the program starts").stderr).expect("it is text");
+    assert!(said.contains("720 simulated hours"), "{said}");
 }
 
 #[test]

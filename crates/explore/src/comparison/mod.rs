@@ -1,6 +1,8 @@
 //! One run in every release: the releases in groups that end alike, and what lies between them.
 
-mod advice;
+mod question;
+mod rows;
+mod words;
 mod written;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,7 +12,8 @@ use sim::Release;
 use crate::deciding::Plays;
 use crate::rerun::Playable;
 use crate::{Behaviors, Fact, Host, Outcome, Progress, Rerun};
-pub use advice::Standing;
+pub use question::{Answer, Question};
+pub use rows::{Bar, Row, is_lts};
 
 /// The outcomes of a run in all releases.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -59,6 +62,12 @@ impl Comparison {
         Comparison::of_any(rerun, host)
     }
 
+    /// How the first act of the tour ends, as `site --sides` has recorded it. The tour's ending
+    /// cannot wait for a worker.
+    pub fn of_first_act() -> Comparison {
+        Comparison::parse(include_str!("../../first-act.txt")).expect("a test reads it")
+    }
+
     fn of_any(run: &impl Playable, host: &impl Host) -> Comparison {
         // Releases of different lines can have the same behaviors, and one play serves them all.
         let alike =
@@ -67,7 +76,7 @@ impl Comparison {
         firsts.retain(|release| alike(*release).next() == Some(*release));
         let outcomes = host.map(&firsts, |first| {
             let outcome = run.play(first.knobs(), 0);
-            alike(*first).for_each(|release| host.show(Progress::Played(release, &outcome)));
+            alike(*first).for_each(|_| host.show(Progress::Played));
             outcome
         });
         let mut plays = Plays::new(run, host);
@@ -150,7 +159,7 @@ impl Comparison {
     }
 
     /// Puts a release into the group of its outcome, and returns that.
-    pub fn add(&mut self, release: Release, outcome: Outcome) -> &mut Group {
+    fn add(&mut self, release: Release, outcome: Outcome) -> &mut Group {
         let at = self.groups.iter().position(|group| group.outcome == outcome);
         let at = at.unwrap_or_else(|| {
             self.groups.push(Group { releases: Vec::new(), outcome, by_luck: BTreeSet::new() });
@@ -161,7 +170,7 @@ impl Comparison {
         &mut self.groups[at]
     }
 
-    /// The group of a release; `None` while it is yet to be played.
+    /// The group of a release; `None` only in a comparison without groups.
     pub fn group(&self, release: Release) -> Option<&Group> {
         self.groups.iter().find(|group| group.releases.contains(&release))
     }
@@ -172,6 +181,26 @@ impl Comparison {
         let mut common = BTreeSet::from_iter(all.next().into_iter().flatten());
         all.for_each(|facts| common.retain(|fact| facts.contains(fact)));
         common
+    }
+
+    /// The production releases after this one that end without its worst avoidable harm, and bring
+    /// none that is as bad. Not all of them are good advice: see [`Question::advised`].
+    pub fn upgrades(&self, present: Release) -> Vec<Release> {
+        let harms = |release| {
+            let facts = self.group(release)?.outcome.facts()?;
+            Some(BTreeSet::from_iter(facts.iter().filter(|fact| fact.is_harm())))
+        };
+        let Some(own) = harms(present) else { return Vec::new() };
+        let better = |release: Release| {
+            let other = harms(release)?;
+            let ended = own.difference(&other).next()?.aspect;
+            let is_gain = other.difference(&own).all(|new| ended < new.aspect);
+            is_gain.then_some((ended, release))
+        };
+        let later = Release::ALL.into_iter().filter(|it| present < *it && !it.is_interim());
+        let helping = Vec::from_iter(later.filter_map(better));
+        let best = helping.iter().map(|(ended, _)| *ended).min();
+        helping.into_iter().filter(|(ended, _)| Some(*ended) == best).map(|it| it.1).collect()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use explore::Standing;
+use explore::Answer;
 
 use super::*;
 use crate::model::exploring::{Report, Task, work};
@@ -27,28 +27,59 @@ fn a_report_of_an_unknown_kind_is_a_failure() {
     assert_eq!(reports, [Report::Nothing, Report::Failed]);
 }
 
-#[test]
-fn the_strip_follows_the_run_and_a_click_adds_a_release() {
+fn three_stores() -> Model {
     let text = "scenario three\nstore 1,2,3 tikv\ntable a.b";
     let cluster = scenario::Scenario::parse("three", text).expect("it is a scenario");
     let mut model = Model::new(cluster, &[Release::V5_4_3]);
     super::classroom::until(&mut model, |model| !model.is_replaying());
+    model
+}
+
+#[test]
+fn the_strip_follows_the_run_and_a_click_adds_a_release() {
+    let mut model = three_stores();
     type_line(&mut model, "pd-ctl store delete 3");
     let reports = batch(model.update(StripMsg::Open.into()).effects, Task::Releases);
-    send(&mut model, StripMsg::Reports(reports).into());
-    let comparison = &model.strip.comparison;
-    let standings = Vec::from_iter(comparison.groups.iter().map(|it| comparison.standing(it)));
-    assert_eq!(
-        (model.strip.work, standings),
-        (Work::Done, vec![Standing::Flawed, Standing::Spared])
-    );
+    send(&mut model, StripMsg::Reports(reports.clone()).into());
+    let Work::Done(comparison) = &model.strip.work else { panic!("{:?}", model.strip.work) };
+    let question = comparison.question(model.run().scenario());
+    let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
+    assert_eq!(answers, [Answer::No, Answer::Yes]);
 
     send(&mut model, StripMsg::Choose(Release::V8_5_8).into());
     super::classroom::until(&mut model, |model| !model.is_replaying());
     assert_eq!(model.runs.shown.knobs().last().map(|it| it.0), Some(Some(Release::V8_5_8)));
     assert_eq!(model.follow_strip(), None, "the steps are the same");
-    type_line(&mut model, "stop store 1");
-    super::classroom::until(&mut model, |model| model.strip.work == Work::Playing);
+
+    // The answer goes while the action is under way, and a late report does not bring it back.
+    type_line(&mut model, "wait 5m");
+    model.follow_strip();
+    send(&mut model, StripMsg::Reports(reports).into());
+    assert_eq!(model.strip.work, Work::Waiting);
+    super::classroom::until(&mut model, |model| model.strip.work == Work::Playing(0));
+}
+
+#[test]
+fn the_button_starts_a_failed_comparison_again() {
+    let mut model = three_stores();
+    for _ in 0..2 {
+        let effects = model.update(StripMsg::Open.into()).effects;
+        assert!(matches!(effects[0], Effect::Explore(Task::Releases, _)), "{effects:?}");
+        send(&mut model, StripMsg::Reports("failed".to_owned()).into());
+        assert_eq!((model.follow_strip(), &model.strip.work), (None, &Work::Failed));
+    }
+}
+
+#[test]
+fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
+    let act = library::tour().filter_map(library::load).last().expect("the tour has acts");
+    let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
+    model.mode = Mode::Playground;
+    replay(&mut model);
+    send(&mut model, StripMsg::ChooseForFirstAct(Release::V7_5_7).into());
+    let last = model.run().scenario().steps.len() - 1;
+    assert!(model.tour_part() == Some(0) && model.run().is_started(last));
+    assert_eq!(model.runs.shown.releases(), [Release::V8_5_2, Release::V7_5_7].map(Some));
 }
 
 #[test]
