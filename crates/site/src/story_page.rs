@@ -4,7 +4,7 @@ mod ending;
 mod steps;
 
 use explore::Comparison;
-use figure::strip::{self, Choice};
+use figure::strip::{Choice, Strip};
 use scenario::Saved;
 use sim::Release;
 use text::Lang;
@@ -38,7 +38,7 @@ pub(crate) fn alone(story: &Story, moments: &[Html], place: Place<'_>) -> Html {
     }
 }
 
-/// The strip. A release leads to the end of the story in the lab, beside the story's first release.
+/// The story's question. A release leads to the story's end in the lab, beside its first release.
 fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Html {
     if comparison.groups.is_empty() {
         return Html::default();
@@ -53,11 +53,18 @@ fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Ht
         saved.record.worlds.dedup();
         Some(place.lab_at(&saved.query()?))
     };
+    let addresses = Release::ALL.into_iter().filter_map(|it| Some((it, address(it)?)));
+    let strip = Strip {
+        shown: &story.releases,
+        choice: Choice::Link(addresses.collect()),
+        root: place.has_library.then_some(place.root),
+        lang,
+    };
+    let questions = comparison.questions(&story.scenario);
     html! {
         <section id="releases">
             <h2>{ lang.text("releases-of-story") }</h2>
-            { strip::cells(comparison, &story.releases, &Choice::Link(&address), lang) }
-            { strip::legend(comparison, Some(first), lang) }
+            { strip.html(&questions, "") }
         </section>
     }
 }

@@ -100,7 +100,7 @@ impl Hunt {
                     self.phase = Phase::Found(story);
                     return Some(RESULT_MS);
                 }
-                Report::Failed | Report::Played(_) | Report::Compared(_) => {
+                Report::Failed | Report::Played | Report::Compared(_) => {
                     self.phase = Phase::Failed;
                     return Some(RESULT_MS);
                 }
