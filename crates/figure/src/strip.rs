@@ -31,7 +31,7 @@ pub struct Strip<'a> {
 }
 
 impl Strip<'_> {
-    /// The first question with its answers, and the others in a menu. `lead` precedes each.
+    /// The first question with its answers, and the others in a menu. `lead` precedes it.
     pub fn html(&self, questions: &[Question<'_>], lead: &str) -> Html {
         let lang = self.lang;
         let texts = Vec::from_iter(questions.iter().map(|question| question.text(lang)));
@@ -40,7 +40,9 @@ impl Strip<'_> {
             <div class="strip" data-testid="strip">
                 <div class="strip-head">
                     { for texts.iter().enumerate().map(|(at, text)| html! {
-                        <h3 data-question={at.to_string()}>{ format!("{lead}{space}{text}") }</h3>
+                        <h3 data-question={at.to_string()}>
+                            { if at == 0 { format!("{lead}{space}{text}") } else { text.clone() } }
+                        </h3>
                     }) }
                     if 1 < texts.len() {
                         <div class="strip-menu">
@@ -54,14 +56,19 @@ impl Strip<'_> {
                     }
                 </div>
                 { for questions.iter().enumerate().map(|(at, question)| html! {
-                    <div data-question={at.to_string()}>{ self.answers(question) }</div>
+                    <div data-question={at.to_string()}>{ self.answers(question, at) }</div>
                 }) }
             </div>
         }
     }
 
-    fn answers(&self, question: &Question<'_>) -> Html {
+    fn answers(&self, question: &Question<'_>, place: usize) -> Html {
         let lang = self.lang;
+        let mut rows = question.rows(self.shown);
+        // Under another question, "Fixed in" could name the very release that has the story's bug.
+        if 0 < place {
+            rows.iter_mut().for_each(|row| row.fix = None);
+        }
         html! {
             <>
                 <p class="strip-summary">
@@ -75,7 +82,7 @@ impl Strip<'_> {
                 </p>
                 if let Some(common) = question.common(lang) { <p>{ common }</p> }
                 <div class="strip-rows">
-                    { for question.rows(self.shown).iter().map(|row| self.row(row)) }
+                    { for rows.iter().map(|row| self.row(row)) }
                 </div>
                 { self.fold(question) }
             </>

@@ -8,7 +8,14 @@ use view::words::phrases;
 
 pub(crate) fn of_cure(step: &Step, scenario: &Scenario) -> Text {
     Text::of(|lang| {
-        let lines = step.lines.iter().map(|line| of_request(&line.request, scenario, lang));
+        let lines = step.lines.iter().map(|line| {
+            // The request knows only the first of the patch releases that behave alike.
+            if line.written.starts_with("tiup cluster upgrade ") {
+                line.written.clone()
+            } else {
+                of_request(&line.request, scenario, lang)
+            }
+        });
         Vec::from_iter(lines).join("\n")
     })
 }
