@@ -3,7 +3,6 @@
 //! A worker has the page's own module. It gets a run file, and posts each [`Report`] as a text.
 
 use std::fmt;
-use std::sync::Mutex;
 
 use explore::{Comparison, Host, Progress, Rerun};
 use scenario::Saved;
@@ -29,7 +28,8 @@ impl Task {
 /// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
-    Played(Comparison),
+    /// The run was played in one more release.
+    Played,
     Compared(Comparison),
     Failed,
 }
@@ -37,7 +37,7 @@ pub(crate) enum Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Report::Played(comparison) => write!(f, "played\n{comparison}"),
+            Report::Played => f.write_str("played"),
             Report::Compared(comparison) => write!(f, "compared\n{comparison}"),
             Report::Failed => f.write_str("failed"),
         }
@@ -53,7 +53,7 @@ impl Report {
     fn parse(text: &str) -> Option<Report> {
         let (word, content) = text.split_once('\n').unwrap_or((text, ""));
         Some(match word {
-            "played" => Report::Played(Comparison::parse(content)?),
+            "played" => Report::Played,
             "compared" => Report::Compared(Comparison::parse(content)?),
             "failed" => Report::Failed,
             _ => return None,
@@ -64,17 +64,12 @@ impl Report {
 /// A worker, as an exploration sees it.
 struct Worker<P> {
     post: P,
-    played: Mutex<Comparison>,
 }
 
 impl<P: Fn(String) + Sync> Host for Worker<P> {
     fn show(&self, progress: Progress<'_>) {
         let report = match progress {
-            Progress::Played(release, outcome) => {
-                let mut played = self.played.lock().expect("a worker has one thread");
-                played.add(release, outcome.clone());
-                Report::Played(played.clone())
-            }
+            Progress::Played => Report::Played,
             Progress::Tried { .. } | Progress::Shrinking(_) => return,
         };
         (self.post)(report.to_string());
@@ -83,7 +78,7 @@ impl<P: Fn(String) + Sync> Host for Worker<P> {
 
 /// Does the task of this name on a run file.
 pub(crate) fn work(task: &str, run: &str, post: impl Fn(String) + Sync) {
-    let worker = Worker { post, played: Mutex::default() };
+    let worker = Worker { post };
     let task = [Task::Releases, Task::Search].into_iter().find(|it| it.name() == task);
     let last = match (task, Saved::from_file("run", run)) {
         (Some(Task::Releases), Ok(saved)) => {

@@ -4,7 +4,6 @@ use explore::Comparison;
 use figure::story::Moment;
 use figure::{Story, moment};
 use scenario::{Saved, Text};
-use sim::Release;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
@@ -79,7 +78,7 @@ pub(super) fn steps(
 /// The last slide, with the issue and the first release that has its fix. The script puts the
 /// causes and cures before these.
 fn last_words(story: &Story, issue: Option<String>, releases: &Comparison, lang: Lang) -> Html {
-    let fix = Release::ALL.into_iter().find(|it| story.releases[0] < *it && releases.is_fix(*it));
+    let fix = releases.first_fixed(&story.scenario);
     html! {
         <div class="ending" tabindex="0">
             if issue.is_some() || fix.is_some() {

@@ -81,7 +81,7 @@ impl<P: Fn(String) + Sync> Host for Worker<P> {
             Progress::Tried { is_hit: false, .. } => ("tried", &[][..]),
             Progress::Tried { actions, is_hit: true } => ("hit", actions),
             Progress::Shrinking(actions) => ("shrinking", actions),
-            Progress::Played(..) => return,
+            Progress::Played => return,
         };
         let lines = Vec::from_iter(actions.iter().map(Action::to_string));
         self.0(format!("{word}\n{}", lines.join("\n")));
