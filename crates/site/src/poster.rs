@@ -20,7 +20,7 @@ use crate::pages::Place;
 /// The sizes of the scene's box on common screens. `poster.css` chooses by these names.
 fn sizes(mode: Mode) -> [(&'static str, Size); 6] {
     let [phone, tablet, laptop, desktop] = match mode {
-        Mode::Playground => [(366, 508), (956, 519), (1276, 475), (1345, 574)],
+        Mode::Playground => [(364, 513), (956, 519), (1276, 472), (1345, 570)],
         Mode::Lab | Mode::Course => [(366, 476), (620, 500), (918, 480), (1000, 600)],
         Mode::Embed => [(296, 480), (676, 520), (940, 400), (1100, 560)],
     };

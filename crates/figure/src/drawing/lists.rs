@@ -88,11 +88,14 @@ fn draw_pair(
     let (store, engine, x) = (listed.store.0, engine_color(listed.engine), upper.span.middle());
     let plain = (Paint::fill(engine.tint()), engine);
     let thin = Paint::line(Color::Dim, Stroke::Thin);
-    let (above, below, joint) = match listed.standing {
-        Standing::Known(StoreStatus::Up) => (plain, plain, thin),
-        Standing::Known(_) => (plain, (thin, Color::Soft), thin),
+    let above = match listed.listing {
+        Listing::Stale => (Paint::tinted(Color::Broken, Stroke::Dashed), Color::Broken),
+        _ => plain,
+    };
+    let (below, joint) = match listed.standing {
+        Standing::Known(StoreStatus::Up) => (plain, thin),
+        Standing::Known(_) => ((thin, Color::Soft), thin),
         Standing::Unknown => (
-            (Paint::tinted(Color::Broken, Stroke::Thin), Color::Broken),
             (Paint::line(Color::Broken, Stroke::Dashed), Color::Broken),
             Paint::line(Color::Broken, Stroke::Dotted),
         ),

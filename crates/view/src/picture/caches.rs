@@ -189,7 +189,8 @@ impl Lookup {
                 answer: Err(last_error(view, arc.from, arc.to).unwrap_or(error)),
                 failures: arc.count,
                 end: end(arc),
-                log: log_line(arc),
+                // The warning speaks of a retry, which is over once the store has given up.
+                log: if end(arc) == Some(CacheState::GivenUp) { None } else { log_line(arc) },
             });
         }
 
