@@ -125,6 +125,13 @@ fn fixed_in_and_the_advice_obey_their_rules_for_every_question_and_release() {
 }
 
 #[test]
+fn a_backport_is_no_promise_for_a_later_line_that_begins_without_it() {
+    let (story, comparison) = (library::load("pd-6107").expect("it is one"), recorded("pd-6107"));
+    let summary = comparison.question(&story).summary(Release::V6_1_4, Lang::En);
+    assert!(summary.contains("6.1.7") && !summary.contains("from 6.1.6 on"), "{summary}");
+}
+
+#[test]
 fn a_fix_that_was_taken_back_is_no_fix_and_leads_to_the_outage() {
     for id in ["tikv-17875", "cache-masks-the-change"] {
         let (story, comparison) = (library::load(id).expect("it is an incident"), recorded(id));

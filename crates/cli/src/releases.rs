@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use anyhow::Result;
 use clap::Args;
-use explore::{Behaviors, Comparison, Fact, Group, Outcome, Question, Rerun, is_lts};
+use explore::{Aspect, Behaviors, Comparison, Fact, Group, Outcome, Question, Rerun, is_lts};
 use serde_json::{Value, json};
 use sim::Release;
 use sim::ids::MINUTE;
@@ -194,7 +194,12 @@ fn report(id: &str, comparison: &Comparison, question: &Question<'_>, present: R
 
 pub(crate) fn fact(fact: &Fact) -> Value {
     let subject = (!fact.subject.is_empty()).then_some(&fact.subject);
-    json!({ "kind": fact.aspect.name(), "subject": subject, "text": fact.text(Lang::En) })
+    let (kind, text) = (fact.aspect.name(), fact.text(Lang::En));
+    // Programs know `subject` as a table or a command, and as `null` for dead members.
+    let (subject, store) =
+        if fact.aspect == Aspect::DeadMembers { (None, subject) } else { (subject, None) };
+    let store = store.and_then(|id| id.parse::<u64>().ok());
+    json!({ "kind": kind, "subject": subject, "store": store, "text": text })
 }
 
 /// The deciding behaviors as JSON, under the names that run files have for them.

@@ -25,7 +25,7 @@ const begin = () => {
     const sides = new Map(Object.entries(JSON.parse(document.body.dataset.sides ?? "{}")));
     const line = /^(\d+\.\d+)(\.\d+)?$/.exec(name)?.[1];
     if (!sides.has(name) && !line) unknown("release", name, releases);
-    return sides.get(name) ?? sides.get(line);
+    return sides.get(sides.has(name) ? name : line) ?? undefined;
   };
   const actions = document.body.dataset.actions?.split(",") ?? [];
   for (const name of asked.get("actions")?.split(",") ?? []) {

@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 use std::thread;
 
-use explore::{Comparison, OneCore, Rerun};
+use explore::{Answer, Comparison, OneCore, Rerun};
 use scenario::{Saved, Scenario, library};
 use serde_json::json;
 use sim::Release;
@@ -73,13 +73,16 @@ pub fn is_like_second(
         || of_first != of_second && differing.all(|it| own.contains(it) == of_second.contains(it))
 }
 
-/// JSON for the page's script: for each name of a release, the index of the side to show first. A
-/// line such as `8.5` stands for its newest patch release.
+/// JSON for the page's script: for each name of a release, the index of the side to show first or
+/// `null`. A line such as `8.5` stands for its newest patch release.
 pub(crate) fn attribute(scenario: &Scenario, comparison: &Comparison) -> String {
     let mut indexes = BTreeMap::new();
+    let question = comparison.question(scenario);
     for release in Release::ALL {
         let pair = scenario.releases.pair();
         let index = u8::from(pair.is_some_and(|pair| is_like_second(comparison, pair, release)));
+        // A fix that was taken back ends this run well, but is like neither side.
+        let index = if question.answer(release) == Answer::TakenBack { None } else { Some(index) };
         indexes.extend(names(release).into_iter().map(|name| (name, index)));
     }
     json!(indexes).to_string()
@@ -94,4 +97,16 @@ fn names(release: Release) -> Vec<String> {
     let is_alike = |name: &String| Release::closest(name) == Some((release, Likeness::Same));
     let patches = (patch..).map(|patch| format!("{line}.{patch}")).take_while(is_alike);
     patches.chain([line.to_owned()]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_release_whose_fix_was_taken_back_is_like_neither_side() {
+        let story = library::load("tikv-17875").expect("it is in the library");
+        let sides = attribute(&story, &of(&story));
+        assert!(sides.contains(r#""8.5.7":null"#) && sides.contains(r#""8.5.8":0"#), "{sides}");
+    }
 }

@@ -113,8 +113,9 @@ impl Question<'_> {
         let up_to = Release::ALL.into_iter().rev().skip_while(|it| *it != newest);
         let alike = up_to.take_while(|it| self.answer(*it) == self.answer(newest));
         let first = alike.filter(|it| !it.is_interim()).last().unwrap_or(newest);
-        // A later line can lack a fix that was backported to this one.
-        if upgrades_of(newest).all(|it| self.answer(it) == self.answer(newest)) {
+        // A later line can lack a fix that was backported to this one, or begin without it.
+        let mut later = Release::ALL.into_iter().filter(|it| newest < *it && !it.is_interim());
+        if later.all(|it| self.answer(it) == self.answer(newest)) {
             text!(lang, "releases-yes-from", first)
         } else {
             text!(lang, "releases-yes-in", releases = span(first, newest, lang))

@@ -257,7 +257,12 @@ impl Search {
     fn worst_harm(&self, actions: &[Action]) -> Option<(Fact, Release, Option<Release>)> {
         let play = |release: Release| self.sequence(actions).play(release.knobs(), 0);
         let only_in = |own: &Outcome, other: &Outcome| {
-            let worst = own.facts()?.difference(other.facts()?).next()?;
+            // A finding can claim that there are dead members, but not on which store.
+            let other = other.facts()?;
+            let has_dead_members = other.iter().any(|it| it.aspect == Aspect::DeadMembers);
+            let mut differing = own.facts()?.difference(other);
+            let worst =
+                differing.find(|it| it.aspect != Aspect::DeadMembers || !has_dead_members)?;
             (worst.aspect <= self.least).then(|| worst.clone())
         };
         match self.goal {
