@@ -5,6 +5,7 @@ use text::text;
 use view::EntityRef;
 use view::picture::{Band, Column, Layout, Mark, Member, Opened, ReplicaLog, Target};
 use view::scene::{Grade, Layer};
+use view::state::cluster_view::Space;
 use view::state::links::LinkFault;
 
 use super::item::{Area, Color, Depth, Exit, Glyph, Paint, Point, Role, Shape, Stroke};
@@ -220,7 +221,9 @@ fn replica(pen: &mut Pen<'_>, opened: &Opened, member: &Member, body: Body, logs
     else {
         return;
     };
-    if !is_remark && pen.is_contrast() && !has_terms {
+    // A follower on a full disk does not copy, whatever its role means.
+    let is_full = pen.panel.columns[member.column].space == Space::Full;
+    if !is_remark && !has_terms && (pen.is_contrast() || is_full) {
         return;
     }
     let font = if is_remark { Font::small(Color::Warn).bold() } else { Font::small(Color::Soft) };

@@ -123,7 +123,8 @@ pub(super) fn states(pen: &mut Pen<'_>, room: Span) {
                 Paint::tinted(color, Stroke::Thick),
             );
             if pen.panel.lookup.is_none() {
-                let (from, to) = ((center.0, area.band.bottom()), (center.0, pen.layout.body.top));
+                let from = (center.0, area.band.bottom());
+                let to = (cards.middle(), pen.layout.body.top);
                 pen.line(("state", key, 2), from, to, Paint::line(color, Stroke::Thick));
             }
         }

@@ -248,7 +248,8 @@ fn label(
         // Files do not tell which voter leads now.
         vec![pen.lang.text("picture-voter").to_owned()]
     } else if member.mark == Mark::Follower && member.leads > 0 {
-        vec![text!(pen.lang, "picture-leads", count = member.leads)]
+        let (lang, count) = (pen.lang, member.leads);
+        vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
     } else {
         words::role(member, false, pen.lang)
     };

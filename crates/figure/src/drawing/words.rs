@@ -250,9 +250,12 @@ pub(super) fn record_of(columns: &[Column], state: &str, lang: Lang) -> Vec<Stri
             (text!(lang, "picture-stores-of", zone = zone.zone), zone.zone.clone())
         }
         (_, [store]) => (format!("store {store}"), store.to_string()),
+        (_, [first, second]) => {
+            (text!(lang, "picture-stores", count = 2), format!("{first},{second}"))
+        }
         _ => {
             let counted = text!(lang, "picture-stores", count = stores.len());
-            (counted.clone(), counted)
+            (counted, format!("×{}", stores.len()))
         }
     };
     let named = |stores: String| match columns[0].standing {
