@@ -127,15 +127,16 @@ fn next_fact<'a>(
     })
 }
 
-/// Who was answered about whom, and what it made of it; `None` for an address.
-type Answer = (StoreId, StoreId, Option<ResolveVerdict>);
+/// Who was answered about whom, and unless with an address, what it made of it and whether it had
+/// asked before. So a store that asks again differs from one that gives up silently.
+type Answer = (StoreId, StoreId, Option<(ResolveVerdict, bool)>);
 
 fn answer(kind: &EventKind) -> Option<Answer> {
     if let EventKind::Resolved { store, target, .. } = kind {
         return Some((*store, *target, None));
     }
-    if let EventKind::ResolveFailed { store, target, verdict, .. } = kind {
-        return Some((*store, *target, Some(outcome(*verdict))));
+    if let EventKind::ResolveFailed { store, target, verdict, attempt, .. } = kind {
+        return Some((*store, *target, Some((outcome(*verdict), *attempt > 1))));
     }
     None
 }

@@ -71,7 +71,7 @@ fn the_button_starts_a_failed_comparison_again() {
 
 #[test]
 fn a_release_of_the_ending_is_shown_in_the_first_act_whatever_was_seen_last() {
-    let act = library::tour().filter_map(library::load).last().expect("the tour has acts");
+    let act = library::tour().filter_map(library::load).next_back().expect("the tour has acts");
     let mut model = Model::new(act, &[Release::V8_5_2, Release::Proposed]);
     model.mode = Mode::Playground;
     replay(&mut model);
