@@ -147,7 +147,7 @@ impl Component for App {
         };
         let redraw = self.perform(ctx, update);
         if redraw {
-            self.focused_part = self.focused_part.take().or_else(effects::Focus::in_picture);
+            self.focused_part = effects::Focus::in_picture().or(self.focused_part.take());
             if !is_tick {
                 self.drawing = Some(Busy::begin());
             }

@@ -202,9 +202,12 @@ pub(crate) fn scroll_to_top() {
     element("app").inspect(|app| app.set_scroll_top(0));
 }
 
-/// Moves the focus to a part of a cluster's picture, and returns its point.
+/// Returns the point of a part of a cluster's picture. That part gets the focus, unless another one
+/// has taken it over from the static picture.
 pub(crate) fn focus_part(target: &Target, world: usize) -> Option<Point> {
     let part = find(&format!("[data-world='{world}'] [data-target='{target}']"))?;
-    let _ = part.unchecked_ref::<HtmlElement>().focus();
+    if super::Focus::in_picture().is_none() {
+        let _ = part.unchecked_ref::<HtmlElement>().focus();
+    }
     Some(anchor(&part))
 }
