@@ -74,7 +74,7 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
     playground::take_step(&browser, "Restart TiKV 5")?;
 
     browser.test_id("act-3")?.click()?;
-    for words in ["Let PD lose", "Ask for a TiFlash replica", "Remove the members"] {
+    for words in ["Rebuild PD", "Ask for a TiFlash replica", "Remove the members"] {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
