@@ -3,7 +3,8 @@
 //! Only facts count that a person could have noticed: a membership, a store's state in PD, a
 //! recovery stage or plan, the outcome of a resolve, an operator, a table's replicas. Log texts,
 //! step numbers and connections do not; nor does it count how often a store gets the same answer
-//! about another, since each of several connections asks for itself.
+//! about another, since each of several connections asks for itself. Whether it asks again at all
+//! does count.
 //!
 //! Until a knob acts, both worlds do the very same things in the same order; so the first place at
 //! which their facts differ is exact.
@@ -304,14 +305,14 @@ mod tests {
 
     #[test]
     fn how_often_a_store_gets_the_same_answer_does_not_count() {
-        let once = [at(1, resolve(1, ResolveVerdict::RetryLoud))];
-        let twice = [
-            at(1, resolve(1, ResolveVerdict::RetryLoud)),
-            at(1, resolve(1, ResolveVerdict::RetryLoud)),
-            at(6, resolve(2, ResolveVerdict::RetryLoud)),
-        ];
-        assert_eq!(first_divergence(&once, &twice), None);
-        let gives_up = [twice[0].clone(), at(6, resolve(2, ResolveVerdict::Blacklisted))];
+        let failed = |ms, attempt| at(ms, resolve(attempt, ResolveVerdict::RetryLoud));
+        let once = [failed(1, 1)];
+        let again = [failed(1, 1), failed(6, 2)];
+        let often = [failed(1, 1), failed(1, 1), failed(6, 2), failed(6, 2), failed(11, 2)];
+        assert_eq!(first_divergence(&again, &often), None);
+        let found = first_divergence(&once, &again).expect("only one asks again");
+        assert_eq!((found.at, found.left), (Millis(6), None));
+        let gives_up = [failed(1, 1), at(6, resolve(2, ResolveVerdict::Blacklisted))];
         let found = first_divergence(&once, &gives_up).expect("one gives up");
         assert_eq!((found.at, found.left), (Millis(6), None));
     }
