@@ -80,7 +80,7 @@ impl Checks {
     }
 }
 
-/// What stands in the way of a condition that a wait has not reached, in sentences.
+/// The reasons why a wait has not reached its condition, in sentences.
 pub(crate) fn obstacles(condition: &Condition, cluster: &Cluster) -> Vec<String> {
     let mut sentences = Vec::new();
     let leaders = |store| measured(&Measure::Leaders(store), cluster).unwrap_or(0);

@@ -245,7 +245,7 @@ fn answer(entry: &Entry, id: String, lang: Lang, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// What a tool said. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
+/// A tool's output. A table keeps its columns, and scrolls sideways. Other lines wrap, since their
 /// values are at their ends; each is a block with a hanging indent.
 fn answered(entry: &Entry) -> Html {
     if entry.filter.is_some() {

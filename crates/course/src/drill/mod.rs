@@ -25,7 +25,7 @@ pub struct Debrief {
     pub flaw_of_cause: Option<Text>,
     /// Why the repair does not count; `None` if it does.
     pub flaw_of_repair: Option<Text>,
-    /// What is dangerous about the repair, whether or not it counts.
+    /// A danger that the repair has left behind. It is told whether or not the drill is passed.
     pub warning: Option<Text>,
     pub cause: Text,
     /// The true cause in this cluster.

@@ -25,7 +25,7 @@ pub struct Question<'a> {
     pub(super) common: BTreeSet<&'a Fact>,
 }
 
-/// What a release says to a [`Question`].
+/// One release's answer to a [`Question`], in the order from good to bad.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Answer {
     Yes,

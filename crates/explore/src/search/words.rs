@@ -5,8 +5,8 @@ use sim::store::Engine;
 use sim::{Command, PdCommand, Setup, StoreId, TableCommand};
 use text::{Lang, text};
 
-/// What happens, and after a colon to what. Rarer commands get the sentence that the lab's history
-/// has for them.
+/// The kind of a step and, after a colon, its stores or table. Rarer commands get the sentence that
+/// the lab's history has for them.
 #[expect(clippy::wildcard_enum_match_arm, reason = "it only presents")]
 pub fn step_title(command: &Command, setup: &Setup, lang: Lang) -> String {
     let named = |stores: &[StoreId]| names(stores, setup, lang);

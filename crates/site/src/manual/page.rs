@@ -68,7 +68,7 @@ pub(super) fn absent(name: &str, place: Place<'_>) -> String {
     document(main, about, name, place)
 }
 
-/// What the glossary's page has below its Markdown.
+/// The list of terms, which follows the Markdown of the glossary's page. Other pages get nothing.
 fn terms(name: &str, lang: Lang) -> Html {
     html! { if name == glossary::PAGE { { glossary::list(GLOSSARY.iter().collect(), lang) } } }
 }

@@ -24,7 +24,7 @@ pub(super) enum Report {
     Failed,
 }
 
-/// What the page shows of a [`Finding`].
+/// The parts of a [`Finding`] that the page shows, as they arrive from the worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Found {
     /// The name of the harm's [`Aspect`](explore::Aspect).
