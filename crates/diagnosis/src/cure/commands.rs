@@ -70,6 +70,8 @@ pub enum PlannedCommand {
     },
     /// Changes a setting of PD.
     Set(&'static str, String),
+    /// Keeps all leaders off a store.
+    EvictLeader(StoreId),
     /// Ends the eviction of leaders from a store, or from all.
     RemoveEvictLeader(Option<StoreId>),
     /// Asks for so many TiFlash replicas of a table.
@@ -294,6 +296,9 @@ impl PlannedCommand {
                 format!("curl -X DELETE {API}/admin/{place}/region/{region}")
             }
             Self::Set(name, value) => format!("pd-ctl config set {name} {value}"),
+            Self::EvictLeader(store) => {
+                format!("pd-ctl scheduler add evict-leader-scheduler {store}")
+            }
             Self::RemoveEvictLeader(store) => {
                 let store = store.map(|store| format!("-{store}")).unwrap_or_default();
                 format!("pd-ctl scheduler remove evict-leader-scheduler{store}")
@@ -345,6 +350,7 @@ impl PlannedCommand {
             Self::Forget { from_storage: true, .. } => "step-forget",
             Self::Forget { from_storage: false, .. } => "step-forget-cached",
             Self::Set(..) => "step-setting",
+            Self::EvictLeader(_) => "step-evict",
             Self::RemoveEvictLeader(_) => "step-remove-evict",
             Self::SetTiflashReplica { count, before, .. } if count < before => {
                 return text!(lang, "step-fewer-tiflash-replicas", before, count);

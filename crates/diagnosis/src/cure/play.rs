@@ -64,6 +64,7 @@ impl Stage<'_> {
             | Step::Forget { .. }
             | Step::ResignLeader
             | Step::Set(..)
+            | Step::EvictLeader(_)
             | Step::RemoveEvictLeader(_) => vec![step.command()],
             Step::RepairOffline { .. } | Step::DeleteTiflashRule(_) | Step::PauseWrites => {
                 return None;
