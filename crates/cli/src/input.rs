@@ -27,6 +27,7 @@ pub(crate) fn read(
         if let Err(error) = download.fetch(&pd.open()?, &std::env::temp_dir()) {
             unread.push(format!("{error:#}"));
         }
+        unread.extend(download.without_health);
         for (name, answer) in download.files {
             if let Err(error) = reader.read(name, BufReader::new(answer)) {
                 unread.push(format!("cannot read PD's {name} again: {error}"));

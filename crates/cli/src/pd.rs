@@ -21,6 +21,9 @@ use crate::terminal;
 /// The largest answer, in bytes. A page of Regions has about a megabyte.
 const LARGEST: u64 = 1 << 30;
 
+/// The time for a connection, so that a member whose machine is gone is passed over soon.
+const CONNECT_SECONDS: u64 = 5;
+
 /// How long a request is waited for, and repeated.
 #[derive(Clone, Copy)]
 pub(crate) struct Patience {
@@ -36,9 +39,9 @@ impl Patience {
         Patience { seconds: 30, pauses_ms: &[200, 1_000, 2_000, 4_000, 4_000, 4_000] };
     /// For an answer that the report can do without.
     pub(crate) const SHORT: Patience = Patience { seconds: 30, pauses_ms: &[200, 1_000] };
-    /// For the first request, which finds a member that answers. PD itself waits 3 s for the health
-    /// of one that hangs.
-    pub(crate) const FIRST: Patience = Patience { seconds: 6, pauses_ms: &[] };
+    /// For the health of the members. PD asks them in turn, and waits 3 s for each that hangs.
+    /// This outlasts four. PD: `cluster.go:CheckHealth`.
+    pub(crate) const HEALTH: Patience = Patience { seconds: 15, pauses_ms: &[] };
 }
 
 /// How to reach PD.
@@ -70,6 +73,7 @@ impl Connection {
         ensure!(!addresses.is_empty(), "`--pd` needs an address, such as http://10.0.1.10:2379");
         let config =
             Agent::config_builder().http_status_as_error(false).proxy(None).max_redirects(0);
+        let config = config.timeout_connect(Some(Duration::from_secs(CONNECT_SECONDS)));
         let config = match &self.cacert {
             Some(cacert) => config.tls_config(self.tls(cacert)?),
             None => config,
@@ -200,7 +204,9 @@ impl Pd {
             let request = self.agent.get(&url).config();
             match request.timeout_global(Some(Duration::from_secs(seconds))).build().call() {
                 Ok(answer) => return Ok(read(&url, answer)),
-                Err(ureq::Error::Timeout(_)) => {
+                Err(ureq::Error::Timeout(reason)) => {
+                    let is_connecting = matches!(reason, ureq::Timeout::Connect);
+                    let seconds = if is_connecting { CONNECT_SECONDS } else { seconds };
                     errors.push(format!("cannot reach {url}: no answer within {seconds} s"));
                     if left > 0 {
                         terminal::print_note(&format!(

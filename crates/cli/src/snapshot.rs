@@ -19,7 +19,7 @@ use crate::{Ending, output, terminal};
 /// The file that an answer is saved in, and the path that is asked for.
 type Request = (&'static str, &'static str);
 
-/// PD's own members. It is asked first, because recent releases answer it without a leader.
+/// PD's own members. It is asked first, because from 8.5.5 PD answers it without a leader.
 const HEALTH: Request = ("health.json", "/pd/api/v1/health");
 
 /// Up, Offline and Tombstone; PD leaves Tombstones out unless it is asked for them.
@@ -71,6 +71,8 @@ pub(crate) struct Download {
     report: Vec<String>,
     /// Why the last Region is not the end of the keys, if it is not.
     shortfall: Option<&'static str>,
+    /// Why the health of the members is missing, although PD has listed its stores.
+    pub(crate) without_health: Option<String>,
 }
 
 /// Saves PD's answers. Where PD does not give all Regions, there is not enough data.
@@ -132,7 +134,10 @@ impl Download {
 
     fn fetch_all(&mut self, pd: &Pd, folder: &Path) -> Result<()> {
         // Without a majority, every other request would be repeated in vain.
-        let health = pd.get(HEALTH.1, Patience::FIRST)?;
+        let (health, unreached) = match pd.get(HEALTH.1, Patience::HEALTH) {
+            Ok(answer) => (answer, None),
+            Err(error) => (Err(error.to_string()), Some(error.to_string())),
+        };
         let members = health.as_ref().ok().and_then(|it| serde_json::from_slice(it).ok());
         let members: Vec<Member> = members.unwrap_or_default();
         self.add(HEALTH.0, health);
@@ -144,6 +149,7 @@ impl Download {
 
         let stores = pd.get(STORES.1, Patience::LONG)?.map_err(anyhow::Error::msg)?;
         self.add(STORES.0, Ok(stores));
+        self.without_health = unreached;
         let mut requests = VecDeque::from(OPTIONAL);
         while let Some((name, path)) = requests.pop_front() {
             let answer = pd.get(path, Patience::SHORT).unwrap_or_else(|it| Err(it.to_string()));

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 use std::sync::{Arc, Mutex};
 use std::thread;
+use std::time::Duration;
 
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair};
 use rustls::crypto::ring;
@@ -106,6 +107,15 @@ fn a_page_with_the_gap_of_a_split_is_asked_for_again() {
     let output = regionscope(&["diagnose", "--pd", &format!("{address}/split"), "--json"]);
     let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
     assert_eq!(report["read"]["regions"], 70);
+}
+
+#[test]
+fn the_stores_are_read_while_members_of_pd_hang() {
+    let (address, _) = serve(recorded("store.json"), recorded("region.json"));
+    let output = regionscope(&["diagnose", "--pd", &format!("{address}/hangs"), "--json"]);
+    let report: Value = serde_json::from_slice(&output.stdout).expect("it prints JSON");
+    assert_eq!(report["read"]["regions"], 70);
+    assert!(report["findings"].to_string().contains("pd-5:2379 is down"), "{report}");
 }
 
 #[test]
@@ -347,7 +357,14 @@ fn answer_one(
             page["count"] = json!(19);
             (200, page.to_string())
         }
-        (path, query) if path.starts_with("/split/") => {
+        // PD waits 3 s for each of two members that hang.
+        ("/hangs/pd/api/v1/health", _) => {
+            thread::sleep(Duration::from_millis(6_100));
+            let member =
+                |n| json!({"client_urls": [format!("http://pd-{n}:2379")], "health": n <= 3});
+            (200, Value::from_iter((1..=5).map(member)).to_string())
+        }
+        (path, query) if path.starts_with("/split/") || path.starts_with("/hangs/") => {
             drop(asked);
             let request = format!("GET {}?{query}", &path["/split".len()..]);
             return answer_one(stream, request, stores, regions, all);
