@@ -6,6 +6,7 @@ mod before;
 mod in_motion;
 mod reported;
 mod incidents;
+mod pastes;
 mod properties;
 mod one_source;
 mod random;

@@ -36,6 +36,10 @@ pub(crate) struct Options {
     /// Say whether this command is safe to run now. It is never run
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
+    /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts
+    /// their only replica
+    #[arg(long, requires = "before")]
+    accept_tiflash_pause: bool,
     /// With --pd: ask again after so many seconds, and say what is moving and what is stuck
     #[arg(long, value_name = "SECONDS", requires = "pd", conflicts_with = "earlier")]
     #[arg(value_parser = clap::value_parser!(u64).range(1..=3_600))]
@@ -64,7 +68,10 @@ pub(crate) struct Options {
 pub(crate) fn diagnose(options: &Options) -> Result<Ending> {
     let lang = options.lang.lang();
     let intent = options.before.as_deref().map(|line| Intent::parse(line, lang)).transpose();
-    let intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
+    let mut intent = intent.map_err(|error| anyhow!("--before: {error}"))?;
+    if let Some(intent) = &mut intent {
+        intent.accepts_tiflash_pause = options.accept_tiflash_pause;
+    }
     let earlier = earlier_sample(options)?;
     let reader = earlier.as_ref().map_or_else(Reader::default, Reader::after);
     let (snapshot, unread) = input::read(reader, &options.files, Some(&options.connection))?;

@@ -62,7 +62,7 @@ pub(crate) fn plan(options: &Options) -> Result<Ending> {
     } else {
         diagnose::print(&mut out, &lines::plan(&report))?;
         // Otherwise the plan itself has the next step: a recovery, or more files.
-        if report.keeps_majorities() {
+        if report.plan_verdict() == Majorities::NoMajorityLost && report.faults().next().is_some() {
             diagnose::print(&mut out, &lines::findings(&report))?;
         }
     }

@@ -5,6 +5,7 @@
 //! cluster: the crate `diagnosis` does.
 
 pub mod snapshot;
+pub mod errors;
 mod keys;
 mod names;
 mod stores;

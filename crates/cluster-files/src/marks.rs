@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use sim::{RegionId, StoreId, TableId};
 
+use crate::errors::Known;
 use crate::read::Stated;
 use crate::{Message, Problem, Sighting};
 
 /// The version of masked files. The first one had no mark.
-pub(crate) const FORMAT: u64 = 3;
+pub(crate) const FORMAT: u64 = 4;
 
 /// The first version with a mark. Later ones only add notices, messages and fields.
 pub(crate) const FIRST_MARKED: u64 = 2;
@@ -38,6 +39,13 @@ pub(crate) struct End {
     pub(crate) pd_members: BTreeMap<String, bool>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) listed_pd_members: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) unstarted_pd_members: BTreeSet<u64>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) shows_pd_leader: bool,
+    /// The state of each by its name.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) nodes: BTreeMap<String, String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -48,10 +56,13 @@ pub(crate) struct StoredSighting {
     count: u64,
     last_ms: Option<u64>,
     log_end_ms: Option<u64>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    details: Vec<String>,
 }
 
-/// Each message about the store, Region or table with this ID, by its stored name.
-fn messages(id: u64) -> [(&'static str, Message); 21] {
+/// Each message about the store, Region or table with this ID, by its stored name. The common
+/// errors have their names in their table.
+fn messages(id: u64) -> [(&'static str, Message); 25] {
     [
         ("store-not-found", Message::StoreNotFound(StoreId(id))),
         ("store-tombstone", Message::StoreTombstone(StoreId(id))),
@@ -70,7 +81,11 @@ fn messages(id: u64) -> [(&'static str, Message); 21] {
         ("write-refused", Message::WriteRefused(StoreId(id))),
         ("cluster-id-mismatch", Message::ClusterIdMismatch),
         ("pd-unreachable", Message::PdUnreachable),
+        ("pd-connect-failed", Message::PdConnectFailed),
+        ("starting", Message::Starting),
+        ("damaged-file", Message::DamagedFile),
         ("panic", Message::Panic),
+        ("tiflash-behind", Message::TiflashBehind),
         ("operator-timeout", Message::OperatorTimeout(RegionId(id))),
         ("tombstone-kept", Message::TombstoneKept(StoreId(id))),
         ("tiflash-not-ready", Message::TiflashNotReady(TableId(id))),
@@ -79,39 +94,26 @@ fn messages(id: u64) -> [(&'static str, Message); 21] {
 
 impl StoredSighting {
     pub(crate) fn of(sighting: &Sighting) -> StoredSighting {
-        let Sighting { message, file, count, last_ms, log_end_ms } = sighting.clone();
-        let id = match message {
-            Message::StoreNotFound(StoreId(id))
-            | Message::StoreTombstone(StoreId(id))
-            | Message::ResolveFailed(StoreId(id))
-            | Message::ConnectFailed(StoreId(id))
-            | Message::TombstoneKept(StoreId(id))
-            | Message::AddressHeld(StoreId(id))
-            | Message::HeartbeatRefused(StoreId(id))
-            | Message::WriteRefused(StoreId(id))
-            | Message::DestroyedPeer(RegionId(id))
-            | Message::SnapshotCanceled(RegionId(id))
-            | Message::OperatorTimeout(RegionId(id))
-            | Message::TiflashNotReady(TableId(id)) => id,
-            Message::DiskFull
-            | Message::RefusedAsTombstone
-            | Message::DuplicateAddress
-            | Message::RefusedForLabels
-            | Message::RefusedForRelease
-            | Message::RefusedWithoutRules
-            | Message::ClusterIdMismatch
-            | Message::PdUnreachable
-            | Message::Panic => 0,
+        let Sighting { message, file, count, last_ms, log_end_ms, details } = sighting.clone();
+        let id = match (message, message.store(), message.region()) {
+            (Message::TiflashNotReady(TableId(id)), ..)
+            | (_, Some(StoreId(id)), _)
+            | (_, _, Some(RegionId(id))) => id,
+            (_, None, None) => 0,
         };
         let named = messages(id).into_iter().find(|(_, known)| *known == message);
-        let message = named.expect("each message has a name").0.to_owned();
-        StoredSighting { message, id, file, count, last_ms, log_end_ms }
+        let name = named.map(|(name, _)| name).or_else(|| Some(Known::of(message)?.key));
+        let message = name.expect("each message has a name").to_owned();
+        StoredSighting { message, id, file, count, last_ms, log_end_ms, details }
     }
 
     pub(crate) fn read(self) -> Option<Sighting> {
-        let StoredSighting { message, id, file, count, last_ms, log_end_ms } = self;
-        let (_, message) = messages(id).into_iter().find(|(name, _)| *name == message)?;
-        Some(Sighting { message, file, count, last_ms, log_end_ms })
+        let StoredSighting { message, id, file, count, last_ms, log_end_ms, details } = self;
+        let message = match messages(id).into_iter().find(|(name, _)| *name == message) {
+            Some((_, message)) => message,
+            None => Known::named(&message)?.message(),
+        };
+        Some(Sighting { message, file, count, last_ms, log_end_ms, details })
     }
 }
 

@@ -10,7 +10,7 @@ use sim::tiup::host_and_port;
 use sim::{StoreId, TableId};
 
 use crate::keys::{in_keyspace, keyspace_and_table};
-use crate::{Problem, Snapshot, Store};
+use crate::{Message, Problem, Snapshot, Store};
 
 /// Words in the ids of rules and their groups that PD and TiDB choose. Others are people's own.
 const WORDS: [&str; 13] = [
@@ -61,7 +61,7 @@ impl Snapshot {
     pub fn masked(mut self) -> Snapshot {
         self.cluster_name = None;
         self.mask_recovery();
-        self.mask_pd_members();
+        self.mask_nodes();
         self.mask_stores();
         self.mask_keys();
         self.mask_tables();
@@ -91,21 +91,34 @@ impl Snapshot {
         self
     }
 
-    /// A member on the machine of a store keeps a host in common with it.
-    fn mask_pd_members(&mut self) {
-        let all = BTreeSet::from_iter(self.pd_members.keys().chain(&self.listed_pd_members));
+    /// The members of PD, the addresses at which stores look for them, and TiUP's other nodes. One
+    /// on the machine of a store keeps a host in common with it.
+    fn mask_nodes(&mut self) {
+        let of_logs = self.sightings.iter().filter(|it| it.message == Message::PdConnectFailed);
+        let mut all = BTreeSet::from_iter(of_logs.flat_map(|it| it.details.clone()));
+        all.extend(self.pd_members.keys().chain(&self.listed_pd_members).cloned());
+        all.extend(self.nodes.keys().cloned());
         let mask = |id: &String| {
             let (host, port) = host_and_port(id);
             let port = port.parse::<u16>().unwrap_or_default();
             let store = self.stores.values().find(|it| host_and_port(&it.meta.address).0 == host);
             match store {
                 Some(store) => format!("HOST_OF_STORE_{}:{port}", store.meta.id),
-                None => format!("HOST_OF_PD_{}:{port}", all.range::<&String, _>(..=id).count()),
+                None => {
+                    let role = if self.nodes.contains_key(id) { "NODE" } else { "PD" };
+                    format!("HOST_OF_{role}_{}:{port}", all.iter().filter(|it| *it <= id).count())
+                }
             }
         };
         let members = self.pd_members.iter().map(|(id, is_up)| (mask(id), *is_up)).collect();
         let listed = self.listed_pd_members.iter().map(mask).collect();
-        (self.pd_members, self.listed_pd_members) = (members, listed);
+        let nodes = self.nodes.iter().map(|(id, state)| (mask(id), *state)).collect();
+        for sighting in &mut self.sightings {
+            if sighting.message == Message::PdConnectFailed {
+                sighting.details = sighting.details.iter().map(mask).collect();
+            }
+        }
+        (self.pd_members, self.listed_pd_members, self.nodes) = (members, listed, nodes);
     }
 
     /// A table and its partitions keep a name in common, which has the table's ID if that is known.
@@ -286,6 +299,7 @@ fn files_of(problem: &mut Problem) -> &mut [String] {
         | Problem::Unreadable { place, .. } => slice::from_mut(&mut place.file),
         Problem::WhichStore { file, .. }
         | Problem::Archive { file, .. }
+        | Problem::FailedExport { file, .. }
         | Problem::Dropped { file } => slice::from_mut(file),
         Problem::NotUsed { files, .. } => files,
         Problem::TwoMoments { files, .. } => files,

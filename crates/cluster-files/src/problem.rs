@@ -27,6 +27,11 @@ pub enum Problem {
         place: Place,
         cause: Cause,
     },
+    /// A file has nothing usable where an answer should be.
+    FailedExport {
+        file: String,
+        fault: ExportFault,
+    },
     NoStores,
     NoRegions,
     /// A list has fewer entries than it says.
@@ -93,7 +98,7 @@ pub enum Problem {
         /// How many Regions have their majority, and have not reported.
         regions: usize,
     },
-    /// Part of a file was left out: at a limit, or because a list of PD's members is cut.
+    /// Part of a file was left out at a limit.
     Dropped {
         file: String,
     },
@@ -196,6 +201,16 @@ pub enum Cause {
     Garbled,
 }
 
+/// What a file has in place of an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ExportFault {
+    Empty,
+    /// The beginning of one. Lists of stores, Regions, tables and rules have problems of their own.
+    Cut,
+    Error,
+}
+
 /// Why an archive could not be read to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -237,6 +252,11 @@ impl Problem {
                 Cause::CurlyQuotes => text!(lang, "input-curly-quotes", place),
                 Cause::Exponent => text!(lang, "input-exponent", place),
                 Cause::Garbled => text!(lang, "input-garbled", place),
+            },
+            Problem::FailedExport { file, fault } => match fault {
+                ExportFault::Empty => text!(lang, "input-export-empty", file),
+                ExportFault::Cut => text!(lang, "input-export-cut", file),
+                ExportFault::Error => text!(lang, "input-export-error", file),
             },
             Problem::NoMarks { count } => text!(lang, "input-no-marks", count),
             Problem::MissingRows { count } => text!(lang, "input-missing-rows", count),
@@ -331,6 +351,7 @@ impl Problem {
             Problem::UnknownStores { .. } => Some("pd-ctl store check Tombstone"),
             Problem::Archive { .. }
             | Problem::NewLeader { .. }
+            | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
             | Problem::Damaged { .. }
             | Problem::TwoMoments { .. }
@@ -350,6 +371,12 @@ impl Problem {
             return false;
         };
         *of == list
+    }
+
+    /// Whether entries of any list were lost.
+    pub fn cuts_a_list(&self) -> bool {
+        use Problem::{CountTooHigh, Cut, Unreadable};
+        matches!(self, CountTooHigh { .. } | Cut { .. } | Unreadable { .. })
     }
 
     /// Whether it leaves open which stores are alive, or which of them vote. A recovery cannot be
@@ -391,6 +418,7 @@ impl Problem {
             | Problem::RegionsDiffer { .. } => true,
             // The entries that the damage has cost are a problem of their own.
             Problem::Damaged { .. }
+            | Problem::FailedExport { .. }
             | Problem::Dropped { .. }
             | Problem::UnknownStores { .. }
             | Problem::StoresDiffer { .. }
@@ -451,6 +479,7 @@ impl Kind {
             Kind::EmptyAnswer => "input-kind-empty-answer",
             Kind::Stamped => "input-kind-stamped",
             Kind::NewerFormat => "input-kind-newer-format",
+            Kind::StoreLimits => "input-kind-store-limits",
             Kind::Binary => "plan-kind-binary",
         })
     }

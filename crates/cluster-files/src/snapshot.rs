@@ -23,9 +23,17 @@ pub struct Snapshot {
     /// Whether the Tombstones were listed, which `pd-ctl store` leaves out.
     pub has_tombstones: bool,
     /// PD's own members by TiUP's node ID, and whether each is Up. Empty if they were not given.
+    /// TiUP's rows count only if PD has not listed its members itself.
     pub pd_members: BTreeMap<String, bool>,
     /// The members of PD that were listed without their health, as `pd-ctl member` does.
     pub listed_pd_members: BTreeSet<String>,
+    /// The IDs of members of PD that were added and have never started. They have no address, and
+    /// count for the majority all the same.
+    pub unstarted_pd_members: BTreeSet<u64>,
+    /// Whether only TiUP's rows gave the members, and one of them leads.
+    pub shows_pd_leader: bool,
+    /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
+    pub nodes: BTreeMap<String, StoreStatus>,
     /// The name that TiUP knows the cluster by.
     pub cluster_name: Option<String>,
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.
@@ -77,7 +85,7 @@ pub struct Snapshot {
     pub evicted: Option<BTreeSet<StoreId>>,
     /// The name of each running operator, such as `replace-rule-offline-peer`.
     pub operators: Option<BTreeMap<RegionId, String>>,
-    /// The modeled messages in the logs, sorted.
+    /// The modeled messages in the logs, and the errors of tools, sorted.
     pub sightings: Vec<Sighting>,
     pub logs_read: usize,
     /// How far the logs of replicas are, as `tikv-ctl` printed on their stores.

@@ -54,6 +54,9 @@ impl Snapshot {
             settings: Stated::of(self),
             pd_members: self.pd_members.clone(),
             listed_pd_members: self.listed_pd_members.clone(),
+            unstarted_pd_members: self.unstarted_pd_members.clone(),
+            shows_pd_leader: self.shows_pd_leader,
+            nodes: self.nodes.iter().map(|(id, it)| (id.clone(), it.name().to_owned())).collect(),
         };
         write_mark(out, Mark::End(Box::new(end)))
     }
@@ -192,6 +195,7 @@ fn is_of_the_files(problem: &Problem) -> bool {
         | Problem::Outdated { .. }
         | Problem::WhichStore { .. }
         | Problem::Dropped { .. }
+        | Problem::FailedExport { .. }
         | Problem::NotUsed { .. } => true,
         Problem::NoStores
         | Problem::NoRegions

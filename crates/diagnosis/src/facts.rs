@@ -24,7 +24,11 @@ use cluster_files::{Problem, Snapshot, Store};
 pub fn of(input: &Snapshot) -> Facts<'_> {
     let has_answers = !input.stores.is_empty() || !input.regions.is_empty();
     let tables = table_facts(input);
-    let latest = input.stores.values().filter_map(|store| store.last_heartbeat).max();
+    // While every store is silent, no heartbeat stands for the present.
+    let is_any_up = input.stores.values().any(|store| store.status == Some(StoreStatus::Up));
+    let heartbeats = input.stores.values().filter_map(|store| store.last_heartbeat);
+    let latest = if is_any_up { heartbeats.max() } else { None };
+    let has_sightings = input.logs_read > 0 || !input.sightings.is_empty();
     Facts {
         // A release that is too old for the table has at most what the oldest one there has.
         knobs: input.version().map(|_| input.release().unwrap_or(Release::V5_0_0Rc).knobs()),
@@ -32,10 +36,13 @@ pub fn of(input: &Snapshot) -> Facts<'_> {
         is_pd_serving: has_answers.then_some(true),
         is_pd_handing_over: false,
         pd_members: pd_members(input),
+        // Only a PD with a leader lists its members without their health.
+        has_pd_leader: input.shows_pd_leader || input.pd_members.is_empty(),
         is_pd_new: is_pd_new(input),
         stores: input.stores.iter().map(|(id, it)| (*id, store_facts(input, it, latest))).collect(),
         knows_stores: !input.problems.iter().any(Problem::hides_stores),
         knows_tombstones: input.has_tombstones,
+        node_states: input.nodes.values().copied().collect(),
         regions: region_facts(input),
         knows_regions: input.is_complete(),
         has_only_gaps: !input.is_complete() && input.problems.iter().all(is_gap_or_harmless),
@@ -47,17 +54,32 @@ pub fn of(input: &Snapshot) -> Facts<'_> {
         definitions: input.definitions(tables.iter().map(|table| table.id)),
         tables,
         max_replicas: input.config.max_replicas,
+        is_isolation_ignored: is_isolation_ignored(input),
         scheduling: scheduling(input),
         recovery: Progress::facts(input),
         cuts: SortedSet::new(),
         lookups: Vec::new(),
-        sightings: (input.logs_read > 0).then_some(&input.sightings),
+        sightings: has_sightings.then_some(&input.sightings),
+        knows_logs: input.logs_read > 0,
     }
 }
 
 fn pd_members(input: &Snapshot) -> Option<(usize, usize)> {
-    let up = input.pd_members.values().filter(|is_up| **is_up).count();
-    (!input.pd_members.is_empty()).then_some((up, input.pd_members.len()))
+    let unstarted = input.unstarted_pd_members.len();
+    if !input.pd_members.is_empty() {
+        let up = input.pd_members.values().filter(|is_up| **is_up).count();
+        return Some((up, input.pd_members.len() + unstarted));
+    }
+    // Without their health, only a member that never started is known to be down.
+    let listed = input.listed_pd_members.len();
+    (unstarted > 0).then_some((listed, listed + unstarted))
+}
+
+/// Before 6.5.6, 7.1.2 and 7.4, PD does not copy the setting into the default rule (pd#7121).
+fn is_isolation_ignored(input: &Snapshot) -> bool {
+    input.config.has_placement_rules != Some(false)
+        && input.config.isolation_level.as_ref().is_some_and(|level| !level.is_empty())
+        && input.rules.iter().any(|rule| rule.is_default() && rule.isolation_level.is_empty())
 }
 
 fn is_pd_new(input: &Snapshot) -> bool {
@@ -113,6 +135,7 @@ fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> S
         }
         Space::of(disk, store.meta.engine, is_low)
     };
+    let is_past_ratio = |disk| is_low_space(disk, low_space_ratio(input), || u64::MAX);
     let heartbeat = store.last_heartbeat.filter(|at| *at > 0);
     StoreFacts {
         meta: &store.meta,
@@ -125,6 +148,8 @@ fn store_facts<'a>(input: &Snapshot, store: &'a Store, latest: Option<u64>) -> S
         is_destroyed: store.is_destroyed,
         process: None,
         space: store.space.map(space),
+        is_past_space_ratio: store.space.is_some_and(is_past_ratio),
+        region_count: store.region_count,
         slow_score: store.slow_score,
     }
 }

@@ -31,7 +31,7 @@ issue-peer-down = { $member } has been down for { $seconds } s
 issue-peer-pending = { $member } is pending
 issue-heartbeat-late = PD has not heard from store { $store } for { $seconds } s
 issue-disk-full = store { $store } has a full disk and refuses writes
-issue-heartbeat-never = PD has never heard from store { $store }
+issue-heartbeat-never = PD does not hear from store { $store }
 issue-recovery = Unsafe recovery is running ({ $stage })
 issue-operator = PD is running an operator on Region { $region } ({ $operator })
 # What is wrong with a line

@@ -12,6 +12,9 @@ input-wrapped = { $place }: long lines were wrapped, as by a terminal or a mail 
 input-curly-quotes = { $place }: the quotes are curly, as a word processor makes them. Use the original output
 input-exponent = { $place }: an ID or key has an exponent, as a spreadsheet writes it, and may have lost digits. Use the original export
 input-garbled = { $place }: the name of a table has an unknown encoding or a control character, so no command names that table. Save the result as UTF-8
+input-export-empty = { $file } is empty, so its command has probably failed. Save it again, or leave it out
+input-export-cut = { $file } is cut. Save it again
+input-export-error = { $file } has an error in place of an answer. Save it again, or leave it out
 input-no-marks = { $count ->
     [one] One Region was given in a form that does not show its leader, or its down and pending peers. Use the whole output of `pd-ctl region`
    *[other] { $count } Regions were given in a form that does not show their leaders, or their down and pending peers. Use the whole output of `pd-ctl region`
@@ -32,6 +35,7 @@ input-kind-log = a log, but not of TiKV, PD or TiDB
 input-kind-compressed = compressed with another method than gzip or zip. Decompress it first
 input-kind-empty-answer = an empty answer that does not say to which question. Keep the command above it, or name the file after it, such as tiflash_replica.txt or operators.json
 input-kind-stamped = JSON with a time before each line, as some terminals record it. Save the output with `>`
+input-kind-store-limits = the output of `pd-ctl store limit`, which no check needs
 input-kind-newer-format = a masked file of a later release of RegionScope. Upgrade to read it
 plan-new-leader = PD seems to have a new leader, which has not heard from every store and Region yet. Save the files again in two minutes
-plan-dropped = Part of { $file } was not used: it is cut, or has more than 1,000 stores, Regions or tables in one kind of message. Give a shorter, whole part of it
+plan-dropped = Part of { $file } was not used: it has more than 1,000 stores, Regions or tables in one kind of message. Give a shorter, whole part of it

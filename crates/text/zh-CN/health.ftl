@@ -25,7 +25,7 @@ issue-peer-down = { $member } 已 down { $seconds } 秒
 issue-peer-pending = { $member } 处于 pending 状态
 issue-heartbeat-late = PD 已有 { $seconds } 秒没有收到 store { $store } 的心跳
 issue-disk-full = store { $store } 的磁盘已满，拒绝写入
-issue-heartbeat-never = PD 从未收到 store { $store } 的心跳
+issue-heartbeat-never = PD 收不到 store { $store } 的心跳
 issue-recovery = unsafe recovery 正在进行（{ $stage }）
 issue-operator = PD 正在对 Region { $region } 执行 operator（{ $operator }）
 # What is wrong with a line

@@ -53,12 +53,53 @@ fn pd_has_to_keep_the_majority_of_its_members() {
         .answers("restart host tikv-1", Safe, "2 of its 3")
         .answers(upgrade, Safe, "2 of its 3")
         .answers("tiup cluster restart prod -R pd", Unsafe, "0 of its 3")
-        .answers("tiup cluster stop prod -R pd", Unknown, "not checked");
+        .answers("tiup cluster stop prod -R pd", Unsafe, "0 of its 3")
+        .answers("tiup cluster stop prod -N tikv-1:2379", Safe, "2 of its 3")
+        .answers("tiup cluster scale-in prod -N tikv-1:2379", Unknown, "not checked");
+    unlisted().answers("tiup cluster stop prod -R pd", Unsafe, "every member");
     with(&["Up|L", "Up", "Down"]).answers("restart host tikv-1", Unsafe, "1 of its 3").answers(
         "restart host tikv-3",
         Safe,
         "2 of its 3",
     );
+}
+
+#[test]
+fn a_voter_counts_unless_a_finding_about_it_can_do_harm() {
+    let three = "store 1,2,3 tikv\ntable db.t regions 2";
+    for (fault, safety, words) in [
+        ("slow disk of 3 by 30s", Unsafe, "TiKV 3 (tikv-3:20160) is not counted on"),
+        ("fill disk of 3", Unsafe, "a disk is full"),
+        ("fill disk of 3 to 85%", Safe, "keeps a majority"),
+        ("pd-ctl scheduler add evict-leader-scheduler 3", Safe, "keeps a majority"),
+    ] {
+        Situation::after(three, &format!("{fault}; wait 2m"))
+            .answers("stop store 2", safety, words)
+            .answers("stop store 3", Safe, "keeps a majority");
+    }
+}
+
+#[test]
+fn usual_spellings_get_an_answer() {
+    let named = Situation::after(FIVE, "wait 1s").with("nodes", "Cluster name: prod");
+    for (command, safety, words) in [
+        ("pd-ctl unsafe remove-failed-stores 1,2", Unsafe, "nothing to repair"),
+        ("pd-ctl store delete addr tikv-4:20160", Safe, "TiKV 4"),
+        ("tiup cluster restart prod -R tikv,tidb", Unsafe, "no majority"),
+        ("tiup cluster reload prod -R tikv,tidb", Safe, "TiDB servers are not checked"),
+        ("tiup cluster reload prod -R tidb", Unknown, "TiDB servers are not checked"),
+        ("tiup cluster patch prod tikv.tar.gz -R tikv --overwrite", Safe, "one of these is away"),
+        ("tiup cluster upgrade prod v6.5.0", Unsafe, "refuses an older release"),
+        ("tiup cluster reload test -R tikv", Unknown, "of the cluster prod"),
+        ("ssh root@tikv-1 sudo reboot", Safe, "TiKV 1"),
+    ] {
+        named.answers(command, safety, words);
+    }
+    let pod = "basic-tikv-0.basic-tikv-peer.db.svc:20160";
+    let in_pod = Situation::after(FIVE, "wait 1s").edit("tikv-1:20160", pod);
+    in_pod.answers("kubectl delete pod basic-tikv-0 -n db", Safe, "TiKV 1");
+    let lost = Situation::after(FIVE, "stop store 1,2; wait 1m");
+    lost.answers("pd-ctl unsafe remove-failed-stores 1,2", Unknown, "gives up data for good");
 }
 
 #[test]

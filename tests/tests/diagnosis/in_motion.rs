@@ -30,7 +30,7 @@ fn given_up(report: &diagnosis::Report<'_>) -> BTreeSet<u64> {
 #[test]
 fn each_sample_gets_its_answer() {
     let samples = include_str!("../../recorded/in-motion/samples.tsv").lines().skip(1);
-    assert_eq!(samples.clone().count(), 29);
+    assert_eq!(samples.clone().count(), 30);
     for line in samples {
         let [name, dead, expected, command] = Vec::from_iter(line.split('\t'))[..] else {
             panic!("{line} has other columns");

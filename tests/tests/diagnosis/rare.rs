@@ -52,6 +52,21 @@ fn a_slow_store_is_not_healthy() {
 }
 
 #[test]
+fn the_scheduler_that_relieves_a_slow_store_is_not_removed_again() {
+    let mut slow = Situation::after(FIVE, "slow disk of 1 by 2s; wait 1m");
+    let steps = slow.finding(Code::StoreSlow).cures.remove(0).steps;
+    operator::follow(&mut slow.run, &steps).expect("the steps can be typed");
+    type_line(&mut slow.run, "wait 2m");
+    let cluster = operator::cluster(&slow.run);
+    let mut leaders = cluster.region_ids().filter_map(|id| cluster.leader_of(id));
+    assert!(leaders.all(|leader| leader.store().0 != 1));
+    drop(leaders);
+    let (_, findings) = exam::diagnose(&mut slow.run);
+    assert_eq!(exam::codes(&findings)[..2], ["store-slow", "evict-leader"]);
+    assert!(findings.iter().all(|finding| finding.cures.is_empty()), "{findings:?}");
+}
+
+#[test]
 fn a_store_that_tiup_shows_as_down_is_not_taken_for_up() {
     let shown = |state| {
         let row = format!("tikv-1:20160  tikv  tikv-1  20160/20180  {state}  /data  /tikv");
@@ -82,5 +97,8 @@ fn a_scale_in_ends_by_itself_only_among_fit_stores() {
         Situation::after(FIVE, &commands).finding(Code::StoreOffline).prognosis
     };
     assert_eq!(course("wait 15s"), Prognosis::ByItself);
+    let held = "pd-ctl config set replica-schedule-limit 0; pd-ctl store delete 1; wait 1s";
+    let stuck = Situation::after(FIVE, held).finding(Code::StoreOffline);
+    assert_eq!(stuck.summary(view::Lang::En), "a scale-in is stuck");
     assert_eq!(course("fill disk of 2; wait 15s"), Prognosis::Unknown);
 }

@@ -1,7 +1,7 @@
 //! Situations that operators and public reports have met, each with its right answer.
 
 use cluster_files::{Reader, Snapshot};
-use diagnosis::before::Safety;
+use diagnosis::before::{Gate, Intent, Safety};
 use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::report::{json, lines};
 use sim::Release;
@@ -45,6 +45,13 @@ fn each_case_has_its_verdict_and_its_cause_first() {
         ("tikv-11076", Degraded, Some(Code::StoreUnregistered)),
         ("pd-5753-no-regions", Degraded, Some(Code::RecoveryFailed)),
         ("stale-region", Unavailable, Some(Code::NoLeader)),
+        ("drained-disk", Degraded, Some(Code::LowSpace)),
+        ("lost-zone", Degraded, Some(Code::StoreDown)),
+        ("pd-5417", Healthy, Some(Code::UnevenStores)),
+        ("pd-7121", Healthy, Some(Code::IsolationIgnored)),
+        ("tidb-17186", Degraded, Some(Code::PdMemberDown)),
+        ("tidb-operator-3349", Unavailable, Some(Code::PdNotBootstrapped)),
+        ("tiflash-2470", Degraded, Some(Code::TiflashBehind)),
     ] {
         let input = case(name);
         let report = exam::report(&input);
@@ -67,9 +74,23 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("erased-disks", "pd-ctl store delete 6", "use another port"),
         ("erased-store-8.5.8", "tikv#17875 is fixed in no release", "fixed in 8.5.8"),
         ("pd-5753", "6.5.0 has the fix", "It ends by itself"),
-        ("tikv-10708", "DROP TABLE", "Never delete files"),
+        ("tikv-10708", "space_placeholder_file", "Never delete files"),
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
+        ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
+        ("store-cut-off", "Check that the other stores reach", "Save both files again"),
+        ("lost-zone", "Degraded: zone z1 is down", "Degraded: a member"),
+        ("failed-recovery", "Next", "stay Offline"),
+        ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),
+        ("damaged-sst", "000123.sst", "cluster start CLUSTER_NAME"),
+        ("damaged-sst", "pd-ctl store delete 12", "/data/tikv-20160"),
+        ("tiup-881", "look for PD at pd-1:2379", "no heartbeat for"),
+        ("tiup-881", "tiup cluster restart", "cluster start CLUSTER_NAME"),
+        ("pd-9858", "data takes 0 GiB, and other files 24 GiB", "DROP TABLE"),
+        ("pd-5417", "Each value of `rack`", "TiKV 7"),
+        ("pd-8480", "fixed in 6.5.11, 7.1.6, 7.5.4, 8.1.2 and 8.3", "Before 7.5.4"),
+        ("tidb-17186", "7699000000000000001", "pd-5:2379"),
+        ("tidb-operator-3349", "the cluster 7300000000000000001", "pd-ctl store"),
     ] {
         let input = case(name);
         let text =
@@ -124,6 +145,10 @@ fn what_is_not_checked_is_not_safe() {
         ("routine-split", "restart host 10.0.1.1", Unknown, "pd-ctl health"),
         ("routine-split", "restart store 1", Safe, "keeps a majority"),
         ("one-dropped-connection", "restart store 1", Safe, "keeps a majority"),
+        ("slow-voter", "tiup cluster stop prod -N 10.0.1.2:20160", Unsafe, "a store is slow"),
+        ("store-cut-off", "restart store 3", Safe, "keeps a majority"),
+        ("tidb-17186", "restart host pd-2", Unsafe, "2 of its 4"),
+        ("failed-recovery", "tiup cluster scale-in c -N 10.0.1.1:20160 --force", Safe, "Tombstone"),
         ("last-of-zone", "pd-ctl store delete 3", Safe, "only 2 values of `zone`"),
         (
             "location-labels",
@@ -136,6 +161,57 @@ fn what_is_not_checked_is_not_safe() {
         let gate = gate(&exam::report(&input), command);
         let has_reason = gate.reasons.iter().any(|reason| reason.text.contains(reasons));
         assert!(gate.safety == safety && has_reason, "{name}: {gate:#?}");
+    }
+}
+
+#[test]
+fn dropping_tables_is_named_where_the_stores_own_data_fills_the_disks() {
+    let mut input = case("tikv-10708");
+    assert!(!printed(&input).contains("DROP TABLE"));
+    for disk in input.stores.values_mut().filter_map(|store| store.space.as_mut()) {
+        disk.used_mib = disk.capacity_mib - disk.available_mib;
+    }
+    let text = printed(&input);
+    assert!(text.contains("DROP TABLE") && text.contains("half of their reserve"), "{text}");
+}
+
+#[test]
+fn a_pause_of_tiflash_can_be_accepted_only_for_a_rolling_restart() {
+    let input = case("one-tiflash-replica");
+    let report = exam::report(&input);
+    let upgrade = "tiup cluster upgrade prod v8.5.8";
+    let refused = gate(&report, upgrade);
+    assert_eq!(refused.safety, Safety::Unsafe);
+    assert!(refused.reasons.iter().all(|it| it.text.contains("--accept-tiflash-pause")));
+    let accepting = |command| {
+        let mut intent = Intent::parse(command, view::Lang::En).expect("it is a command");
+        intent.accepts_tiflash_pause = true;
+        Gate::of(&report, &intent).safety
+    };
+    assert_eq!(accepting(upgrade), Safety::Safe);
+    assert_eq!(accepting("tiup cluster stop prod -R tiflash"), Safety::Unsafe);
+}
+
+#[test]
+fn the_first_screen_starts_the_stores_and_the_member_of_a_lost_zone() {
+    let text = printed(&case("lost-zone"));
+    let (first_screen, _) = text.split_once("[store-down]").expect("the finding follows");
+    assert!(first_screen.contains("-N 10.0.1.1:20160,10.0.1.4:20160"), "{text}");
+    assert!(first_screen.contains("-N pd-1:2379"), "{text}");
+}
+
+#[test]
+fn a_masked_file_keeps_what_logs_and_members_show() {
+    for name in ["tidb-17186", "tidb-operator-3349", "tiup-881", "damaged-sst", "forced-scale-in"] {
+        let (input, mut file) = (case(name), Vec::new());
+        input.clone().masked().write(&mut file).expect("memory can be written to");
+        let text = String::from_utf8_lossy(&file).into_owned();
+        assert!(!text.contains("pd-1") && !text.contains("10.0.1."), "{text}");
+        let outline = |input: &Snapshot| {
+            let findings = exam::report(input).findings.into_iter();
+            Vec::from_iter(findings.map(|it| (it.code, it.causes.len(), it.cures.len())))
+        };
+        assert_eq!(outline(&operator::read(&[("masked".to_owned(), text)])), outline(&input));
     }
 }
 

@@ -50,3 +50,10 @@ fn old_files_and_samples_of_one_moment_get_a_notice() {
     assert_eq!((&report["read"]["old"], &report["motion"]), (&Value::Bool(true), &Value::Null));
     assert_eq!(report["read"]["problems"].as_array().map(Vec::len), Some(2), "{json}");
 }
+
+#[test]
+fn a_flag_accepts_that_an_upgrade_pauses_tiflash() {
+    let flags = ["--before", "tiup cluster upgrade prod v8.5.8", "--accept-tiflash-pause"];
+    let status = |flags| diagnose("one-tiflash-replica", flags).0;
+    assert_eq!([&flags[..2], &flags, &flags[2..]].map(status), [Some(1), Some(0), Some(64)]);
+}

@@ -18,7 +18,7 @@ use super::tikv_ctl::{self, Dump};
 use super::tiup::{self, Node};
 use super::values::{List, Masked};
 use super::{Reader, pd, rules, settings};
-use crate::problem::{Cause, ListOf, Place};
+use crate::problem::{Cause, ExportFault, ListOf, Place};
 use crate::{Problem, RecoveryStage};
 
 /// What one file has shown so far.
@@ -27,6 +27,10 @@ pub(super) struct File<'a> {
     pub(super) all: &'a mut Reader,
     /// Whether anything in it could be used.
     pub(super) is_used: bool,
+    /// Whether an answer is cut that is none of the lists.
+    pub(super) is_cut: bool,
+    /// Whether a line is a tool's error.
+    has_error: bool,
     /// How many lines or values are of each kind that cannot be used.
     others: BTreeMap<Kind, u64>,
     /// The first line in which something is missing.
@@ -51,7 +55,7 @@ pub(super) struct File<'a> {
     pub(super) recovery: Vec<RecoveryStage>,
     pub(super) dump: Dump,
     pub(super) masked: Masked,
-    log: Log,
+    pub(super) log: Log,
 }
 
 /// Reads a file to its end. `head` is the beginning of `input`.
@@ -66,6 +70,8 @@ pub(super) fn read(
         name,
         all,
         is_used: false,
+        is_cut: false,
+        has_error: false,
         others: BTreeMap::new(),
         cut: BTreeMap::new(),
         too_short: BTreeMap::new(),
@@ -204,13 +210,17 @@ impl File<'_> {
         } else if let Some(name) = tiup::cluster_name(text) {
             let known = &mut self.all.snapshot.cluster_name;
             *known = known.take().max(Some(name));
-        } else if let Some((id, is_up)) = tiup::pd_member(text) {
-            self.all.add_pd_member(id, is_up);
+        } else if let Some((id, status)) = tiup::pd_member(text) {
+            self.all.members.add_row(id, status);
             self.is_used = true;
         } else if let Some(stated) = settings::without_evict_leader(text, &self.origin) {
             self.all.settings.add(stated);
             self.is_used = true;
+        } else if self.log.other(kind, text) {
+            self.origin.answered();
+            self.is_used = true;
         } else {
+            self.has_error |= kind != Kind::Log && line::is_error(text);
             if origin::is_command(text) {
                 self.end_table(table, None, line);
             }
@@ -246,6 +256,21 @@ impl File<'_> {
         !self.cut.contains_key(&list) && !self.unreadable.contains_key(&list)
     }
 
+    /// Why the file lacks the answer that it was meant to have. Other files are only unrelated.
+    fn export_fault(&self) -> Option<ExportFault> {
+        if self.is_cut {
+            Some(ExportFault::Cut)
+        } else if self.is_used || !self.causes.is_empty() {
+            None
+        } else if self.has_error {
+            Some(ExportFault::Error)
+        } else if self.others.is_empty() && self.origin.is_export() {
+            Some(ExportFault::Empty)
+        } else {
+            None
+        }
+    }
+
     fn finish(mut self) {
         for (_, found) in std::mem::take(&mut self.rows) {
             match pd::are_members(&found.region.peers) {
@@ -269,6 +294,11 @@ impl File<'_> {
             problems.push(Problem::Damaged { place: place(line), cause });
         }
 
+        let fault = self.export_fault();
+        if let Some(fault) = fault {
+            problems.push(Problem::FailedExport { file: self.name.to_owned(), fault });
+        }
+
         let File { name, all, log, dump, .. } = self;
         all.snapshot.problems.extend(problems);
         if log.has_overflowed {
@@ -283,7 +313,7 @@ impl File<'_> {
             all.dumps.push((name.to_owned(), dump));
         }
         all.used += usize::from(self.is_used);
-        if !self.is_used && self.causes.is_empty() {
+        if !self.is_used && self.causes.is_empty() && fault.is_none() {
             // Prompts and prose are around everything.
             let rank = |(kind, count): &(Kind, u64)| {
                 (kind.names_a_cause(), *kind != Kind::Text, *count, *kind)

@@ -50,6 +50,8 @@ pub enum Kind {
     Stamped,
     /// A masked file of a later release.
     NewerFormat,
+    /// The answer of `pd-ctl store limit`.
+    StoreLimits,
 }
 
 impl Kind {
@@ -83,7 +85,9 @@ pub(super) fn kind(line: &[u8]) -> Line {
     let json = Line::Json(begin);
     match text.as_bytes() {
         [] => Line::Blank,
-        _ if text.starts_with("[404] ") => Line::Other(Kind::Text),
+        _ if ["[404] ", "[500] ", "[503] "].iter().any(|it| text.starts_with(it)) => {
+            Line::Other(Kind::Text)
+        }
         _ if is_stamped(text) => Line::Other(Kind::Stamped),
         [b'|', ..] => Line::Row,
         [b'-', b'-', ..] if text.contains(['+', '|']) => Line::Row,
@@ -152,6 +156,16 @@ pub(super) fn without_colours(line: &str) -> String {
     let first = parts.next().unwrap_or_default().to_owned();
     let is_end = |c: char| c.is_ascii_alphabetic();
     parts.fold(first, |text, part| text + part.split_once(is_end).map_or("", |(_, rest)| rest))
+}
+
+/// Whether a line is a tool's error. PD's 404 and 412 are answers: the release lacks the feature,
+/// or it is switched off.
+pub(super) fn is_error(line: &str) -> bool {
+    let line = line.trim_start();
+    let begins = ["Failed", "Error", "ERROR ", "curl: (", "[5"];
+    (begins.iter().any(|begin| line.starts_with(begin)) || line.contains("command not found"))
+        && !line.contains("[404]")
+        && !line.contains("[412]")
 }
 
 /// Tells configuration from prose.

@@ -1,4 +1,4 @@
-//! Logs of TiKV, PD and TiDB in the unified log format or as JSON, one line at a time.
+//! Logs in the unified log format or as JSON, and the errors of tools, one line at a time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,10 +6,18 @@ use jiff::civil::{DateTime, date};
 use sim::{RegionId, StoreId, TableId};
 
 use super::line::Kind;
+use super::{members, printable};
+use crate::errors::Known;
 use crate::{Message, Sighting};
 
 /// How many stores, Regions or tables are kept for each kind of message in one file.
 const SUBJECTS: usize = 1_000;
+
+/// How many details are kept for one message.
+const DETAILS: usize = 10;
+
+/// A TiFlash learner that lacks so many entries is catching up. Under writes, each lacks a few.
+const FAR_BEHIND: u64 = 1_000;
 
 /// The messages that still hold at the current line of one file.
 #[derive(Default)]
@@ -26,22 +34,23 @@ pub(super) struct Log {
     end_ms: Option<u64>,
 }
 
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
 struct Lines {
     count: u64,
     last_ms: Option<u64>,
+    details: BTreeSet<String>,
 }
 
 impl Lines {
     fn add(&mut self, at: Option<u64>) {
-        *self = Lines { count: self.count + 1, last_ms: at.or(self.last_ms) };
+        (self.count, self.last_ms) = (self.count + 1, at.or(self.last_ms));
     }
 }
 
 const LOOKUPS: [fn(StoreId) -> Message; 3] =
     [Message::StoreNotFound, Message::StoreTombstone, Message::ResolveFailed];
 
-const FAILED_STARTS: [Message; 9] = [
+const FAILED_STARTS: [Message; 11] = [
     Message::AddressHeld(StoreId(0)),
     Message::RefusedForLabels,
     Message::RefusedForRelease,
@@ -50,6 +59,8 @@ const FAILED_STARTS: [Message; 9] = [
     Message::DuplicateAddress,
     Message::ClusterIdMismatch,
     Message::PdUnreachable,
+    Message::Starting,
+    Message::DamagedFile,
     Message::Panic,
 ];
 
@@ -65,6 +76,35 @@ impl Log {
             self.of_pd_or_tidb(message, line, at);
         }
         true
+    }
+
+    /// Takes in a line of TiFlash's own log, or of no log. Returns whether it is of use.
+    pub(super) fn other(&mut self, kind: Kind, line: &str) -> bool {
+        if kind != Kind::Log {
+            let Some(known) = Known::in_line(line) else { return false };
+            self.add_plain(known.message(), None);
+            return true;
+        }
+        let Some(message) = message(line) else { return false };
+        let at = time(line);
+        self.end_ms = at.or(self.end_ms);
+        self.of_tiflash(message, at).is_some()
+    }
+
+    /// TiFlash: `Region::waitIndex`.
+    fn of_tiflash(&mut self, message: &str, at: Option<u64>) -> Option<()> {
+        let (region, wait) = message.split_once("wait learner index")?;
+        let is_behind = if region.ends_with("need to ") {
+            let applied = region.rsplit_once("index")?.1.trim_start_matches([' ', '=']);
+            let wanted = number(wait.trim_start_matches([':', ' ']))?;
+            wanted.saturating_sub(number(applied)?) >= FAR_BEHIND
+        } else {
+            wait.contains(" timeout")
+        };
+        if is_behind {
+            self.add_plain(Message::TiflashBehind, at);
+        }
+        Some(())
     }
 
     fn of_tikv(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
@@ -116,17 +156,46 @@ impl Log {
             }
         } else if is("validate PD endpoints failed") {
             self.add_plain(Message::PdUnreachable, at);
+        } else if is("failed to connect to PD member") {
+            let url = line.rsplit_once("endpoints")?.1.trim_start_matches(['=', ':', '"', '\\']);
+            let address = url.split(['"', '\\', ' ']).next()?.trim_end().trim_end_matches(']');
+            self.add_detail(Message::PdConnectFailed, Some(members::address(address)), at);
+        } else if is("connected to PD leader") {
+            self.seen.remove(&Message::PdConnectFailed);
         } else if is("Welcome to TiKV") {
             self.end_process();
+            self.add_plain(Message::Starting, at);
+        } else if is("listening on addr") {
+            // Older releases do not say that they are ready.
+            self.seen.remove(&Message::Starting);
         } else if is("TiKV is ready to serve") {
             self.end_process();
             self.seen.retain(|kind, _| !FAILED_STARTS.contains(kind));
-        } else if is_fatal(line) && line.contains("duplicated store address") {
-            self.add_duplicate(line, at);
         } else if is_fatal(line) {
-            self.add_plain(fatal(line), at);
+            self.seen.remove(&Message::Starting);
+            self.add_fatal(line, at);
+        } else if line.contains("[<unknown>]") {
+            // Older releases of TiFlash name no source file.
+            self.of_tiflash(message, at);
         }
         Some(())
+    }
+
+    fn add_fatal(&mut self, line: &str, at: Option<u64>) {
+        if line.contains("duplicated store address") {
+            return self.add_duplicate(line, at);
+        }
+        let message = fatal(line);
+        let mut words = line.split(|c: char| !c.is_ascii_alphanumeric() && c != '.');
+        let detail = if message == Message::DamagedFile {
+            words.map(|word| word.trim_end_matches('.')).find(|word| word.ends_with(".sst"))
+        } else if message == Message::ClusterIdMismatch {
+            words.find(|word| *word == "local");
+            words.next().filter(|id| id.parse::<u64>().is_ok())
+        } else {
+            None
+        };
+        self.add_detail(message, detail, at);
     }
 
     fn of_pd_or_tidb(&mut self, message: &str, line: &str, at: Option<u64>) -> Option<()> {
@@ -149,6 +218,9 @@ impl Log {
             self.add(Message::TiflashNotReady, table()?, TableId(0), at);
         } else if is("Tiflash replica is available") {
             self.end(Message::TiflashNotReady(TableId(0)), Message::TiflashNotReady(table()?));
+        } else if is_fatal(line) || is("Welcome to ") {
+            // Other lines repeat the errors of clients, which the files of PD explain better.
+            self.add_plain(Known::in_line(line)?.message(), at);
         }
         Some(())
     }
@@ -180,8 +252,16 @@ impl Log {
         }
     }
 
-    fn add_plain(&mut self, message: Message, at: Option<u64>) {
+    pub(super) fn add_plain(&mut self, message: Message, at: Option<u64>) {
         self.add(|()| message, (), (), at);
+    }
+
+    fn add_detail(&mut self, message: Message, detail: Option<&str>, at: Option<u64>) {
+        let lines = self.seen.entry(message).or_default().entry(message).or_default();
+        lines.add(at);
+        if lines.details.len() < DETAILS {
+            lines.details.extend(detail.map(printable));
+        }
     }
 
     fn end(&mut self, kind: Message, message: Message) {
@@ -195,6 +275,7 @@ impl Log {
     fn end_process(&mut self) {
         self.hints.clear();
         self.seen.remove(&Message::DiskFull);
+        self.seen.remove(&Message::PdConnectFailed);
         let others: [fn(_) -> _; 2] = [Message::ConnectFailed, Message::HeartbeatRefused];
         for kind in LOOKUPS.into_iter().chain(others) {
             self.seen.remove(&kind(StoreId(0)));
@@ -210,12 +291,13 @@ impl Log {
                 seen.insert(Message::StoreNotFound(store), lines);
             }
         }
-        seen.into_iter().map(move |(message, Lines { count, last_ms })| Sighting {
+        seen.into_iter().map(move |(message, Lines { count, last_ms, details })| Sighting {
             message,
             file: file.to_owned(),
             count,
             last_ms,
             log_end_ms: self.end_ms,
+            details: details.into_iter().collect(),
         })
     }
 }
@@ -259,6 +341,8 @@ fn fatal(line: &str) -> Message {
         ("version should compatible", Message::RefusedForRelease),
         ("placement rules is disabled", Message::RefusedWithoutRules),
         ("cluster ID mismatch", Message::ClusterIdMismatch),
+        // RocksDB's status for a file that fails its checks.
+        ("Corruption: ", Message::DamagedFile),
     ];
     let cause = causes.into_iter().find(|(words, _)| line.contains(words));
     cause.map_or(Message::Panic, |(_, message)| message)

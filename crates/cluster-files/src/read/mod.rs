@@ -3,9 +3,9 @@
 //! [`Reader::read`] goes through a file once. `archive` unpacks it, `encoding` decodes it, `source`
 //! gives it a buffer at a time, and `line` tells `file` what each line is. `json` and `table` take
 //! apart what has a structure, and `values` and `rows` tell what that is. `pd`, `settings`,
-//! `tikv_ctl`, `tiup` and `log` know the fields of each tool. At the end, `stores`, `regions` and
-//! `rules` decide what is left of several descriptions, `new_leader` takes back what PD cannot know
-//! yet, and `whole` checks them against each other.
+//! `tikv_ctl`, `tiup` and `log` know the fields of each tool. At the end, `members`, `stores`,
+//! `regions` and `rules` decide what is left of several descriptions, `new_leader` takes back what
+//! PD cannot know yet, and `whole` checks them against each other.
 
 mod archive;
 mod encoding;
@@ -13,6 +13,7 @@ mod file;
 mod json;
 mod line;
 mod log;
+mod members;
 mod new_leader;
 mod origin;
 mod pd;
@@ -41,6 +42,7 @@ use crate::{Problem, RecoveryStage, Snapshot, Store};
 pub(crate) use archive::{FILES, LAYERS, UNPACKED_BYTES, ZIP_BYTES};
 pub use encoding::decode;
 pub use line::Kind;
+use members::FoundMembers;
 use regions::{Contradictions, Detail, Found, Range};
 use rows::Name;
 use rules::FoundRules;
@@ -59,6 +61,7 @@ pub struct Reader {
     /// From `tikv_region_status`.
     ranges: BTreeMap<RegionId, Range>,
     stores: FoundStores,
+    members: FoundMembers,
     rules: FoundRules,
     settings: Settings,
     names: BTreeMap<TableId, Name>,
@@ -98,6 +101,7 @@ impl Reader {
 
     /// What was understood, and what is missing.
     pub fn finish(mut self) -> Snapshot {
+        std::mem::take(&mut self.members).finish(&mut self.snapshot);
         self.stores.merge(&mut self.snapshot);
         let has_rows = self.finish_regions();
         self.stores.finish(&mut self.snapshot);
@@ -127,11 +131,6 @@ impl Reader {
         snapshot.problems.sort();
         snapshot.problems.dedup();
         snapshot
-    }
-
-    /// Of two rows for one member, the worse one counts.
-    fn add_pd_member(&mut self, id: &str, is_up: bool) {
-        *self.snapshot.pd_members.entry(printable(id)).or_insert(true) &= is_up;
     }
 
     /// Moves the Regions into the snapshot. Returns whether some are known only from rows of SQL.

@@ -81,8 +81,12 @@ pub(super) fn doubt(snapshot: &mut Snapshot, earlier: Option<&Silence>) -> Optio
             && !is_settled
             && age.map_or(is_new, |ms| ms <= OLDEST_HEARTBEAT_MS)
     };
-    // Late Regions show a new leader even where the stores' capacities do not.
-    let is_unheard = |store: &&Store| is_awaited(store) || are_regions_late && of_stores.is_none();
+    // Late Regions show a new leader even where the stores' capacities do not, as when a store
+    // reports while PD writes its answer. With few stores Up, no Region is able, and none late.
+    let has_no_report = !unable.is_empty() && snapshot.unreported.len() == snapshot.regions.len();
+    let is_unheard = |store: &&Store| {
+        is_awaited(store) || (are_regions_late || has_no_report) && of_stores.is_none()
+    };
     let doubtful = snapshot.stores.values().filter(is_unheard).filter(may_run);
     let stores = Vec::from_iter(doubtful.map(|store| store.meta.id));
     for store in snapshot.stores.values_mut().filter(|it| stores.contains(&it.meta.id)) {

@@ -41,6 +41,13 @@ impl Origin {
         if self.command.is_empty() { &self.file } else { &self.command }.contains(text)
     }
 
+    /// Whether the file is named like the answer to one of the commands that are asked for.
+    pub(super) fn is_export(&self) -> bool {
+        const SUBJECTS: &str = "store region health member rule config schedul evict operator \
+            replica recovery display tomb input";
+        !self.file.ends_with(".log") && SUBJECTS.split(' ').any(|word| self.file.contains(word))
+    }
+
     /// Whether the command itself has one of these texts.
     pub(super) fn command_has(&self, texts: &[&str]) -> bool {
         texts.iter().any(|text| self.command.contains(text))

@@ -293,14 +293,6 @@ pub(super) fn rule_group(value: Value<'_>) -> Option<RuleGroup> {
     })
 }
 
-/// A member of PD as TiUP calls it, and its health if this is the answer of `health`.
-pub(super) fn member(value: Value<'_>) -> Option<(String, Option<bool>)> {
-    let url = value.get("client_urls")?.children().find_map(Value::string)?;
-    let address = url.split_once("://").map_or(url.as_str(), |(_, address)| address);
-    let health = value.get("health").and_then(Value::text).map(|text| text == b"true");
-    value.is_whole().then(|| (address.trim_end_matches('/').to_owned(), health))
-}
-
 /// A stage of `unsafe remove-failed-stores show`.
 pub(super) fn recovery_stage(value: Value<'_>) -> Option<RecoveryStage> {
     let line = |line: Value<'_>| {

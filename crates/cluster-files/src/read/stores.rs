@@ -52,6 +52,7 @@ impl FoundStores {
             snapshot.stores.insert(store.meta.id, store);
         }
         let conflicting = self.add_nodes(&mut snapshot.stores, &mut differing);
+        self.add_other_nodes(snapshot);
         if !conflicting.is_empty() {
             let stores = conflicting.into_iter().collect();
             snapshot.problems.push(Problem::StatesConflict { stores });
@@ -90,6 +91,23 @@ impl FoundStores {
             store.status = store.status.or(node.status);
         }
         conflicting
+    }
+
+    /// Keeps the nodes that are not Up where no store stands for them. TiUP asks PD for their
+    /// states, so these mean nothing while it shows no member of PD as Up.
+    fn add_other_nodes(&self, snapshot: &mut Snapshot) {
+        let members = &snapshot.pd_members;
+        if self.has_whole_list || !members.is_empty() && members.values().all(|is_up| !is_up) {
+            return snapshot.nodes.clear();
+        }
+        for node in &self.nodes {
+            if let Some(status) = node.status
+                && !matches!(status, StoreStatus::Up | StoreStatus::Tombstone)
+                && snapshot.stores.values().all(|store| !node.has_address(&store.meta.address))
+            {
+                snapshot.nodes.insert(node.id.clone(), status);
+            }
+        }
     }
 
     /// Marks what is left open in a snapshot that has its stores and Regions.

@@ -1,4 +1,4 @@
-//! `tiup cluster display`. It has no store IDs, so it only adds to the stores of other files.
+//! `tiup cluster display`. It has no store IDs, so it cannot replace PD's list of stores.
 
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::host_and_port;
@@ -19,14 +19,13 @@ pub(super) fn cluster_name(line: &str) -> Option<String> {
     Some(super::printable(line.trim().strip_prefix("Cluster name:")?.trim()))
 }
 
-/// Reads the row of a member of PD: its node ID, and whether it is Up.
-pub(super) fn pd_member(line: &str) -> Option<(&str, bool)> {
+/// Reads the row of a member of PD: its node ID, and its status if that begins with `Up`.
+pub(super) fn pd_member(line: &str) -> Option<(&str, &str)> {
     let mut words = line.split_whitespace();
     let id = words.next().filter(|id| has_port(id))?;
     words.next().filter(|role| *role == "pd")?;
     words.find(|word| are_ports(word))?;
-    // The leader is `Up|L`, and the member with the dashboard `Up|UI`.
-    Some((id, words.any(|word| word.split('|').next() == Some("Up"))))
+    Some((id, words.find(|word| word.starts_with("Up")).unwrap_or_default()))
 }
 
 fn has_port(id: &str) -> bool {

@@ -6,9 +6,11 @@ use sim::store::StoreStatus;
 use super::file::File;
 use super::json::Value;
 use super::line::Kind;
+use super::members::Member;
 use super::regions::Found;
 use super::table::PrintedRow;
 use super::{pd, settings, tikv_ctl, units};
+use crate::errors::Known;
 use crate::marks::{FIRST_MARKED, FORMAT, Mark};
 use crate::problem::{Cause, ListOf};
 use crate::{Problem, RecoveryStage};
@@ -19,7 +21,7 @@ pub(super) struct List {
     has_store_up: bool,
     has_tombstone: bool,
     has_rows: bool,
-    has_members: bool,
+    members: Vec<Member>,
     rules: Vec<Rule>,
 }
 
@@ -50,7 +52,7 @@ impl File<'_> {
             b"id" if member.text() == Some(b"pd") && value.children().count() == 1 => {
                 Some(File::rule)
             }
-            b"client_urls" => Some(File::pd_member),
+            b"client_urls" | b"peer_urls" => Some(File::pd_member),
             b"members" => Some(File::pd_members),
             b"info" => Some(File::recovery_stage),
             b"regionscope" => Some(File::mark),
@@ -73,10 +75,12 @@ impl File<'_> {
 
     /// The outermost value, whose elements were taken before. Returns whether it is of use.
     fn end_of_answer(&mut self, value: Value<'_>, mut is_taken: bool) -> bool {
-        let List { has_rows, has_members, rules, .. } = std::mem::take(&mut self.current);
-        // A member that was cut off might be the one that is down.
-        if has_members && !value.is_whole() {
-            self.all.snapshot.problems.push(Problem::Dropped { file: self.name.to_owned() });
+        let List { has_rows, members, rules, .. } = std::mem::take(&mut self.current);
+        // A part of the members says nothing about their majority.
+        if value.is_whole() {
+            members.into_iter().for_each(|member| self.all.members.add(member));
+        } else if !members.is_empty() || self.list.is_none() && self.origin.is_export() {
+            self.is_cut = true;
         }
         // An exporter may put the rows into a member with the query for a name.
         let is_whole = value.is_whole() && value.children().all(Value::is_whole);
@@ -100,8 +104,19 @@ impl File<'_> {
             // Before the first recovery, PD has no stages to show.
             is_taken |= self.origin.says("recovery") || self.origin.says("remove-failed-stores");
         }
+        // `pd-ctl hot read` and `hot write` have this field, and curl prints errors as JSON texts.
+        let known = match value.get("as_leader") {
+            Some(_) => Known::named("outside-load"),
+            None => value.string().and_then(|text| Known::in_line(&text)),
+        };
+        if !is_taken && let Some(known) = known {
+            self.log.add_plain(known.message(), None);
+            is_taken = true;
+        }
         if !is_taken {
+            let is_of_limits = value.children().any(|store| store.get("add-peer").is_some());
             self.note_other(match value.text() {
+                _ if is_of_limits => Kind::StoreLimits,
                 _ if is_empty => Kind::EmptyAnswer,
                 Some(_) => Kind::Text,
                 None => Kind::Json,
@@ -242,18 +257,14 @@ impl File<'_> {
     }
 
     fn pd_member(&mut self, value: Value<'_>) -> bool {
-        match pd::member(value) {
-            Some((id, Some(is_up))) => self.all.add_pd_member(&id, is_up),
-            Some((id, None)) => _ = self.all.snapshot.listed_pd_members.insert(id),
-            None => return false,
-        }
-        self.current.has_members = true;
+        let Some(member) = Member::read(value) else { return false };
+        self.current.members.push(member);
         true
     }
 
     /// The object around the members of PD, which were taken before.
     fn pd_members(&mut self, _: Value<'_>) -> bool {
-        self.current.has_members
+        !self.current.members.is_empty()
     }
 
     fn recovery_stage(&mut self, value: Value<'_>) -> bool {
@@ -321,9 +332,15 @@ impl File<'_> {
                 snapshot.has_tiflash_replicas |= end.has_tiflash_replicas;
                 snapshot.has_all_rules |= end.has_all_rules;
                 snapshot.logs_read += end.logs_read as usize;
-                end.pd_members.iter().for_each(|(id, is_up)| self.all.add_pd_member(id, *is_up));
-                let listed = end.listed_pd_members.iter().map(|id| super::printable(id));
-                self.all.snapshot.listed_pd_members.extend(listed);
+                snapshot.shows_pd_leader |= end.shows_pd_leader;
+                for (id, state) in &end.nodes {
+                    snapshot.nodes.extend(pd::store_status(state).map(|it| (id.clone(), it)));
+                }
+                let health =
+                    end.pd_members.into_iter().map(|(id, it)| Member::Started(id, Some(it)));
+                let listed = end.listed_pd_members.into_iter().map(|id| Member::Started(id, None));
+                let unstarted = end.unstarted_pd_members.into_iter().map(Member::Unstarted);
+                health.chain(listed).chain(unstarted).for_each(|it| self.all.members.add(it));
                 self.all.settings.add(end.settings);
                 self.masked = Masked::No;
             }

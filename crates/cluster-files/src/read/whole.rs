@@ -106,9 +106,12 @@ fn reported_down(snapshot: &Snapshot) -> Option<Problem> {
     (!down.is_empty()).then(|| Problem::ReportedDown { stores: down.into_keys().collect() })
 }
 
-/// Whether a log shows that connections to a store were failing when the list of stores was saved.
-/// Then the list is not old: the store reaches PD, and the others do not reach the store.
+/// Whether a store had failed when the list of stores was saved: that list shows no leader on it,
+/// or a log shows failing connections. Then the store reaches PD, and the others do not reach it.
 fn is_cut_off(snapshot: &Snapshot, store: StoreId) -> bool {
+    if snapshot.stores[&store].leader_count == Some(0) {
+        return true;
+    }
     let Some(now) = snapshot.now_ms else { return false };
     // A connection is tried every 5 s, and a heartbeat is at most 10 s old.
     let then = now.saturating_sub(MINUTE)..=now.saturating_add(10 * SECOND);

@@ -17,14 +17,15 @@ fn log(lines: &[&str]) -> Snapshot {
     read(&[("it", lines.iter().map(line).collect::<String>().as_bytes())])
 }
 
-/// The messages that hold after these lines.
+/// The messages that hold after these lines, other than that a start has begun.
 fn messages(lines: &[&str]) -> Vec<Message> {
     let snapshot = log(lines);
     assert_eq!(
         (snapshot.logs_read, &snapshot.problems[..]),
         (1, &[Problem::NoStores, Problem::NoRegions][..])
     );
-    snapshot.sightings.iter().map(|sighting| sighting.message).collect()
+    let messages = snapshot.sightings.iter().map(|sighting| sighting.message);
+    messages.filter(|message| *message != Message::Starting).collect()
 }
 
 #[test]
@@ -37,6 +38,7 @@ fn each_format_gives_the_count_and_the_times() {
         count: 2,
         last_ms: Some(1_746_497_081_004),
         log_end_ms: Some(1_746_497_082_000),
+        details: Vec::new(),
     };
     for text in [TIKV, JSON, &of_kubernetes] {
         let snapshot = read(&[("tikv.log", text.repeat(2).as_bytes())]);
@@ -56,7 +58,7 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
     };
     let others = [ready, welcome, resolved, connected];
     let lookup = &[ready, welcome, resolved][..];
-    let cases: [(&str, Message, &[&str]); 20] = [
+    let cases: [(&str, Message, &[&str]); 22] = [
         (
             r#"ERROR a.rs ["request failed"] [err="invalid store ID 5, not found"]"#,
             Message::StoreNotFound(store),
@@ -121,6 +123,12 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
             &[ready],
         ),
         (r#"WARN a.rs ["validate PD endpoints failed"]"#, Message::PdUnreachable, &[ready]),
+        (
+            r#"ERROR a.rs ["failed to connect to PD member"] [endpoints=http://a:2379]"#,
+            Message::PdConnectFailed,
+            &[ready, welcome, r#"INFO a.rs ["connected to PD leader"]"#],
+        ),
+        (r#"FATAL a.rs ["Corruption: block checksum mismatch"]"#, Message::DamagedFile, &[ready]),
         (r#"FATAL a.rs ["to_commit 9 is out of range"]"#, Message::Panic, &[ready]),
         (r#"INFO a.go ["operator timeout"] [region-id=9]"#, Message::OperatorTimeout(region), &[]),
         (
@@ -140,6 +148,20 @@ fn each_message_is_seen_until_a_later_line_ends_it() {
             assert_eq!(messages(&[line, later]), expected, "{line}\n{later}");
             assert_eq!(messages(&[later, line]), [message], "{later}\n{line}");
         }
+    }
+}
+
+#[test]
+fn a_start_lasts_until_the_store_listens_or_fails() {
+    let welcome = r#"INFO a.rs ["Welcome to TiKV"]"#;
+    for (later, is_starting) in [
+        (r#"INFO a.rs ["Recovering raft logs"]"#, true),
+        (r#"INFO a.rs ["listening on addr"]"#, false),
+        (r#"INFO a.rs ["TiKV is ready to serve"]"#, false),
+        (r#"FATAL a.rs ["x"]"#, false),
+    ] {
+        let sightings = log(&[welcome, later]).sightings;
+        assert_eq!(sightings.iter().any(|it| it.message == Message::Starting), is_starting);
     }
 }
 

@@ -319,10 +319,10 @@ fn what_is_of_another_kind_is_named() {
             Save the output with `>`",
         ),
         (
-            "{\"regionscope\":{\"format\":4}}\n{\"stores\":[]}",
+            "{\"regionscope\":{\"format\":5}}\n{\"stores\":[]}",
             "a masked file of a later release of RegionScope. Upgrade to read it",
         ),
-        ("Failed to get store: [500] no leader\n", "text of an unknown kind"),
+        ("Saved on Monday\n", "text of an unknown kind"),
     ] {
         assert_eq!(understood(text), format!("! it is not used: it is {kind}"), "{text}");
     }

@@ -6,7 +6,7 @@ use ::commands::{Problem, Request};
 use sim::command::{MachineCommand, Nodes, TiupAction, TiupCommand};
 use sim::store::StoreStatus;
 use sim::tiup::{Role, host_and_port, is_pd, node_id};
-use sim::{Command, PdCommand, StoreId};
+use sim::{Command, PdCommand, Release, StoreId};
 use text::{Lang, text};
 
 use cluster_files::{Snapshot, Store};
@@ -16,6 +16,9 @@ use cluster_files::{Snapshot, Store};
 pub struct Intent {
     pub(super) text: String,
     pub(super) action: Action,
+    pub(super) upgrades_to: Option<Release>,
+    /// Whether queries on TiFlash may fail while a rolling restart is at their only replica.
+    pub accepts_tiflash_pause: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,8 +33,8 @@ pub(super) enum Action {
     ScaleIn(Selection),
     /// Deletes stores with their data at once.
     Destroy(Selection),
-    /// Stops members of PD, which the console does not tell apart.
-    StopPd,
+    /// Begins an unsafe recovery without these stores.
+    GiveUp(Vec<StoreId>),
     /// Replaces programs or configuration files, and restarts nothing.
     CopyFiles,
     RemoveTombstones,
@@ -45,33 +48,76 @@ pub(super) enum Action {
 pub(super) enum Selection {
     Stores(Vec<StoreId>),
     Nodes(Nodes),
+    /// A machine, or a Pod.
     Host(String),
 }
 
 impl Intent {
-    /// Reads a command of the console, or `stop host HOST`, `restart host HOST` or `reboot HOST`.
+    /// Reads a command of the console, or one of the others that stop a machine or a node.
     ///
     /// # Errors
     /// The reason why it is no such command.
     pub fn parse(line: &str, lang: Lang) -> Result<Intent, String> {
         let text = line.trim().to_owned();
-        let words: Vec<&str> = text.split_whitespace().collect();
-        if let ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] = words[..] {
-            let action = Action::Stop(Selection::Host(host.to_owned()));
-            return Ok(Intent { text, action });
-        }
-        let unsupported = text!(lang, "before-unsupported");
-        // Labels only say how far apart PD should place the replicas.
-        let labels = text.to_ascii_uppercase().rfind(" LOCATION LABELS ");
-        match ::commands::parse(&text[..labels.unwrap_or(text.len())]) {
-            Ok(Request::Command(command)) => {
-                Ok(Intent { action: action(command).ok_or(unsupported)?, text })
+        let (action, upgrades_to) = match beside_console(&text) {
+            Some(action) => (action, None),
+            None => {
+                let command = of_console(&text, lang)?;
+                let release = command.upgraded_to();
+                (action(command).ok_or_else(|| text!(lang, "before-unsupported"))?, release)
             }
-            Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
-            // The nearest command of the console is none that could be asked about.
-            Err(error) if matches!(error.problem, Problem::NotModelled(_)) => Err(unsupported),
-            Err(error) => Err(format!("{unsupported}\n{error}")),
+        };
+        Ok(Intent { text, action, upgrades_to, accepts_tiflash_pause: false })
+    }
+
+    /// Whether it is a command of TiUP that does not name the cluster of this name.
+    pub(super) fn is_for_other(&self, name: &str) -> bool {
+        self.text.starts_with("tiup ") && self.text.split_whitespace().all(|word| word != name)
+    }
+}
+
+/// The commands that the console does not have.
+fn beside_console(line: &str) -> Option<Action> {
+    let words = Vec::from_iter(line.split_whitespace());
+    let host = match words[..] {
+        ["pd-ctl", "store", "delete", "addr", address] => {
+            return Some(Action::ScaleIn(Selection::Nodes(Nodes::At(vec![address.to_owned()]))));
         }
+        ["stop" | "restart" | "reboot", "host", host] | ["reboot", host] => host,
+        ["ssh", login, "reboot"] | ["ssh", login, "sudo", "reboot"] => login.rsplit('@').next()?,
+        ["kubectl", "delete", "pod", pod]
+        | ["kubectl", "delete", "pod", pod, "-n", _]
+        | ["kubectl", "delete", "pod", "-n", _, pod]
+        | ["kubectl", "-n", _, "delete", "pod", pod] => pod,
+        _ => return None,
+    };
+    Some(Action::Stop(Selection::Host(host.to_owned())))
+}
+
+/// The command of the console that does the same to the nodes.
+fn of_console(line: &str, lang: Lang) -> Result<Command, String> {
+    let line = match Vec::from_iter(line.split_whitespace())[..] {
+        // The console does not keep which members of PD `stop` selects.
+        ["tiup", "cluster", "stop", ref rest @ ..] => {
+            format!("tiup cluster restart {}", rest.join(" "))
+        }
+        ["tiup", "cluster", "patch", name, _package, ref flags @ ..] => {
+            let flags = flags.join(" ").replace("--overwrite", "");
+            format!("tiup cluster reload {name} {}", flags.replace("--offline", "--skip-restart"))
+        }
+        // Labels only say how far apart PD should place the replicas.
+        _ => {
+            let labels = line.to_ascii_uppercase().rfind(" LOCATION LABELS ");
+            line[..labels.unwrap_or(line.len())].to_owned()
+        }
+    };
+    let unsupported = text!(lang, "before-unsupported");
+    match ::commands::parse(&line) {
+        Ok(Request::Command(command)) => Ok(command),
+        Ok(Request::Query(_) | Request::Wait(_)) => Err(unsupported),
+        // The nearest command of the console is none that could be asked about.
+        Err(error) if matches!(error.problem, Problem::NotModelled(_)) => Err(unsupported),
+        Err(error) => Err(format!("{unsupported}\n{error}")),
     }
 }
 
@@ -87,11 +133,12 @@ fn action(command: Command) -> Option<Action> {
         Command::Pd(PdCommand::DestroyStore(store)) => {
             Action::Destroy(Selection::Stores(vec![store]))
         }
-        Command::Pd(PdCommand::StopPd) => Action::StopPd,
+        Command::Pd(PdCommand::StopPd) => {
+            Action::Stop(Selection::Nodes(Nodes::Roles(vec![Role::Pd])))
+        }
+        Command::Pd(PdCommand::RemoveFailedStores { stores, .. }) => Action::GiveUp(stores),
         Command::Pd(PdCommand::RemoveTombstone) => Action::RemoveTombstones,
         Command::SetTiflashReplica { table, count } => Action::SetTiflashReplica { table, count },
-        // The files say nothing about TiDB.
-        Command::Tiup(TiupCommand { nodes, .. }) if nodes.names_tidb() => return None,
         Command::Tiup(TiupCommand { action, nodes }) => {
             let nodes = Selection::Nodes(nodes);
             match action {
@@ -159,6 +206,14 @@ impl Selection {
         matches!(self, Selection::Nodes(nodes) if nodes.includes_pd())
     }
 
+    pub(super) fn is_all_of_pd(&self) -> bool {
+        matches!(self, Selection::Nodes(nodes) if nodes.includes(Role::Pd, |_| false))
+    }
+
+    pub(super) fn names_tidb(&self) -> bool {
+        matches!(self, Selection::Nodes(nodes) if nodes.names_tidb())
+    }
+
     /// Whether it includes the member of PD with this node ID.
     pub(super) fn has_pd_member(&self, member: &str) -> bool {
         match self {
@@ -169,8 +224,11 @@ impl Selection {
     }
 }
 
+/// The address of a Pod begins with its name, and goes on with a service such as `basic-tikv-peer`.
 fn is_on(host: &str, address: &str) -> bool {
-    host_and_port(address).0.trim_matches(['[', ']']) == host.trim_matches(['[', ']'])
+    let own = host_and_port(address).0.trim_matches(['[', ']']);
+    own == host.trim_matches(['[', ']'])
+        || own.split_once('.').is_some_and(|(pod, rest)| pod == host && rest.contains("-peer"))
 }
 
 fn is_node(store: &Store, id: &str) -> bool {

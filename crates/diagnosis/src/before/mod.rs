@@ -1,6 +1,7 @@
 //! Whether a command is safe to run on the cluster now. "Safe" needs complete files; "unsafe" needs
 //! only what they do show.
 
+mod doubt;
 mod intent;
 mod pd;
 mod room;
@@ -10,7 +11,7 @@ mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::issue_words;
+use crate::words::{issue_words, name};
 use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
@@ -20,9 +21,9 @@ pub use self::intent::Intent;
 use self::intent::{Action, Selection};
 pub(crate) use self::room::rooms;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
-use crate::Report;
-use crate::findings::{Finding, bugs, settings};
+use crate::findings::{bugs, settings};
 use crate::recovery::plan::TABLE_NAMES;
+use crate::{Majorities, Report};
 use cluster_files::Snapshot;
 
 /// How many issues of a table are spelled out.
@@ -76,26 +77,47 @@ impl Safety {
 impl Gate {
     /// Answers for a command on the cluster of a report.
     pub fn of(report: &Report<'_>, intent: &Intent) -> Gate {
-        let Report { input, lang, is_whole, .. } = *report;
+        let Report { input, lang, .. } = *report;
         let mut facts = crate::facts::of(input);
-        let unreachable = mark_unreachable(&mut facts, &report.findings);
-        let mut check = Check { input, facts: &facts, unreachable, lang, reasons: Vec::new() };
+        let unfit = doubt::mark(&mut facts, &report.findings);
+        let accepts_tiflash_pause = intent.accepts_tiflash_pause;
+        let reasons = Vec::new();
+        let mut check = Check { input, facts: &facts, unfit, accepts_tiflash_pause, lang, reasons };
+
+        // Some reasons hold whatever the command does.
         let is_known = facts.stores.values().all(|store| store.runs().is_some());
-        if !is_whole || !facts.knows_stores || !facts.knows_regions || !is_known {
+        if !facts.knows_stores || !facts.knows_regions || !is_known {
             check.say(Safety::Unknown, text!(lang, "before-incomplete"));
+        } else if !report.allows_all_clear() {
+            check.say(Safety::Unknown, text!(lang, "before-unread"));
         }
         if facts.is_recovering() {
             check.say(Safety::Unsafe, text!(lang, "before-recovering"));
         }
         // A store that crashes again and again is mostly Up, and its log does not name it.
-        if report.findings.iter().any(|finding| finding.code == Code::StorePanic) {
-            check.say(Safety::Unknown, text!(lang, "before-crashed"));
+        for finding in doubt::unplaced(&report.findings) {
+            let finding = finding.summary(lang);
+            check.say(Safety::Unknown, text!(lang, "before-unplaced", finding));
+        }
+        if let Some(name) = input.cluster_name.as_ref().filter(|name| intent.is_for_other(name)) {
+            check.say(Safety::Unknown, text!(lang, "before-other-cluster", name));
+        }
+        if let Some((release, own)) = intent.upgrades_to.zip(input.release())
+            && release < own
+        {
+            check.say(Safety::Unsafe, text!(lang, "before-downgrade", own = input.name_of(own)));
         }
         if report.findings.iter().any(|finding| finding.code == Code::PdNoMajority) {
             check.say(Safety::Unsafe, text!(lang, "before-pd-is-out"));
         }
+
         match &intent.action {
-            Action::Stop(nodes) => check.on_nodes(nodes, stop::together, pd::together),
+            Action::Stop(nodes) => {
+                check.on_nodes(nodes, stop::together, pd::together);
+                if nodes.names_tidb() {
+                    check.say(Safety::Unknown, text!(lang, "before-tidb"));
+                }
+            }
             Action::Roll(nodes) => check.on_nodes(nodes, stop::one_by_one, pd::one_by_one),
             Action::ForceRoll(nodes) => {
                 check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
@@ -103,7 +125,7 @@ impl Gate {
             }
             Action::ScaleIn(nodes) => check.on_nodes(nodes, scale_in::drain, pd::unchecked),
             Action::Destroy(nodes) => check.on_nodes(nodes, scale_in::destroy, pd::unchecked),
-            Action::StopPd => check.say(Safety::Unknown, text!(lang, "before-pd")),
+            Action::GiveUp(stores) => check.give_up(stores, report.plan_verdict()),
             Action::CopyFiles => check.say(Safety::Safe, text!(lang, "before-no-restart")),
             Action::RemoveTombstones => check.remove_tombstones(),
             Action::SetTiflashReplica { table, count } => check.set_tiflash(table, *count),
@@ -127,26 +149,6 @@ impl Gate {
     }
 }
 
-/// Marks all peers of the stores that logs show to be unreachable as down, as leaders do only
-/// after ten minutes. Returns those stores.
-fn mark_unreachable(facts: &mut Facts<'_>, findings: &[Finding]) -> Vec<StoreId> {
-    let faults =
-        findings.iter().filter(|it| matches!(it.code, Code::NetworkFault | Code::StoreBlacklisted));
-    let logged: BTreeSet<StoreId> = faults.flat_map(|finding| &finding.stores).copied().collect();
-    let peers = facts.regions.iter().flat_map(|it| &it.region.peers);
-    let peers = Vec::from_iter(peers.filter(|peer| logged.contains(&peer.store)));
-    // The log of a store that is cut off blames all the others. Down peers tell the sides apart.
-    let down = peers.iter().filter(|peer| facts.peer(peer.id).down_s.is_some());
-    let down: BTreeSet<StoreId> = down.map(|peer| peer.store).collect();
-    let stores = if down.is_empty() { logged } else { down };
-    let mut marks = BTreeMap::from_iter(facts.peers.iter().map(|(id, it)| (*id, *it)));
-    for peer in peers.into_iter().filter(|peer| stores.contains(&peer.store)) {
-        marks.entry(peer.id).or_default().down_s.get_or_insert(0);
-    }
-    facts.peers = marks.into_iter().collect();
-    stores.into_iter().collect()
-}
-
 /// Whether some tables want this many TiFlash replicas already, and are served by as many. Whoever
 /// repeats the statement for a replica that is missing has to learn why it will not come.
 fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
@@ -166,8 +168,9 @@ fn has_replicas(facts: &Facts<'_>, ids: &[TableId], count: u64) -> bool {
 struct Check<'a> {
     input: &'a Snapshot,
     facts: &'a Facts<'a>,
-    /// The stores that report to PD, and that other stores do not reach.
-    unreachable: Vec<StoreId>,
+    /// The stores that report to PD and are not counted on, each with the finding that says why.
+    unfit: BTreeMap<StoreId, Code>,
+    accepts_tiflash_pause: bool,
     lang: Lang,
     reasons: Vec<Reason>,
 }
@@ -184,7 +187,10 @@ impl Check<'_> {
             hit.flat_map(|it| self.facts.tables_of(it)).map(|it| it.id).collect();
         let tables = self.input.names_of(&Vec::from_iter(tables), self.lang);
         let (stores, regions) = (stores.to_vec(), regions.into_iter().collect());
-        self.reasons.push(Reason { safety, text, stores, regions, tables });
+        let reason = Reason { safety, text, stores, regions, tables };
+        if !self.reasons.contains(&reason) {
+            self.reasons.push(reason);
+        }
     }
 
     /// Stores as an operator knows them: `TiKV 1 (10.0.1.1:20160)`.
@@ -209,6 +215,35 @@ impl Check<'_> {
             topology::check(self, &stores);
         }
         check_pd(self, nodes);
+        if nodes.names_tidb() {
+            let safety = if stores.is_empty() { Safety::Unknown } else { Safety::Safe };
+            self.say(safety, text!(lang, "before-tidb"));
+        }
+    }
+
+    /// Names the running stores that were not counted on, other than those that go `away`.
+    fn mention_unfit(&mut self, safety: Safety, away: &[StoreId]) {
+        for (id, code) in self.unfit.clone().into_iter().filter(|(id, _)| !away.contains(id)) {
+            let (store, finding) = (self.described(&[id]), name(code, self.lang));
+            self.say_of(safety, text!(self.lang, "before-unfit", store, finding), &[id], &[]);
+        }
+    }
+
+    /// Unsafe recovery is never safe: no file shows that the data of a store is lost for good.
+    fn give_up(&mut self, stores: &[StoreId], majorities: Majorities) {
+        let (facts, lang) = (self.facts, self.lang);
+        let living = stores.iter().copied().filter(|store| facts.runs(*store) == Some(true));
+        let living = Vec::from_iter(living);
+        if !living.is_empty() {
+            let text = text!(lang, "before-gives-up-living", stores = self.described(&living));
+            self.say_of(Safety::Unsafe, text, &living, &[]);
+        }
+        match majorities {
+            Majorities::NoMajorityLost => self.say(Safety::Unsafe, text!(lang, "before-needless")),
+            Majorities::MajorityLost | Majorities::NotEnoughData => {
+                self.say(Safety::Unknown, text!(lang, "before-gives-up"));
+            }
+        }
     }
 
     fn remove_tombstones(&mut self) {
@@ -294,6 +329,7 @@ impl Check<'_> {
         } else if spaces().any(|space| space.is_none()) {
             self.say(Safety::Unknown, text!(lang, "before-space-unknown"));
         }
+        self.mention_unfit(Safety::Unknown, &[]);
         self.say(Safety::Safe, text!(lang, "before-table-healthy"));
         self.mention_settings();
     }

@@ -7,6 +7,9 @@ use super::{Check, Safety};
 
 /// The members are away at the same time.
 pub(super) fn together(check: &mut Check<'_>, nodes: &Selection) {
+    if nodes.is_all_of_pd() && check.input.pd_members.is_empty() {
+        return check.say(Safety::Unsafe, text!(check.lang, "before-all-of-pd"));
+    }
     without(check, nodes, usize::MAX);
 }
 
@@ -40,7 +43,7 @@ fn without(check: &mut Check<'_>, nodes: &Selection, at_once: usize) {
     }
     let leaving = away.iter().filter(|id| members[**id]).count().min(at_once);
     let left = members.values().filter(|is_up| **is_up).count() - leaving;
-    let (all, nodes) = (members.len(), list(lang, &away));
+    let (all, nodes) = (members.len() + check.input.unstarted_pd_members.len(), list(lang, &away));
     if all < 2 * left {
         check.say(Safety::Safe, text!(lang, "before-pd-keeps-majority", left, all));
     } else {

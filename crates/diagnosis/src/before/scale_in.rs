@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use sim::disk::GIB;
-use sim::health::{Leader, RegionFacts, Space, StoreFacts};
+use sim::health::{Leader, RegionFacts, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
@@ -15,6 +15,16 @@ use crate::findings::placement::{Blockage, with_status};
 
 pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     let (input, lang) = (check.input, check.lang);
+    let is_removed = |id: &StoreId| check.facts.stores.get(id).is_some_and(StoreFacts::is_removed);
+    let (removed, stores): (Vec<StoreId>, Vec<StoreId>) =
+        stores.iter().copied().partition(is_removed);
+    if !removed.is_empty() {
+        tombstones(check, &removed);
+    }
+    if stores.is_empty() {
+        return;
+    }
+    let stores = &stores[..];
     let facts = with_status(check.facts, stores, StoreStatus::Offline);
     let is_there =
         |it: &&RegionFacts<'_>| it.region.peers.iter().any(|peer| stores.contains(&peer.store));
@@ -55,6 +65,26 @@ pub(super) fn drain(check: &mut Check<'_>, stores: &[StoreId]) {
     let text = text!(lang, "before-drains", stores = check.described(stores));
     check.say_of(Safety::Safe, text, stores, &[]);
     check.mention_settings();
+}
+
+/// PD has nothing to move off a Tombstone. Its data is worth keeping only if it has voters of
+/// Regions without a majority, and no recovery has given it up.
+fn tombstones(check: &mut Check<'_>, stores: &[StoreId]) {
+    let (facts, lang) = (check.facts, check.lang);
+    let is_given_up = |id: &StoreId| facts.recovery.iter().any(|shown| shown.named.contains(id));
+    let is_needed = |it: &&RegionFacts<'_>| {
+        it.region.peers.iter().any(|peer| stores.contains(&peer.store) && !is_given_up(&peer.store))
+            && !has_healthy_majority(facts, it, &[])
+    };
+    let needed = Vec::from_iter(facts.regions.iter().filter(is_needed).map(|it| it.region.id));
+    let described = check.described(stores);
+    if needed.is_empty() {
+        let text = text!(lang, "before-tombstones", stores = described);
+        check.say_of(Safety::Safe, text, stores, &[]);
+    } else {
+        let text = text!(lang, "before-tombstones-needed", stores = described);
+        check.say_of(Safety::Unsafe, text, stores, &needed);
+    }
 }
 
 /// `--force` is for stores that are dead already.
@@ -105,7 +135,7 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
             None => has_labels,
         };
         let is_awaited = store.is_silent() && moving().any(waits);
-        let is_unfit = store.space == Some(Space::Full) || check.unreachable.contains(&id);
+        let is_unfit = check.unfit.contains_key(&id);
         matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected))
             && !leaving.contains(&id)
             && (is_awaited || is_unfit && moving().next().is_some())

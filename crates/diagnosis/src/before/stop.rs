@@ -16,6 +16,8 @@ use super::{Check, Safety, topology};
 enum Harm {
     LosesMajority,
     LosesTiflash,
+    /// The same during a rolling restart, which brings the store back by itself.
+    PausesTiflash,
     /// Its members or its leader are not settled, so the files may be out of date in a moment.
     Unsettled,
     /// It needs a voter on a store that PD does not hear from, which may serve all the same.
@@ -41,6 +43,7 @@ pub(super) fn one_by_one(check: &mut Check<'_>, stores: &[StoreId]) {
     let mut harmed: BTreeMap<(Harm, StoreId), Vec<RegionId>> = BTreeMap::new();
     for (harm, store, region) in single_harms(check.facts).filter(|(_, it, _)| stores.contains(it))
     {
+        let harm = if harm == Harm::LosesTiflash { Harm::PausesTiflash } else { harm };
         harmed.entry((harm, store)).or_default().push(region);
     }
     harmed.into_iter().for_each(|((harm, store), regions)| tell(check, harm, &[store], &regions));
@@ -70,7 +73,7 @@ pub(crate) fn is_rolling_restart_safe(facts: &Facts<'_>) -> bool {
 }
 
 /// Whether a Region can commit writes without the stores `away`. A pending voter or one with a full
-/// disk acknowledges nothing.
+/// disk acknowledges nothing, and one in doubt may not.
 pub(crate) fn has_healthy_majority(
     facts: &Facts<'_>,
     region: &RegionFacts<'_>,
@@ -81,6 +84,7 @@ pub(crate) fn has_healthy_majority(
         !away.contains(&peer.store)
             && facts.may_answer(peer)
             && !facts.peer(peer.id).is_pending
+            && !facts.peer(peer.id).is_in_doubt
             && !is_full
     })
 }
@@ -112,8 +116,9 @@ fn harm(facts: &Facts<'_>, region: &RegionFacts<'_>, away: &[StoreId]) -> Option
     if loses_voter && !has_healthy_majority(facts, region, away) {
         return Some(Harm::LosesMajority);
     }
-    let mut serving = peers().filter(|peer| facts.serves_tiflash(*peer)).peekable();
-    if serving.peek().is_some() && serving.all(|peer| leaves(&peer)) {
+    let serving = || peers().filter(|peer| facts.serves_tiflash(*peer));
+    let stays = |peer: Peer| !leaves(&peer) && !facts.peer(peer.id).is_in_doubt;
+    if serving().any(|peer| leaves(&peer)) && !serving().any(stays) {
         return Some(Harm::LosesTiflash);
     }
     let is_needed = |peer: &Peer| may_serve(peer) && is_voter(peer);
@@ -144,10 +149,17 @@ fn tell(check: &mut Check<'_>, harm: Harm, away: &[StoreId], ids: &[RegionId]) {
         Harm::LosesTiflash => {
             (Safety::Unsafe, text!(lang, "before-last-tiflash", count, stores, regions))
         }
+        Harm::PausesTiflash if check.accepts_tiflash_pause => {
+            (Safety::Safe, text!(lang, "before-pause-accepted", stores))
+        }
+        Harm::PausesTiflash => (Safety::Unsafe, text!(lang, "before-pauses-tiflash", stores)),
         Harm::MayLoseMajority | Harm::MayLoseTiflash => {
             (Safety::Unknown, text!(lang, "before-may-serve", stores, regions))
         }
         Harm::Unsettled => (Safety::Unknown, text!(lang, "before-changing", regions)),
     };
     check.say_of(safety, text, away, ids);
+    if matches!(harm, Harm::LosesMajority | Harm::LosesTiflash) {
+        check.mention_unfit(safety, away);
+    }
 }

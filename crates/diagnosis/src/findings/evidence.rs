@@ -13,6 +13,7 @@ use text::{Lang, list, roughly, text};
 
 use super::{Context, members, settings};
 use crate::Progress;
+use cluster_files::errors::Known;
 use cluster_files::{Problem, Snapshot};
 
 /// How many lines of one kind are given.
@@ -53,7 +54,9 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
             .collect(),
         Code::PdNoMajority | Code::PdMemberDown => {
             let line = |member| text!(lang, "evidence-member-down", member);
-            members::silent(context).map(line).collect()
+            let unstarted = input.unstarted_pd_members.iter();
+            let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
+            members::silent(context).map(line).chain(unstarted).collect()
         }
         Code::PdLeaderNew => new_leader(input, lang),
         Code::MixedReleases => vec![releases(input, lang)],
@@ -64,15 +67,29 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
             let details = input.recovery.last().into_iter().flat_map(|stage| &stage.details);
             some(details.cloned(), EXAMPLES, lang)
         }
+        Code::StoreDown | Code::StoreOffline => {
+            let is_meant = |(_, state): &(&String, &StoreStatus)| {
+                (**state == StoreStatus::Offline) == (found.code == Code::StoreOffline)
+            };
+            let nodes = input.nodes.iter().filter(is_meant);
+            let nodes =
+                nodes.map(|(node, state)| text!(lang, "evidence-node", node, state = state.name()));
+            some(states().chain(nodes), MOST_LISTED, lang)
+        }
+        Code::IsolationIgnored => {
+            let value = input.config.isolation_level.clone().unwrap_or_default();
+            vec![text!(lang, "evidence-setting", name = "isolation-level", value)]
+        }
+        Code::UnevenStores => {
+            some(found.stores.iter().filter_map(|it| replicas(input, *it, lang)), MOST_LISTED, lang)
+        }
         Code::EvictLeader => vec![text!(lang, "evidence-scheduler")],
         Code::NoMajority
         | Code::NoLeader
         | Code::RegionRefused
         | Code::StoreUnregistered
-        | Code::StoreDown
         | Code::DeadPeer
         | Code::OfflineAtRisk
-        | Code::StoreOffline
         | Code::NetworkFault
         | Code::StoreBlacklisted
         | Code::StartRefused
@@ -85,6 +102,10 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
         | Code::RegionUnreported
         | Code::RuleUnmet
         | Code::StorePanic
+        | Code::PdNotBootstrapped
+        | Code::TiflashBehind
+        | Code::ToolError
+        | Code::OutOfScope
         | Code::OperatorRunning
         | Code::OperatorTimeout
         | Code::TombstoneKept
@@ -155,7 +176,14 @@ fn start(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
 fn space(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
     let disk = input.stores.get(&id)?.space?;
     let (available, capacity) = (disk.available_mib / GIB, disk.capacity_mib / GIB);
-    Some(text!(lang, "evidence-space", store = input.described(id, lang), available, capacity))
+    let (store, own) = (input.described(id, lang), disk.used_mib / GIB);
+    let other = (disk.capacity_mib - disk.available_mib).saturating_sub(disk.used_mib) / GIB;
+    Some(text!(lang, "evidence-space", store, available, capacity, own, other))
+}
+
+fn replicas(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
+    let count = input.stores.get(&id)?.region_count?;
+    Some(text!(lang, "evidence-replicas", store = input.described(id, lang), count))
 }
 
 fn slowness(input: &Snapshot, id: StoreId, lang: Lang) -> Option<String> {
@@ -192,6 +220,7 @@ fn tables<'a>(
 }
 
 fn logged(input: &Snapshot, sighting: &Sighting, lang: Lang) -> String {
+    let details = list(lang, &sighting.details);
     let message = match sighting.message {
         Message::StoreNotFound(store) => text!(lang, "log-store-not-found", store),
         Message::StoreTombstone(store) => text!(lang, "log-store-tombstone", store),
@@ -210,6 +239,15 @@ fn logged(input: &Snapshot, sighting: &Sighting, lang: Lang) -> String {
         Message::WriteRefused(store) => text!(lang, "log-write-refused", store),
         Message::ClusterIdMismatch => text!(lang, "log-cluster-id"),
         Message::PdUnreachable => text!(lang, "log-pd-unreachable"),
+        Message::PdConnectFailed => text!(lang, "log-pd-connect-failed", addresses = details),
+        Message::Starting => text!(lang, "log-starting"),
+        Message::DamagedFile if details.is_empty() => text!(lang, "log-damaged-data"),
+        Message::DamagedFile => text!(lang, "log-damaged-file", files = details),
+        Message::TiflashBehind => text!(lang, "log-tiflash-behind"),
+        Message::NotBootstrapped | Message::CommonError(_) | Message::OutOfScope(_) => {
+            let known = Known::of(sighting.message).expect("its table has made the message");
+            lang.text(known.key).to_owned()
+        }
         Message::Panic => text!(lang, "log-panic"),
         Message::OperatorTimeout(region) => text!(lang, "log-operator-timeout", region),
         Message::TombstoneKept(store) => text!(lang, "log-tombstone-kept", store),

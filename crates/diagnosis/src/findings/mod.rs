@@ -1,13 +1,16 @@
 //! A finding of the rules as the operator reads it: its evidence, its cause, and its cure.
 
 pub(crate) mod bugs;
+mod disks;
 pub(crate) mod evidence;
 mod members;
 mod order;
 mod outages;
+mod pasted;
 pub(crate) mod placement;
 mod replicas;
 pub(crate) mod settings;
+mod silence;
 mod starts;
 mod stores;
 
@@ -26,6 +29,8 @@ use cluster_files::Snapshot;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub code: Code,
+    /// The words for [`Finding::summary`], if the stores are those of whole zones.
+    lost_zones: Option<String>,
     /// The finding that this one is a consequence of.
     pub follows_from: Option<Code>,
     /// The stores at fault, ascending.
@@ -71,6 +76,17 @@ pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
     pub steps: Vec<PlannedCommand>,
+}
+
+impl Finding {
+    /// What is wrong, as a clause without a full stop: the name of its code, or a closer one.
+    pub fn summary(&self, lang: Lang) -> &str {
+        let is_stuck = matches!(self.prognosis, Prognosis::Stays | Prognosis::WithOthers);
+        if self.code == Code::StoreOffline && is_stuck {
+            return lang.text("summary-stuck");
+        }
+        self.lost_zones.as_deref().unwrap_or(crate::words::name(self.code, lang))
+    }
 }
 
 impl Prognosis {
@@ -164,7 +180,9 @@ impl<'a> Context<'a> {
 
     /// The causes and cures of a finding, for a cluster that has no files to quote.
     pub(crate) fn without_evidence(self, found: &Observation) -> Finding {
-        let Explanation { causes, prognosis, mut cures, bug } = self.explanation(found);
+        let mut explanation = self.explanation(found);
+        silence::fit_start(self, &mut explanation);
+        let Explanation { causes, prognosis, mut cures, bug } = explanation;
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
         let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
         let is_held = self.facts.is_recovering() && !is_of_recovery.contains(&found.code);
@@ -175,6 +193,10 @@ impl<'a> Context<'a> {
         regions.sort_unstable();
         Finding {
             code: found.code,
+            lost_zones: match found.code == Code::StoreDown {
+                true => silence::lost_zones(self, &found.stores),
+                false => None,
+            },
             follows_from: None,
             stores: found.stores.clone(),
             regions,
@@ -200,15 +222,18 @@ impl<'a> Context<'a> {
             Code::NoMajority => outages::no_majority(self, found),
             Code::NoLeader => outages::no_leader(self, found),
             Code::RegionRefused => outages::region_refused(self, found),
-            Code::RowsWithoutRegion | Code::StorePanic | Code::AddressUnusable => {
+            Code::RowsWithoutRegion | Code::AddressUnusable | Code::IsolationIgnored => {
                 Explanation::new(Prognosis::Stays)
             }
+            Code::StorePanic => silence::crashed(self, found),
+            Code::PdNotBootstrapped => pasted::not_bootstrapped(self, found),
+            Code::ToolError => pasted::errors(self, found),
             Code::WritesRefused => Explanation::new(Prognosis::WithOthers),
             Code::StoreUnregistered => starts::unregistered(self, found),
             Code::PdUnavailable => {
                 Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.input)])
             }
-            Code::PdNoMajority | Code::PdMemberDown => members::down(self),
+            Code::PdNoMajority | Code::PdMemberDown => silence::of_members(self),
             Code::StartRefused => starts::refused(self, found),
             Code::RecoveryDamage => outages::recovery_damage(self, found),
             Code::DeadLearner => replicas::dead_learner(self, found),
@@ -217,7 +242,12 @@ impl<'a> Context<'a> {
             Code::DeadPeer => replicas::dead_peer(self, found),
             Code::DownPeer => replicas::down_peer(self, found),
             Code::SnapshotCanceled | Code::PendingPeer => replicas::pending_peer(self, found),
-            Code::DiskFull | Code::LowSpace => stores::disk(found),
+            Code::DiskFull | Code::LowSpace => disks::full(self, found),
+            Code::StoreSlow => disks::slow(self, found),
+            Code::UnevenStores => disks::uneven(self),
+            Code::StoreDown if found.stores.is_empty() => {
+                Explanation::new(Prognosis::Unknown).cured_by(self.missing_answers())
+            }
             Code::StoreDown => stores::down(self, found),
             Code::OfflineAtRisk => stores::offline_at_risk(self, found),
             Code::StoreOffline => stores::offline(self, found),
@@ -228,9 +258,11 @@ impl<'a> Context<'a> {
             Code::LimitZero => settings::limits(self),
             Code::EvictLeader => settings::evict_leader(self, found),
             Code::TombstoneKept => Explanation::new(Prognosis::WithOthers),
-            Code::OperatorTimeout | Code::StoreSlow | Code::MixedReleases | Code::SharedMachine => {
-                Explanation::new(Prognosis::Unknown)
-            }
+            Code::OperatorTimeout
+            | Code::TiflashBehind
+            | Code::MixedReleases
+            | Code::SharedMachine
+            | Code::OutOfScope => Explanation::new(Prognosis::Unknown),
             Code::RegionUnreported => outages::unreported(self, found),
             Code::OperatorRunning | Code::PastErrors | Code::PdLeaderNew | Code::StoreRestarted => {
                 Explanation::new(Prognosis::ByItself)

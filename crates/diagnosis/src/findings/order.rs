@@ -29,6 +29,8 @@ fn causes(code: Code) -> &'static [Code] {
         ]
     } else if code == DeadPeer {
         &[DeadLearner]
+    } else if code == Code::EvictLeader {
+        &[StoreSlow]
     } else {
         &[]
     }
@@ -43,7 +45,8 @@ pub(crate) fn by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
         if finding.prognosis == Prognosis::Stays {
             continue;
         }
-        let is_of_stores = matches!(finding.code, Code::DownPeer | Code::PendingPeer);
+        let is_of_stores =
+            matches!(finding.code, Code::DownPeer | Code::PendingPeer | Code::EvictLeader);
         let explains = |cause: &Finding| {
             !is_of_stores
                 || cause.code == Code::StoreOffline && finding.code == Code::PendingPeer
@@ -61,10 +64,13 @@ pub(crate) fn by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     }
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
     let family = Vec::from_iter(findings.iter().map(|finding| (root(finding), finding.code)));
+    let has_lost_zone = findings.iter().any(|finding| finding.lost_zones.is_some());
     findings.sort_by_key(|finding| {
         let own = || family.iter().filter(|(of, _)| *of == root(finding)).map(|(_, code)| *code);
         let worst = own().map(Code::severity).max();
-        (Reverse(worst), own().min(), finding.follows_from.is_some(), finding.code)
+        // A lost zone says more than the member of PD that was in it.
+        let is_of_zone = root(finding) == Code::StoreDown && has_lost_zone;
+        (Reverse(worst), !is_of_zone, own().min(), finding.follows_from.is_some(), finding.code)
     });
     findings
 }

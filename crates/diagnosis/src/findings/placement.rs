@@ -11,7 +11,7 @@ use sim::{RegionId, StoreId};
 use text::{Lang, list, text};
 
 use crate::Plan;
-use crate::cure::commands::NewStore;
+use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
@@ -73,6 +73,16 @@ impl Blockage {
             causes.push(text!(lang, "cause-assumed-rules"));
         }
         causes
+    }
+
+    /// Frees the disks that alone keep the replicas out, if any do.
+    pub(crate) fn free_disks(&self) -> Option<PlannedCommand> {
+        let mut stores = BTreeSet::new();
+        for shortfall in &self.shortfalls {
+            let Hindrance::LowSpace(low) = &shortfall.hindrance else { return None };
+            stores.extend(low.iter().copied());
+        }
+        (!stores.is_empty()).then(|| PlannedCommand::FreeDisk(stores.into_iter().collect()))
     }
 
     /// The stores to add, with the labels that the rules need.

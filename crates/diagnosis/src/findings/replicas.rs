@@ -53,7 +53,7 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
     // Without PD's account or a log, only the members on removed stores point to a recovery.
     let is_proven = facts.recovery.as_ref().is_some_and(|shown| !shown.destroyed.is_empty());
     let mut check = Vec::new();
-    if !is_proven && facts.sightings.is_none() {
+    if !is_proven && !facts.knows_logs {
         explanation.causes.push(text!(lang, "cause-maybe-network"));
         check.push(PlannedCommand::CheckNetwork(found.stores.clone()));
     }
@@ -89,7 +89,7 @@ pub(super) fn tiflash_missing(context: Context<'_>, found: &Observation) -> Expl
         // Without any store, a smaller number would give up TiFlash altogether.
         let [first, second] = if stores > 0 { [fewer, more] } else { [more, fewer] };
         let explanation = Explanation::new(Prognosis::Stays).because(blockage.causes(facts, lang));
-        return explanation.cured_by(first).cured_by(second);
+        return explanation.cured_by(blockage.free_disks()).cured_by(first).cured_by(second);
     }
     let has_rule = |id: &TableId| {
         let rules = facts.rules.at(&input.record_prefix(*id));
@@ -146,6 +146,7 @@ pub(super) fn voters_missing(context: Context<'_>, found: &Observation) -> Expla
     if !blockage.shortfalls.is_empty() && !is_out(context) {
         return Explanation::new(Prognosis::Stays)
             .because(blockage.causes(facts, lang))
+            .cured_by(blockage.free_disks())
             .cured_by(PlannedCommand::scale_out(input, blockage.new_stores(facts)));
     }
     waiting_for_others(context, &silent_stores(context, Engine::TiKv)).unwrap_or_else(|| {

@@ -18,7 +18,14 @@ pub(super) fn limits(context: Context<'_>) -> Explanation {
 }
 
 pub(super) fn evict_leader(context: Context<'_>, found: &Observation) -> Explanation {
-    let mut stores = Vec::from_iter(found.stores.iter().copied().map(Some));
+    // On a slow store, the scheduler is the cure.
+    let slow = context.diagnosis.get(Code::StoreSlow).map_or(&[][..], |it| &it.stores);
+    let others = found.stores.iter().filter(|store| !slow.contains(store));
+    let mut stores = Vec::from_iter(others.copied().map(Some));
+    if stores.is_empty() && !slow.is_empty() {
+        return Explanation::new(Prognosis::WithOthers)
+            .because([text!(context.lang, "cause-evicts-slow")]);
+    }
     if stores.is_empty() {
         stores.push(None);
     }

@@ -1,4 +1,4 @@
-//! Cures for stores that are down, leaving or full, and for the connections between them.
+//! Cures for stores that are down or leaving, and for the connections between them.
 
 use std::collections::BTreeSet;
 
@@ -16,10 +16,6 @@ use crate::before;
 use crate::cure::commands::{NewStore, PlannedCommand};
 use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::waits::Wait;
-
-pub(super) fn disk(found: &Observation) -> Explanation {
-    Explanation::new(Prognosis::Stays).cured_by([PlannedCommand::FreeDisk(found.stores.clone())])
-}
 
 pub(super) fn network(found: &Observation) -> Explanation {
     Explanation::new(Prognosis::Stays)
@@ -131,7 +127,8 @@ pub(super) fn offline(context: Context<'_>, found: &Observation) -> Explanation 
                 .because([text!(lang, "cause-moves-time-out")]);
         }
         let waits = found.stores.iter().map(|store| Wait::Tombstone(*store).into());
-        return Explanation::new(replicas::prognosis(context)).cured_by(waits);
+        let pace = text!(lang, "cause-store-limit");
+        return Explanation::new(replicas::prognosis(context)).because([pace]).cured_by(waits);
     }
     if let leftover @ [_, ..] = &leftover_rules(context, &blockage)[..] {
         return Explanation::new(Prognosis::Stays)
@@ -212,7 +209,7 @@ pub(super) fn lookups(context: Context<'_>, found: &Observation) -> Explanation 
             return explanation;
         }
     }
-    if !before::is_rolling_restart_safe(facts) {
+    if !before::is_rolling_restart_safe(facts) || context.has(Code::StoreSlow) {
         return explanation.because([text!(lang, "cause-restart-unsafe")]);
     }
     // A log does not say whose it is, and TiFlash's proxy has the same resolver.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::words::{meaning, name};
+use crate::words::meaning;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
 use text::Lang;
@@ -84,7 +84,7 @@ fn finding(finding: &Finding, report: &Report<'_>) -> Value {
         "severity": finding.code.severity().name(),
         "follows_from": finding.follows_from.map(|code| code.name()),
         "muted": report.is_muted(finding),
-        "summary": name(finding.code, lang),
+        "summary": finding.summary(lang),
         "meaning": meaning(finding.code, lang),
         "stores": stores(&finding.stores),
         "regions": regions(&finding.regions),

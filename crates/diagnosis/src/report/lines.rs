@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::words::{meaning, name};
+use crate::words::meaning;
 use sim::health::{Code, Health, Severity};
 use text::{Lang, list, roughly, text};
 use unicode_width::UnicodeWidthStr;
@@ -10,6 +10,7 @@ use unicode_width::UnicodeWidthStr;
 use crate::Report;
 use crate::before::Gate;
 use crate::cure::commands::{ListedCommand, PlannedCommand, Tool};
+use crate::cure::deploy::Task;
 use crate::findings::{Cure, Finding};
 use crate::report::sheet::{self, Section, Sheet};
 
@@ -101,6 +102,7 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
         sheet::tolerance(report).into_iter().for_each(|line| lines.add(0, Style::Prose, line));
     }
     add_summary(&mut lines, report);
+    add_next_step(&mut lines, report);
     if let Some(motion) = &report.motion {
         lines.heading(text!(lang, "motion-heading", time = roughly(motion.elapsed_ms)));
         motion.changes.iter().for_each(|it| lines.add(2, Style::Prose, format!("- {}", it.text)));
@@ -129,16 +131,15 @@ pub fn diagnosis(report: &Report<'_>) -> Vec<Line> {
     lines.0
 }
 
-/// The first screen: a line for each fault, consequences below their cause, and the next step.
+/// The first screen: a line for each fault, consequences below their cause.
 fn add_summary(lines: &mut Lines, report: &Report<'_>) {
     let lang = report.lang;
-    let faults = || report.findings.iter().filter(|it| it.code.severity() > Severity::Note);
-    if faults().next().is_some() {
+    if report.faults().next().is_some() {
         lines.add(0, Style::Prose, "");
     }
-    for finding in faults() {
+    for finding in report.faults() {
         let indent = if finding.follows_from.is_some() { 4 } else { 2 };
-        let mut line = format!("- {}", name(finding.code, lang));
+        let mut line = format!("- {}", finding.summary(lang));
         let mut details = Vec::new();
         if finding.follows_from.is_none() {
             let stores = finding.stores.iter().take(MOST_NAMED);
@@ -158,15 +159,38 @@ fn add_summary(lines: &mut Lines, report: &Report<'_>) {
         }
         lines.add(indent, Style::Prose, line);
     }
+}
 
-    // A cure that gives up stores is never the next step.
-    let mut cures = faults().filter(|it| !report.is_muted(it)).filter_map(|it| it.cures.first());
-    if let Some(cure) = cures.find(|cure| cure.gives_up.is_empty()) {
-        let step = &cure.steps[0];
-        lines.add(2, Style::Prose, text!(lang, "diagnosis-next", note = step.instruction(lang)));
-        // The first statement of a reset must not stand without the rest.
-        if step.tool() == Tool::Shell {
-            lines.add(6, Style::Command, step.command());
+/// The first step of the first cure, with the finding that it is for.
+fn add_next_step(lines: &mut Lines, report: &Report<'_>) {
+    let lang = report.lang;
+    let errors = report.findings.iter().filter(|finding| finding.code == Code::ToolError);
+    let findings = report.faults().chain(errors).filter(|finding| !report.is_muted(finding));
+    let cures = findings.filter_map(|finding| Some((finding, finding.cures.first()?)));
+
+    // No command that gives up stores stands on the first screen.
+    let mut harmless = cures.clone().filter(|(_, cure)| cure.gives_up.is_empty());
+    let Some((finding, cure)) = harmless.next() else {
+        if let Some((finding, cure)) = cures.clone().next() {
+            let (stores, code) = (list(lang, &cure.gives_up), finding.code.name());
+            lines.add(2, Style::Prose, text!(lang, "diagnosis-next-if-lost", stores, code));
+        }
+        return;
+    };
+    let step = &cure.steps[0];
+    let (finding, note) = (finding.summary(lang), step.instruction(lang));
+    lines.add(2, Style::Prose, text!(lang, "diagnosis-next", finding, note));
+    // The first statement of a reset must not stand without the rest.
+    if step.tool() == Tool::Shell {
+        lines.add(6, Style::Command, step.command());
+    }
+
+    // Stores and members of PD that are down together are started together.
+    for other in harmless.map(|(_, cure)| &cure.steps[0]) {
+        if let (Some(Task::Start(_)), Some(Task::StartPd(_)))
+        | (Some(Task::StartPd(_)), Some(Task::Start(_))) = (step.task(), other.task())
+        {
+            return lines.add(6, Style::Command, other.command());
         }
     }
 }
@@ -234,7 +258,7 @@ fn add_finding(lines: &mut Lines, finding: &Finding, lang: Lang) {
     let Finding { code, stores, regions, tables, .. } = finding;
     let is_note = code.severity() == Severity::Note;
     let note = if is_note { format!("{}: ", text!(lang, "severity-note")) } else { String::new() };
-    lines.heading(format!("[{}] {note}{}", code.name(), name(*code, lang)));
+    lines.heading(format!("[{}] {note}{}", code.name(), finding.summary(lang)));
     lines.add(2, Style::Prose, meaning(*code, lang));
     if !stores.is_empty() {
         lines.labeled(lang.text("diagnosis-stores"), &list(lang, stores));

@@ -9,7 +9,6 @@ pub mod sheet;
 
 use std::collections::BTreeSet;
 
-use crate::words::name;
 use sim::health::{Code, Diagnosis, Health, Severity, Subject};
 use sim::ids::HOUR;
 use sim::region::Peer;
@@ -96,18 +95,24 @@ impl<'a> Report<'a> {
             subject: *subject,
             is_essential: *is_essential,
         };
-        let problems = input.problems.iter().map(|problem| problem.text(lang));
+        // A PD that is not bootstrapped has no stores and no Regions to ask for.
+        let can_answer = diagnosis.get(Code::PdNotBootstrapped).is_none();
+        let is_told =
+            |it: &&Problem| can_answer || !matches!(it, Problem::NoStores | Problem::NoRegions);
+        let problems = input.problems.iter().filter(is_told).map(|problem| problem.text(lang));
+        let subjects = if can_answer { &diagnosis.unchecked[..] } else { &[] };
         let asked = if plan.regions.lost() > 0 { &options.releases[..] } else { &[] };
         let too_old = asked.iter().filter_map(|release| crate::not_simulated(*release, lang));
         // What could not be read may have shown a fault.
-        let has_dropped = input.problems.iter().any(|it| matches!(it, Problem::Dropped { .. }));
-        let is_whole = options.unread.is_empty() && !has_dropped;
-        Report {
+        let is_unread =
+            |it: &Problem| matches!(it, Problem::Dropped { .. } | Problem::FailedExport { .. });
+        let is_whole = options.unread.is_empty() && !input.problems.iter().any(is_unread);
+        let mut report = Report {
             input,
             lang,
-            health: if is_whole { diagnosis.health } else { diagnosis.health.max(Health::Unknown) },
+            health: diagnosis.health,
             findings,
-            unchecked: diagnosis.unchecked.iter().map(unchecked).collect(),
+            unchecked: subjects.iter().map(unchecked).collect(),
             problems: options.unread.iter().cloned().chain(too_old).chain(problems).collect(),
             is_whole,
             is_old: false,
@@ -116,7 +121,18 @@ impl<'a> Report<'a> {
             recovery,
             motion: None,
             muted: Vec::new(),
+        };
+        if !report.allows_all_clear() {
+            report.health = report.health.max(Health::Unknown);
         }
+        report
+    }
+
+    /// Whether no file is unreadable, empty or cut, and none has a tool's error.
+    pub fn allows_all_clear(&self) -> bool {
+        self.is_whole
+            && !self.input.problems.iter().any(Problem::cuts_a_list)
+            && self.findings.iter().all(|finding| finding.code != Code::ToolError)
     }
 
     /// Adds a notice if the files are old at this moment, in milliseconds since the Unix epoch.
@@ -156,7 +172,7 @@ impl<'a> Report<'a> {
         }
         let worst =
             self.findings.iter().filter(|it| !self.is_muted(it)).map(|it| it.code.severity());
-        let is_known = self.is_whole && self.unchecked.iter().all(|it| !it.is_essential);
+        let is_known = self.allows_all_clear() && self.unchecked.iter().all(|it| !it.is_essential);
         self.health.min(match worst.max() {
             Some(Severity::Unavailable) => Health::Unavailable,
             Some(Severity::Degraded) => Health::Degraded,
@@ -210,7 +226,7 @@ impl<'a> Report<'a> {
         // An outage is named by itself. Anything else is named by its cause, which comes first.
         let is_outage = |finding: &&Finding| finding.code.severity() == Severity::Unavailable;
         let leading = self.findings.iter().find(is_outage).or(self.findings.first());
-        let finding = leading.map_or("", |finding| name(finding.code, lang));
+        let finding = leading.map_or("", |finding| finding.summary(lang));
         match self.health {
             Health::Healthy => text!(lang, "diagnosis-healthy"),
             Health::Unknown if self.findings.iter().any(|it| it.code == Code::PdLeaderNew) => {
@@ -232,11 +248,16 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Whether something is wrong although every Region is known to have its majority. Unsafe
-    /// recovery would only do harm then.
+    /// Whether Regions are in trouble although each is known to have its majority. Unsafe recovery
+    /// is tempting then, and would only do harm.
     pub fn keeps_majorities(&self) -> bool {
-        self.findings.iter().any(|finding| finding.code.severity() > Severity::Note)
+        self.faults().any(|finding| !finding.regions.is_empty())
             && self.plan_verdict() == Majorities::NoMajorityLost
+    }
+
+    /// The findings that are no notes.
+    pub fn faults(&self) -> impl Iterator<Item = &Finding> + Clone {
+        self.findings.iter().filter(|finding| finding.code.severity() > Severity::Note)
     }
 }
 

@@ -13,6 +13,7 @@ use crate::health::{
     Scheduling, Space, StoreFacts, TableFacts,
 };
 use crate::pd::region_tree::RegionInfo;
+use crate::pd::store_load::is_low_space;
 use crate::pd::unsafe_recovery::StoreProgress;
 use crate::proto::command::Halt;
 use crate::proto::fault::{Fault, Node};
@@ -49,6 +50,7 @@ impl Cluster {
             is_pd_serving: Some(self.pd.is_serving()),
             is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
             pd_members: Some((members.running().count(), members.all().count())),
+            has_pd_leader: false,
             is_pd_new: false,
             stores: self
                 .stores
@@ -57,6 +59,7 @@ impl Cluster {
                 .collect(),
             knows_stores: true,
             knows_tombstones: true,
+            node_states: SortedSet::new(),
             regions,
             knows_regions: true,
             has_only_gaps: false,
@@ -67,11 +70,13 @@ impl Cluster {
             rules: Cow::Borrowed(self.pd.rule_set()),
             knows_rules: true,
             max_replicas: Some(self.pd.max_replicas()),
+            is_isolation_ignored: false,
             scheduling: self.scheduling(),
             recovery: Some(self.recovery_facts()),
             cuts: self.cuts(),
             lookups: self.stores.values().flat_map(lookups).collect(),
             sightings: Some(&[]),
+            knows_logs: true,
         }
     }
 
@@ -96,6 +101,7 @@ impl Cluster {
             false if store.waits_for_pd() => Process::WaitingForPd,
             false => Process::Stopped,
         };
+        let disk = self.ctx.disks.space(id, store.used_mib());
         StoreFacts {
             meta: self.store_meta(store),
             is_compute: false,
@@ -106,6 +112,8 @@ impl Cluster {
             is_destroyed: record.is_some_and(|record| record.physically_destroyed),
             process: Some(process),
             space: Some(self.space(store)),
+            is_past_space_ratio: is_low_space(disk, self.pd.config().low_space_ratio, || u64::MAX),
+            region_count: None,
             slow_score: Some(self.slow_score(id)),
             version: None,
         }
@@ -180,6 +188,7 @@ impl Cluster {
             is_empty: is_coming || here.is_some_and(|peer| !peer.is_initialized()),
             is_absent: lacking.is_some(),
             is_destroyed,
+            is_in_doubt: false,
         }
     }
 

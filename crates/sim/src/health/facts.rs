@@ -28,6 +28,9 @@ pub struct Facts<'a> {
     pub is_pd_handing_over: bool,
     /// How many of PD's own members are up, and how many there are.
     pub pd_members: Option<(usize, usize)>,
+    /// Whether PD is known to have a leader although its members may be miscounted. TiUP also
+    /// lists nodes that have never joined.
+    pub has_pd_leader: bool,
     /// Whether PD's leader may be so new that its answers lack stores and Regions.
     pub is_pd_new: bool,
     /// The stores. PD has no record in service of one that is not listed, unless none is.
@@ -36,6 +39,8 @@ pub struct Facts<'a> {
     pub knows_stores: bool,
     /// Whether the Tombstones are among the stores. `pd-ctl store` leaves them out.
     pub knows_tombstones: bool,
+    /// The states that TiUP shows of nodes that are not Up, and not among the stores.
+    pub node_states: SortedSet<StoreStatus>,
     /// The Regions in the order of their keys, then those without a range.
     pub regions: Vec<RegionFacts<'a>>,
     /// Whether no Region is missing, and each comes with its down and pending peers.
@@ -55,6 +60,8 @@ pub struct Facts<'a> {
     /// Whether [`Facts::rules`] are all of PD's own.
     pub knows_rules: bool,
     pub max_replicas: Option<u64>,
+    /// Whether the setting `isolation-level` has a value, and the default rule has none.
+    pub is_isolation_ignored: bool,
     /// The settings that can hold PD back.
     pub scheduling: Scheduling,
     pub recovery: Option<RecoveryFacts>,
@@ -62,8 +69,10 @@ pub struct Facts<'a> {
     pub cuts: SortedSet<(Node, Node)>,
     /// The address lookups that are known to fail now.
     pub lookups: Vec<Lookup>,
-    /// Messages in logs; `None` if no log was read.
+    /// Messages in logs and errors of tools; `None` if neither was read.
     pub sightings: Option<&'a [Sighting]>,
+    /// Whether a log was read.
+    pub knows_logs: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -85,7 +94,12 @@ pub struct StoreFacts<'a> {
     pub is_destroyed: bool,
     pub process: Option<Process>,
     pub space: Option<Space>,
-    /// TiKV's measure of its disk's latency, from 1 to 100. It is not simulated.
+    /// Whether its disk is past `low-space-ratio`. Its [`Space`] can be enough all the same, since
+    /// PD makes an exception for a store with few Regions.
+    pub is_past_space_ratio: bool,
+    /// PD's `region_count`. Only files give it.
+    pub region_count: Option<u64>,
+    /// TiKV's measure of its disk's latency, from 1 to 100.
     pub slow_score: Option<u64>,
 }
 
@@ -174,6 +188,8 @@ pub struct PeerFacts {
     pub is_absent: bool,
     /// Whether its store is known to have destroyed it, and so refuses its ID for good.
     pub is_destroyed: bool,
+    /// Whether a finding puts it in doubt, so that no command may rely on it. No rule reads this.
+    pub is_in_doubt: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -47,6 +47,8 @@ macro_rules! codes {
 codes! {
     /// Too few of PD's own members run to elect a leader.
     PdNoMajority: "pd-no-majority", Unavailable;
+    /// PD knows no cluster: it has lost its data, or no store has ever started.
+    PdNotBootstrapped: "pd-not-bootstrapped", Unavailable;
     /// Unsafe recovery waits for a dead store, or takes far longer than usual.
     RecoveryHangs: "recovery-hangs", Degraded;
     /// Unsafe recovery is running.
@@ -75,6 +77,8 @@ codes! {
     DeadLearner: "dead-learner", Degraded;
     /// A table has fewer working TiFlash replicas than it wants.
     TiflashMissing: "tiflash-replica-missing", Degraded;
+    /// Queries wait for TiFlash learners that are far behind.
+    TiflashBehind: "tiflash-behind", Degraded;
     /// PD has had no heartbeat of a Region.
     RegionUnreported: "region-unreported", Degraded;
     /// A store's disk is so full that it refuses writes.
@@ -117,6 +121,8 @@ codes! {
     LimitZero: "schedule-limit-zero", Degraded;
     /// An evict-leader scheduler keeps leaders off a store.
     EvictLeader: "evict-leader", Degraded;
+    /// A tool has printed an error. That is no fault in itself, and yet allows no all-clear.
+    ToolError: "tool-error", Note;
     /// PD is changing a Region, or has yet to hear of its change.
     OperatorRunning: "operator-running", Note;
     /// PD's leader is new, and has not heard from all stores and Regions.
@@ -127,6 +133,10 @@ codes! {
     MixedReleases: "mixed-releases", Note;
     /// One machine has so many voters of a Region that the Region depends on it.
     SharedMachine: "shared-machine", Note;
+    /// `isolation-level` is set, and no placement rule enforces it.
+    IsolationIgnored: "isolation-ignored", Note;
+    /// The labels force far more replicas onto some stores than onto others.
+    UnevenStores: "uneven-stores", Note;
     /// A finished unsafe recovery may have left rows and indexes that do not match.
     RecoveryDamage: "recovery-damage", Note;
     /// An operator of PD timed out.
@@ -135,6 +145,8 @@ codes! {
     TombstoneKept: "tombstone-kept", Note;
     /// A log has errors that have ended, or that are expected.
     PastErrors: "past-errors", Note;
+    /// A file is about a subject that no rule checks.
+    OutOfScope: "out-of-scope", Note;
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -256,6 +268,7 @@ impl Diagnosis {
         // A log tells what happened, and not how the cluster is now.
         let is_only_logs = cluster.is_pd_serving.is_none()
             && cluster.pd_members.is_none()
+            && findings.iter().all(|finding| finding.code != Code::PdNotBootstrapped)
             && cluster.tables.iter().all(|table| table.is_tiflash_ready.is_none());
         let health = match findings.iter().map(|finding| finding.code.severity()).max() {
             _ if is_only_logs => Health::Unknown,
@@ -344,7 +357,7 @@ fn unchecked(cluster: &Facts<'_>) -> Vec<(Subject, bool)> {
         limits.contains(&None).then_some((Subject::Limits, false)),
         scheduling.evicts.is_none().then_some((Subject::Schedulers, false)),
         cluster.pd_members.is_none().then_some((Subject::PdMembers, false)),
-        cluster.sightings.is_none().then_some((Subject::Logs, false)),
+        (!cluster.knows_logs).then_some((Subject::Logs, false)),
     ];
     all.into_iter().flatten().collect()
 }

@@ -1,4 +1,4 @@
-//! The messages in the logs of TiKV, PD and TiDB that the rules understand.
+//! The messages in logs, and the errors of tools, that the rules understand.
 
 use crate::base::ids::{RegionId, StoreId, TableId};
 
@@ -35,10 +35,16 @@ pub enum Message {
     HeartbeatRefused(StoreId),
     /// TiDB was refused a write because the disk of this store is full.
     WriteRefused(StoreId),
-    /// A starting store belongs to another cluster than PD.
+    /// A starting store belongs to another cluster than PD. The detail is the ID of its own.
     ClusterIdMismatch,
     /// A starting store cannot reach PD.
     PdUnreachable,
+    /// A running store cannot reach PD. The details are the addresses that it tries.
+    PdConnectFailed,
+    /// A store has begun to start, and has neither opened its port nor failed.
+    Starting,
+    /// A store ended because a file of its data is damaged. The detail is the file's name.
+    DamagedFile,
     /// A store ended with any other fatal error.
     Panic,
     /// An operator of PD timed out.
@@ -47,6 +53,14 @@ pub enum Message {
     TombstoneKept(StoreId),
     /// TiDB waits for the TiFlash replica of a table.
     TiflashNotReady(TableId),
+    /// A query waits for a TiFlash learner that is far behind its leader.
+    TiflashBehind,
+    /// PD answers that no store has ever joined its cluster.
+    NotBootstrapped,
+    /// A tool printed the common error of this name.
+    CommonError(&'static str),
+    /// The text is about the subject of this name, which no rule checks.
+    OutOfScope(&'static str),
 }
 
 /// All lines of one file with one message. Times are milliseconds since the Unix epoch.
@@ -61,6 +75,8 @@ pub struct Sighting {
     pub last_ms: Option<u64>,
     /// The time of the file's last line.
     pub log_end_ms: Option<u64>,
+    /// What the lines name besides an ID, sorted: see [`Message`].
+    pub details: Vec<String>,
 }
 
 impl Message {
@@ -84,7 +100,14 @@ impl Message {
             | Message::RefusedWithoutRules
             | Message::ClusterIdMismatch
             | Message::PdUnreachable
+            | Message::PdConnectFailed
+            | Message::Starting
+            | Message::DamagedFile
             | Message::Panic
+            | Message::TiflashBehind
+            | Message::NotBootstrapped
+            | Message::CommonError(_)
+            | Message::OutOfScope(_)
             | Message::OperatorTimeout(_)
             | Message::TiflashNotReady(_) => None,
         }

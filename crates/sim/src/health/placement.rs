@@ -9,7 +9,7 @@ use crate::base::disk::{DiskSpace, TIB};
 use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::Knobs;
-use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
+use crate::base::store::{DOWN_AFTER, Engine, StoreState, StoreStatus};
 pub use crate::pd::outlook::{Hindrance, Shortfall};
 use crate::pd::outlook::{NOW, Outlook};
 use crate::pd::stores::{StoreRecord, Weights};
@@ -73,6 +73,33 @@ impl<'a> Placement<'a> {
         });
         ending.clone()
     }
+}
+
+/// The stores that the labels force to hold far more replicas than others, and the label that does.
+/// If a location label has as many values as the default rule has replicas, each value gets a
+/// replica of every Region, however few stores share it.
+pub fn crowded_stores<'a>(cluster: &'a Facts<'_>) -> Option<(&'a str, Vec<StoreId>)> {
+    /// Fewer replicas differ by chance.
+    const FEW: u64 = 10;
+    let rule = cluster.rules.all().iter().find(|rule| rule.is_default())?;
+    for (depth, label) in rule.location_labels.iter().enumerate() {
+        let mut groups: BTreeMap<Vec<&str>, Vec<(StoreId, u64)>> = BTreeMap::new();
+        for store in cluster.in_service(Engine::TiKv) {
+            let place = rule.location_labels[..=depth].iter().map(|key| store.meta.label(key));
+            groups.entry(place.collect()).or_default().push((store.meta.id, store.region_count?));
+        }
+        if groups.len() as u64 != rule.count {
+            continue;
+        }
+        // Each store of a smaller group is compared with the average in the largest.
+        let largest = groups.values().max_by_key(|group| group.len())?;
+        let sum = largest.iter().fold(0_u64, |sum, (_, count)| sum.saturating_add(*count));
+        let usual = (sum / largest.len() as u64).max(FEW);
+        let smaller = groups.values().filter(|group| group.len() < largest.len()).flatten();
+        let crowded = smaller.filter(|(_, count)| count.saturating_sub(usual) >= usual / 2);
+        return Some((label, crowded.map(|(store, _)| *store).collect()));
+    }
+    None
 }
 
 /// The record from which the checker draws the same conclusions as from the real one.

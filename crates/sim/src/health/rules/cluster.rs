@@ -19,7 +19,9 @@ pub(super) fn pd<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: Sink
         sink(Case::new(Code::PdUnavailable).with(HealthIssue::PdSilent));
     }
     match cluster.pd_members {
-        Some((up, all)) if 2 * up <= all => sink(Case::new(Code::PdNoMajority)),
+        Some((up, all)) if 2 * up <= all && !cluster.has_pd_leader => {
+            sink(Case::new(Code::PdNoMajority))
+        }
         Some((up, all)) if up < all => sink(Case::new(Code::PdMemberDown)),
         Some(_) | None => {}
     }
@@ -110,7 +112,15 @@ pub(super) fn stores<'a>(cluster: &'a Facts<'a>, has_lost_majority: bool, sink: 
         match store.space.filter(|_| runs) {
             Some(Space::Full) => report(Code::DiskFull, Some(HealthIssue::DiskFull(id))),
             Some(Space::Low) => report(Code::LowSpace, None),
+            Some(Space::Enough) if store.is_past_space_ratio => report(Code::LowSpace, None),
             Some(Space::Enough) | None => {}
+        }
+    }
+    for state in &cluster.node_states {
+        match state {
+            StoreStatus::Disconnected | StoreStatus::Down => sink(Case::new(Code::StoreDown)),
+            StoreStatus::Offline => sink(Case::new(Code::StoreOffline)),
+            StoreStatus::Up | StoreStatus::Tombstone => {}
         }
     }
 }

@@ -85,6 +85,8 @@ fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
     let is_unknown = |store| cluster.record(store) == Record::Unknown;
     // A silent store shows the space that it had last.
     let has_room = |store: &StoreFacts<'_>| store.is_up() && store.space == Some(Space::Enough);
+    let may_be_silent =
+        || cluster.stores.is_empty() || cluster.stores.values().any(StoreFacts::is_silent);
     let (code, holds) = match sighting.message {
         Message::StoreNotFound(store) => {
             let has_record = matches!(cluster.record(store), Record::Status(_));
@@ -126,7 +128,14 @@ fn code(cluster: &Facts<'_>, sighting: &Sighting) -> Option<Code> {
         | Message::RefusedWithoutRules
         | Message::ClusterIdMismatch => (Code::StartRefused, true),
         Message::PdUnreachable => (Code::PdUnavailable, true),
-        Message::Panic => (Code::StorePanic, true),
+        Message::PdConnectFailed => (Code::StoreDown, is_fresh && may_be_silent()),
+        Message::Starting if may_be_silent() => (Code::StoreDown, true),
+        Message::Starting => return None,
+        Message::DamagedFile | Message::Panic => (Code::StorePanic, true),
+        Message::TiflashBehind => (Code::TiflashBehind, is_fresh),
+        Message::NotBootstrapped if cluster.stores.is_empty() => (Code::PdNotBootstrapped, true),
+        Message::NotBootstrapped | Message::CommonError(_) => (Code::ToolError, is_fresh),
+        Message::OutOfScope(_) => (Code::OutOfScope, true),
         Message::OperatorTimeout(_) => (Code::OperatorTimeout, true),
         Message::TombstoneKept(_) => (Code::TombstoneKept, true),
         Message::TiflashNotReady(_) if cluster.knows_tiflash => return None,

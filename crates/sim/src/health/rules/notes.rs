@@ -8,6 +8,7 @@ use crate::base::region::Peer;
 use crate::base::store::Engine;
 use crate::health::facts::Facts;
 use crate::health::finding::Code;
+use crate::health::placement::crowded_stores;
 use crate::health::quorum::has_majority;
 use crate::proto::tiup::host_and_port;
 
@@ -15,6 +16,12 @@ pub(super) fn check<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     restarts(cluster, sink);
     releases(cluster, sink);
     machines(cluster, sink);
+    if cluster.is_isolation_ignored {
+        sink(Case::new(Code::IsolationIgnored));
+    }
+    if let Some((_, stores)) = crowded_stores(cluster) {
+        stores.into_iter().for_each(|store| sink(Case::on_store(Code::UnevenStores, store)));
+    }
 }
 
 /// Reports the stores that have just started, unless the whole cluster has.

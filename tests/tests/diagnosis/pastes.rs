@@ -1,0 +1,126 @@
+//! Errors, failed exports and single answers, as people paste them first.
+
+use diagnosis::before::Safety;
+use diagnosis::findings::Prognosis;
+use diagnosis::report::lines;
+use sim::health::{Code, Health};
+use tests::{exam, operator};
+
+use super::situation::{FIVE, Situation};
+
+/// The verdict on a paste alone, and the text of its report.
+fn alone(paste: &str) -> (Health, String) {
+    let input = operator::read(&[("paste".to_owned(), paste.to_owned())]);
+    let report = exam::report(&input);
+    (report.health, lines::diagnosis(&report).iter().map(|it| format!("{it}\n")).collect())
+}
+
+fn log(level: &str, source: &str, rest: &str) -> String {
+    format!("[2025/05/06 10:01:00.000 +08:00] [{level}] [{source}:1] {rest}\n")
+}
+
+#[test]
+fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
+    let join =
+        r#"["join meet error"] [error="there is a member that has not joined successfully"]"#;
+    for (paste, meaning, file) in [
+        (
+            r#"Failed! [500] "cannot build operator for region with no leader""#,
+            "no operator can change it",
+            "> region.json",
+        ),
+        (r#""[PD:cluster:ErrNotBootstrapped]TiKV cluster""#, "no record of any", "> tikv-tail.log"),
+        ("Failed to get store: [500] no leader", "PD has no leader", "> display.txt"),
+        (log("FATAL", "main.go", join).as_str(), "has never started", "> health.json"),
+        ("Error: timed out waiting for port 20160", "`--wait-timeout`", "> tikv-tail.log"),
+        ("ERROR 9005 (HY000): Region is unavailable", "error 9005", "> region.json"),
+        ("ERROR 9012 (HY000): TiFlash server timeout", "catching up", "> tiflash-tail.log"),
+    ] {
+        let (health, text) = alone(paste);
+        let next = text.lines().skip_while(|line| !line.contains("Next")).nth(1);
+        assert!(health != Health::Healthy && text.contains(meaning), "{text}");
+        assert!(next.is_some_and(|command| command.ends_with(file)), "{text}");
+    }
+}
+
+#[test]
+fn a_paste_about_another_subject_is_told_so() {
+    for (paste, subject) in [
+        (r#"{"as_peer": {}, "as_leader": {}}"#, "hot Regions"),
+        ("ERROR 2013 (HY000): Lost connection to MySQL server during query", "a TiDB server"),
+        ("Error: [BR:Backup:ErrBackupNoLeader]backup no leader", "a backup"),
+        ("[write] Stalling writes because we have 20 level-0 files", "line: RocksDB"),
+    ] {
+        let (_, text) = alone(paste);
+        assert!(text.contains("[out-of-scope]") && text.contains(subject), "{text}");
+    }
+}
+
+#[test]
+fn a_failed_export_allows_no_all_clear_and_an_unrelated_file_does() {
+    let mut cluster = Situation::after(FIVE, "wait 1s");
+    let at = cluster.files.iter().position(|(name, _)| name == "health.json").expect("it is saved");
+    let (_, whole) = cluster.files.remove(at);
+    let cut = &whole[..whole.find("pd-3").expect("PD has three members")];
+    for (name, text, health) in [
+        ("health.json", "", Health::Unknown),
+        ("health.json", cut, Health::Unknown),
+        ("config-2.json", r#"{"schedule": {"leader-sch"#, Health::Unknown),
+        ("out", "Failed to get health: context deadline exceeded", Health::Unknown),
+        ("out", "Failed to get health: dial tcp: connect: connection refused", Health::Unknown),
+        ("tikv_stderr.log", "", Health::Healthy),
+        ("notes.md", "Saved on Monday", Health::Healthy),
+        ("limits.json", r#"{"1": {"add-peer": 15, "remove-peer": 15}}"#, Health::Healthy),
+    ] {
+        cluster = cluster.with(name, text);
+        assert_eq!(cluster.health(), health, "{name}: {text}");
+        if health == Health::Unknown {
+            cluster.answers("stop store 1", Safety::Unknown, "is empty or cut");
+            cluster.answers("restart host pd-1", Safety::Unknown, "pd-ctl health");
+        }
+        cluster = cluster.without(name);
+    }
+}
+
+#[test]
+fn the_rows_of_tiup_name_the_nodes_that_are_not_up() {
+    let pd = |n, state| format!("pd-{n}:2379  pd  pd-{n}  2379/2380  {state}  /data  /pd\n");
+    let tikv = "10.0.1.1:20160  tikv  10.0.1.1  20160/20180  Disconnected  /data  /tikv\n";
+    let (health, text) = alone(&(pd(1, "Up|L") + tikv));
+    assert_eq!(health, Health::Degraded);
+    assert!(
+        text.contains("10.0.1.1:20160 as Disconnected") && text.contains("> store.json"),
+        "{text}"
+    );
+
+    // A leader shows that the nodes that are down cannot all be members.
+    let with_leader = [pd(1, "Up|L"), pd(2, "Down"), pd(3, "Down")].concat();
+    assert_eq!(alone(&with_leader).0, Health::Degraded);
+    let (health, text) = alone(&(with_leader.replace("Up|L", "Down") + tikv));
+    assert!(health == Health::Unavailable && !text.contains("[store-down]"), "{text}");
+}
+
+#[test]
+fn a_store_that_is_starting_is_waited_for() {
+    let welcome = log("INFO", "lib.rs", r#"["Welcome to TiKV"]"#);
+    let silent = || Situation::after(FIVE, "stop store 1; wait 2m");
+    let starting = silent().with("tikv.log", &welcome).finding(Code::StoreDown);
+    assert!(starting.causes[0].contains("is starting"), "{starting:?}");
+    assert!(starting.prognosis != Prognosis::Stays && starting.cures[0].steps[0].until().is_some());
+    let looping = silent().with("tikv.log", &welcome.repeat(2)).finding(Code::StoreDown);
+    assert!(looping.cures[0].steps[0].command().contains("cluster start"), "{looping:?}");
+}
+
+#[test]
+fn only_a_long_wait_for_a_learner_is_a_finding() {
+    let wait = |message: &str| alone(&log("DEBUG", "Region.cpp", &format!("[\"{message}\"]"))).1;
+    let region = "[region_id=12 applied_term=6 applied_index=82]";
+    for (message, is_behind) in [
+        (format!("{region} need to wait learner index 85 timeout 300000"), false),
+        (format!("{region} need to wait learner index 2912 timeout 300000"), true),
+        ("[region_id=12] wait learner index 85 done".to_owned(), false),
+        ("[region_id=12] wait learner index 85 timeout current 82".to_owned(), true),
+    ] {
+        assert_eq!(wait(&message).contains("[tiflash-behind]"), is_behind, "{message}");
+    }
+}
