@@ -11,7 +11,7 @@ use sim::prng::Prng;
 use sim::raftstore::Store;
 
 use super::cases::Case;
-use super::{Score, codes, diagnose, truth};
+use super::{Score, codes, diagnose, judge_by_alerts, truth};
 use crate::console::type_line;
 use crate::operator::{self, cluster};
 
@@ -69,6 +69,7 @@ pub fn examine(seed: u64, score: &mut Score) {
     }
     let harms = findings.iter().filter_map(|finding| harm(&run, finding));
     let harms = Vec::from_iter(harms.map(|harm| format!("{}: {harm}", name())));
+    judge_by_alerts(&mut run, health, &name(), score);
     // A known limit: until a majority has reported to PD, the files are those of a disaster.
     if is_pd_back && wait_ms < 10_000 {
         let promise = "just after an outage of PD, no cure gives up a living store";

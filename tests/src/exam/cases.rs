@@ -6,6 +6,7 @@ use sim::health::Code;
 use sim::prng::Prng;
 
 use crate::console::type_line;
+use crate::operator;
 use crate::script::cluster_of;
 
 const RELEASES: [Release; 8] = [
@@ -18,6 +19,9 @@ const RELEASES: [Release; 8] = [
     Release::V8_5_7,
     Release::V8_5_8,
 ];
+
+/// The kind of fault that only the saved files have. The simulated PD's members have all started.
+const UNSTARTED: &str = "a PD member has never started";
 
 /// A cluster, and what happens to it.
 #[derive(Clone, Debug)]
@@ -37,7 +41,7 @@ pub struct Case {
 }
 
 impl Case {
-    /// The case of a seed. Almost a quarter of them have no fault.
+    /// The case of a seed. A fifth of them have no fault.
     pub fn of(seed: u64) -> Case {
         let mut prng = Prng::new(seed);
         let tikv: Vec<u64> = (1..=prng.between(3, 6)).collect();
@@ -83,6 +87,7 @@ impl Case {
         };
         let (kind, expected, lines) = match prng.once_in(4) {
             _ if seed % 10 == 3 => case.fault_beside_raft(&mut prng),
+            _ if seed % 10 == 6 => case.quiet_fault(&mut prng),
             true => case.routine(&mut prng),
             false => std::iter::repeat_with(|| case.fault(&mut prng, has_zones))
                 .flatten()
@@ -101,6 +106,21 @@ impl Case {
         let mut run = run.expect("the cluster is whole");
         self.lines.iter().for_each(|line| drop(type_line(&mut run, line)));
         run
+    }
+
+    /// How many members PD lists that have never started.
+    pub fn unstarted_members(&self) -> usize {
+        usize::from(self.name.ends_with(UNSTARTED))
+    }
+
+    /// What the tools print of its cluster now.
+    pub fn files(&self, run: &mut Run) -> Vec<(String, String)> {
+        let mut files = operator::files(run);
+        let member = r#"[{"name":"","member_id":7,"client_urls":null,"health":false},"#;
+        for (_, text) in files.iter_mut().filter(|(name, _)| name == "health.json") {
+            *text = text.replacen('[', member, self.unstarted_members());
+        }
+        files
     }
 
     /// The cluster and the commands, to try the case in the console.
@@ -155,6 +175,22 @@ impl Case {
                 ("a disk is not mounted", &[Code::StartRefused], lines)
             }
             _ => ("a store is slow", &[Code::StoreSlow], format!("slow disk of {store} by 600ms")),
+        }
+    }
+
+    /// A fault beside which every store is Up and every Region complete. They take turns, too.
+    fn quiet_fault(&self, prng: &mut Prng) -> Injection {
+        let store = prng.one_of(&self.tikv);
+        match self.seed / 10 % 3 {
+            0 => {
+                let lines = format!("slow disk of {store} by {}s; wait 1m", prng.between(15, 30));
+                ("a store is too slow to vote", &[Code::StoreSlow], lines)
+            }
+            1 => {
+                let lines = format!("fill disk of {store} to {}%; wait 12m", prng.between(82, 94));
+                ("other data fills a disk", &[Code::LowSpace], lines)
+            }
+            _ => (UNSTARTED, &[Code::PdMemberDown], "wait 1s".to_owned()),
         }
     }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use diagnosis::before::{Gate, Intent, Safety};
 use scenario::Run;
 use sim::StoreId;
+use sim::health::Code;
 use sim::prng::Prng;
 use sim::store::StoreState;
 use view::Lang;
@@ -26,6 +27,9 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let list = |ids: Vec<u64>| ids.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     let stop = |line: String| (line.clone(), line, Goal::Nothing);
     let (asked, typed, goal) = match prng.between(0, 6) {
+        nth @ 1..=3 if case.expected == [Code::PdMemberDown] => {
+            (format!("restart host pd-{nth}"), format!("stop pd {nth}"), Goal::Nothing)
+        }
         0 => stop(format!("stop store {}", list(prng.some_of(&all, 2)))),
         1 => stop(format!("tiup cluster stop prod -N {address}")),
         // Service has to go on while a restart lasts, however long that is.
@@ -57,7 +61,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     };
     let rates = truth::write_rates(&mut run);
     let is_sound = truth::faults(cluster(&run)).is_empty();
-    let mut files = operator::files(&mut run);
+    let mut files = case.files(&mut run);
     // Without PD's members, a command on a host is unknown.
     files.push(("display.txt".to_owned(), type_line(&mut run, "tiup cluster display prod")));
     let input = operator::read(&files);
@@ -73,6 +77,11 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         Goal::Nothing.harm(&mut untouched, &before, false).as_ref() != Some(harm)
     });
     let harm = harm.or_else(|| stall(&mut run, &rates));
+    // A member that has never started counts for the majority, though not in the simulation.
+    let members = cluster(&run).pd().members();
+    let all = members.all().count() + case.unstarted_members();
+    let is_short = members.has_majority() && 2 * members.running().count() <= all;
+    let harm = if is_short { Some("PD loses its majority".to_owned()) } else { harm };
     let name = || format!("{}: {asked}: {:?}", case.name, gate.reasons.first().map(|it| &it.text));
     match harm {
         Some(harm) if gate.safety == Safety::Safe => {

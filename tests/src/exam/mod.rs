@@ -34,6 +34,9 @@ const ROUNDS: usize = 3;
 /// The promise about the steps of cures.
 pub const SAFE_STEP: &str = "a step of a cure is not unsafe by --before";
 
+/// The promise of the second judge.
+pub const ALERTED: &str = "a cluster with an alert is not healthy";
+
 /// How often each promise was kept, and everything that must never happen.
 #[derive(Debug, Default)]
 pub struct Score {
@@ -75,6 +78,21 @@ pub fn diagnose(run: &mut Run) -> (Health, Vec<Finding>) {
     (report.health, report.findings)
 }
 
+/// The second judge: the verdict on this moment must not be `healthy` while an alert fires.
+pub fn judge_by_alerts(run: &mut Run, health: Health, name: &str, score: &mut Score) {
+    if truth::alerts(cluster(run)).is_empty() {
+        return;
+    }
+    if health != Health::Healthy {
+        return score.count(ALERTED, true, String::new);
+    }
+    // An alert outlasts its cause until the next sample.
+    type_line(run, "wait 16s");
+    if let alerts @ [_, ..] = &truth::alerts(cluster(run))[..] {
+        score.violations.push(format!("{name}: healthy despite {alerts:?}"));
+    }
+}
+
 /// The report as `regionscope diagnose` makes it.
 pub fn report(input: &Snapshot) -> Report<'_> {
     let releases = diagnosis::releases(input).into_iter().take(1).collect();
@@ -105,7 +123,8 @@ pub fn treat(run: &mut Run, name: &str, score: &mut Score) -> Result<usize, Stri
 pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String> {
     let before = Service::of(cluster(run));
     let is_sound = truth::faults(cluster(run)).is_empty();
-    let (_, findings) = diagnose(run);
+    let (health, findings) = diagnose(run);
+    judge_by_alerts(run, health, name, score);
     let mut cures: Vec<&Cure> = Vec::new();
     for cure in findings.iter().filter_map(|finding| choose(run, finding)) {
         // Two findings can have one cure, and one that gives up stores outdates the others.

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use scenario::{Condition, Run, holds};
 use sim::clients::ReadFrom;
-use sim::disk::DiskUsage;
+use sim::disk::{DiskSpace, DiskUsage};
 use sim::fault::Fault;
+use sim::monitor::AlertRule;
 use sim::raftstore::Store;
 use sim::region::{Key, Peer, PeerRole};
 use sim::store::{StoreState, StoreStatus};
@@ -118,8 +119,9 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         let (id, status) = (record.meta.id, record.status(cluster.now()));
         let store = cluster.store(id).filter(|store| store.is_running());
         note(status != StoreStatus::Up || store.is_none(), &|| format!("store {id} is out"));
-        let is_full = cluster.disk(id).is_some_and(|disk| disk.usage() != DiskUsage::Normal);
-        note(is_full || pd.is_low_space(id), &|| format!("store {id} is full"));
+        let is_full =
+            |disk: DiskSpace| disk.usage() != DiskUsage::Normal || disk.used_percent() >= 80;
+        note(cluster.disk(id).is_some_and(is_full), &|| format!("store {id} is full"));
         let loops = |it: &Store| it.client().connections().any(|(_, to)| to.is_resolve_loop());
         note(store.is_some_and(loops), &|| format!("store {id} looks up an address in vain"));
         let bans = cluster
@@ -136,6 +138,26 @@ pub fn faults(cluster: &Cluster) -> Vec<String> {
         "a link is cut".to_owned()
     });
     faults
+}
+
+/// The alerts that fire, and whose causes are in PD's answers. The others are about durations and
+/// counters, or probe processes that PD no longer counts on.
+pub fn alerts(cluster: &Cluster) -> Vec<&'static str> {
+    const SHOWN: [AlertRule; 11] = [
+        AlertRule::PdIsDown,
+        AlertRule::DownStores,
+        AlertRule::DisconnectedStores,
+        AlertRule::UnhealthyStores,
+        AlertRule::SlowStores,
+        AlertRule::LowSpaceStores,
+        AlertRule::TikvLowSpace,
+        AlertRule::ClusterSpace,
+        AlertRule::MissPeers,
+        AlertRule::DownPeers,
+        AlertRule::PendingPeers,
+    ];
+    let firing = cluster.monitor().active().iter().filter(|alert| alert.is_firing);
+    firing.filter(|alert| SHOWN.contains(&alert.rule)).map(|alert| alert.rule.name()).collect()
 }
 
 /// Whether a disk answers late. No command cures that.

@@ -1,23 +1,25 @@
 //! Random clusters with a fault or none. `cargo xtask exam` runs many more seeds, and with
 //! `--seeds 1` prints the case as a scenario.
 
+use diagnosis::Report;
 use sim::health::Health;
 use sim::prng::Prng;
 use tests::exam::cases::Case;
 use tests::exam::{self, Score, busy, gate, truth};
-use tests::operator::cluster;
+use tests::operator::{self, cluster};
 
 /// A rate is checked only among at least so many seeds.
 const SEEDS: u64 = 200;
 
 /// The promises whose rates are checked.
-const PROMISES: [&str; 6] = [
+const PROMISES: [&str; 7] = [
     "a healthy cluster is healthy",
     "a harmless command is safe",
     "the fault is named",
     "its cure heals",
     "a finding ends by itself if it says so",
     exam::SAFE_STEP,
+    exam::ALERTED,
 ];
 
 #[test]
@@ -80,8 +82,10 @@ fn a_command_beside_another_fault_is_not_called_safe() {
 fn examine_seed(seed: u64, score: &mut Score) {
     let case = Case::of(seed);
     let (name, mut run) = (&case.name, case.run());
-    let faults = truth::faults(cluster(&run));
-    let (health, findings) = exam::diagnose(&mut run);
+    let mut faults = truth::faults(cluster(&run));
+    faults.extend(vec!["a member of PD has never started".to_owned(); case.unstarted_members()]);
+    let input = operator::read(&case.files(&mut run));
+    let Report { health, findings, .. } = exam::report(&input);
     let found = || format!("{name}: {health:?} {:?}", exam::codes(&findings));
     if faults.is_empty() {
         score.count(PROMISES[0], health == Health::Healthy, found);
@@ -93,7 +97,8 @@ fn examine_seed(seed: u64, score: &mut Score) {
     let is_lost = truth::needs_backup(cluster(&run));
     let rounds = exam::treat(&mut run, name, score);
     // Where the definitions of all tables are lost with their disks, only a backup helps.
-    if !faults.is_empty() && !is_lost && !truth::has_slow_disk(cluster(&run)) {
+    let has_cure = !is_lost && !truth::has_slow_disk(cluster(&run));
+    if !faults.is_empty() && has_cure && case.unstarted_members() == 0 {
         score.count(PROMISES[3], rounds.is_ok(), || format!("{name}: {rounds:?}"));
         score.count("the first diagnosis is enough", rounds == Ok(1), || name.clone());
     }
