@@ -69,7 +69,7 @@ fn document(at: Word<'_>) -> Result<Document, ParseError> {
         Some(_) => Document::Rules(field.list(|rule| read_rule(rule, ""))?),
         None if is_bundle(value) => Document::Bundle(read_bundle(field)?),
         None if value.get("group_id").is_some() => return Err(field.expected("expect-rules")),
-        None => Document::Topology(topology::read(field)?),
+        None => topology::read(field)?,
     })
 }
 
@@ -81,6 +81,7 @@ fn content(document: &Document) -> String {
 pub fn file_text(document: &Document) -> String {
     match document {
         Document::Topology(nodes) => topology::text(nodes),
+        Document::PdTopology(hosts) => topology::pd_text(hosts),
         Document::Rules(rules) => Value::from_iter(rules.iter().map(rule_json)).to_string(),
         Document::Bundle(bundle) => bundle_json(bundle).to_string(),
         Document::Bundles(all) => Value::from_iter(all.iter().map(bundle_json)).to_string(),

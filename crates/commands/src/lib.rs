@@ -67,7 +67,7 @@ pub use files::file_text;
 pub use help::{help, help_first, help_on};
 pub use host::HostQuery;
 pub use measure::{Bound, Measure};
-pub use pasted::pasted;
+pub use pasted::{is_commented_command, pasted};
 pub use pd_members::MemberQuery;
 pub use pipes::LineFilter;
 pub use queries::Top;
@@ -188,6 +188,10 @@ fn read(number: usize, line: &str) -> Result<Request, ParseError> {
     if tables::is_sql(&words) {
         not_modelled::check(&words, 0)?;
         return tables::read(&mut words);
+    }
+    // Articles print a flag's hyphen as a dash, which looks almost the same.
+    if let Some(word) = words.rest().find(|word| word.text.starts_with(['–', '—'])) {
+        return Err(word.expected("expect-hyphen"));
     }
     let at = |column| move |problem| ParseError { line: number, column, problem };
     if let Some((command, program)) = shell::split_at(line, '|') {

@@ -8,7 +8,7 @@ use crate::words::Words;
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 const NEAREST: &[(&str, &str)] = &[
     ("label store|isolation", "pd-ctl label"),
-    ("member delete|leader_priority", "pd-ctl member"),
+    ("member leader_priority", "pd-ctl member"),
     ("member leader transfer", "pd-ctl member leader resign"),
     ("cluster status", "pd-ctl cluster"),
     ("hot", "pd-ctl region topsize 10"),
@@ -28,6 +28,7 @@ const NEAREST: &[(&str, &str)] = &[
     ("operator add scatter-region", "pd-ctl operator show"),
     ("scheduler config|describe", "pd-ctl scheduler show"),
     ("scheduler add grant-leader-scheduler|grant-hot-region-scheduler", "pd-ctl scheduler show"),
+    ("config set label-property", "pd-ctl scheduler add evict-leader-scheduler …"),
     ("config set cluster-version", "tiup cluster display"),
     ("config set enable-placement-rules false", "pd-ctl config placement-rules show"),
     ("config show label-property|server|service-middleware", "pd-ctl config show"),

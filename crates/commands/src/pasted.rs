@@ -11,6 +11,12 @@ pub fn pasted(lines: impl IntoIterator<Item: AsRef<str>>) -> impl Iterator<Item 
     whole(lines).flat_map(statements)
 }
 
+/// Whether a text is one command behind a `#`, which may have been copied as the prompt of root.
+pub fn is_commented_command(text: &str) -> bool {
+    let line = text.trim().strip_prefix('#').unwrap_or_default();
+    !line.contains('\n') && crate::parse(line.trim()).is_ok()
+}
+
 /// The statements of SQL in a text; any other command is one, as it stands.
 fn statements(text: String) -> Vec<String> {
     if !tables::is_sql(&Words::of(1, &text)) {
@@ -153,6 +159,14 @@ mod tests {
         }
         for line in ["$PD_CTL store", "region --jq='.regions[]$x'", "ssh tidb@host df"] {
             assert_eq!(pasted([line]).collect::<Vec<_>>(), [line]);
+        }
+    }
+
+    #[test]
+    fn a_command_behind_the_prompt_of_root_is_told_from_a_comment() {
+        assert!(is_commented_command("# pd-ctl member "));
+        for text in ["# look at the stores", "pd-ctl member", "#", "# store\nstore"] {
+            assert!(!is_commented_command(text), "{text}");
         }
     }
 

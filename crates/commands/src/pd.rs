@@ -13,7 +13,7 @@ use crate::pd_config::{self, line as set};
 use crate::request::{Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::{List, Thousandths, Word, Words};
-use crate::{operators, recovery, rules, schedulers, store_config};
+use crate::{operators, pd_members, recovery, rules, schedulers, store_config};
 
 #[rustfmt::skip] // A table; broken over lines it cannot be read as one.
 pub(crate) const SYNTAX: &[Syntax] = &[
@@ -109,6 +109,7 @@ pub(crate) fn line(command: &PdCommand) -> String {
         PdCommand::StartPd => "start pd".to_owned(),
         PdCommand::StopMembers(members) => format!("stop pd {}", List(members)),
         PdCommand::StartMembers(members) => format!("start pd {}", List(members)),
+        PdCommand::DeleteMember(key) => pd_members::delete_line(*key),
         PdCommand::LosePdLeader => "lose pd leader".to_owned(),
         PdCommand::LosePdDisks => "lose pd disks".to_owned(),
         PdCommand::ForceNewPdCluster => "pd-server --force-new-cluster".to_owned(),

@@ -1,10 +1,11 @@
-//! PD's own members: stopping and starting them, and what pd-ctl tells of them.
+//! PD's own members: stopping, starting and deleting them, and what pd-ctl tells of them.
 
+use sim::command::MemberKey;
 use sim::{PdCommand, PdMemberId};
 
-use crate::error::ParseError;
+use crate::error::{ParseError, Problem};
 use crate::menu::{Group, Menu, Offer, ask, look, offer, when};
-use crate::pd::no_more;
+use crate::pd::{argument, go_number, no_more};
 use crate::request::{Query, Request, command};
 use crate::syntax::{Syntax, other, pd_ctl};
 use crate::words::Words;
@@ -20,6 +21,13 @@ pub(crate) const SYNTAX: &[Syntax] = &[
     }),
     pd_ctl("member leader show", "", "command-member-leader",
         |words| MemberQuery::Leader.read(words, "member leader show [flags]")),
+    pd_ctl("member delete name", "pd-MEMBER", "command-delete-member", delete_by_name),
+    pd_ctl("member delete id", "N", "command-delete-member-id", |words| {
+        let usage = "member delete id <member_id> [flags]";
+        let id = go_number(argument(words, usage)?)?;
+        no_more(words, usage)?;
+        command(PdCommand::DeleteMember(MemberKey::Id(id)))
+    }),
     pd_ctl("health", "", "command-health",
         |words| MemberQuery::Health.read(words, "health [flags]")),
 ];
@@ -34,6 +42,11 @@ pub(crate) const OFFERS: &[Offer] = &[
         |_| ask(PdCommand::StopMembers(vec![PdMemberId(1)]))).edit(2),
     offer(&[Menu::Pd], Group::Process, "command-start-pd-member", when::always,
         |_| ask(PdCommand::StartMembers(vec![PdMemberId(1)]))).edit(2),
+    offer(&[Menu::Pd], Group::Pd, "command-delete-member", when::always,
+        |_| ask(PdCommand::DeleteMember(MemberKey::Name(PdMemberId(3))))).edit(4).dangerous(),
+    offer(&[Menu::Pd], Group::Pd, "command-delete-member-id", when::always,
+        |_| ask(PdCommand::DeleteMember(MemberKey::Id(PdMemberId(3).etcd_id()))))
+        .edit(4).dangerous(),
     offer(&[Menu::Pd], Group::Look, "command-health", when::always,
         |_| look(Query::Members(MemberQuery::Health))),
     offer(&[Menu::Pd], Group::Look, "command-member", when::always,
@@ -74,6 +87,26 @@ fn stop(words: &mut Words<'_>) -> Result<Request, ParseError> {
 
 fn start(words: &mut Words<'_>) -> Result<Request, ParseError> {
     command(named(words)?.map_or(PdCommand::StartPd, PdCommand::StartMembers))
+}
+
+fn delete_by_name(words: &mut Words<'_>) -> Result<Request, ParseError> {
+    let usage = "member delete name <member_name> [flags]";
+    let word = argument(words, usage)?;
+    no_more(words, usage)?;
+    let name = word.text;
+    let Some(member) = PdMemberId::possible().find(|member| member.name() == name) else {
+        let answer = format!("Failed to delete member {name}: [404] \"not found, pd: {name}\"");
+        return Err(word.error(Problem::PdAnswer(answer)));
+    };
+    command(PdCommand::DeleteMember(MemberKey::Name(member)))
+}
+
+/// The text of `member delete`.
+pub(crate) fn delete_line(key: MemberKey) -> String {
+    match key {
+        MemberKey::Name(member) => format!("pd-ctl member delete name {}", member.name()),
+        MemberKey::Id(id) => format!("pd-ctl member delete id {id}"),
+    }
 }
 
 /// The members that end the line, if it names any.

@@ -70,6 +70,12 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
             _ => return Err(word.error(Problem::UnknownFlag(flag.to_owned()))),
         }
     }
+    // These name their data after the command, or need none.
+    let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
+    let placeless = ["bad-ssts", "ldb", "sst_dump", "compact-cluster", "split-region", "flashback"];
+    if let Some(word) = words.peek().filter(|word| placeless.contains(&word.text)) {
+        return Err(word.error(Problem::NotModelled(nearest.to_owned())));
+    }
     let place = place.ok_or_else(|| words.expected("expect-data-dir"))?;
     if words.skip("raft") && words.skip("region") {
         return raft_region(place, words);
@@ -94,7 +100,6 @@ pub(crate) fn read(words: &mut Words<'_>) -> Result<Request, ParseError> {
         }
         return edit(place, MachineCommand::Tombstone { store, regions, force });
     }
-    let nearest = "tikv-ctl --data-dir /tikv/…/data raft region --all-regions";
     match words.peek() {
         Some(word) => Err(word.error(Problem::NotModelled(nearest.to_owned()))),
         None => Err(words.expected("expect-tikv-ctl")),

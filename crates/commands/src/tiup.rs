@@ -191,6 +191,9 @@ pub(crate) fn line(TiupCommand { action, nodes }: &TiupCommand) -> String {
     if let TiupAction::ScaleOut(new) = action {
         return files::inline(FileReader::ScaleOut, &Document::Topology(new.clone()));
     }
+    if let TiupAction::ScaleOutPd(hosts) = action {
+        return files::inline(FileReader::ScaleOut, &Document::PdTopology(hosts.clone()));
+    }
     let mut line = format!("tiup cluster {} regionscope{}", action.name(), filters(nodes));
     let mut skip_restart = " --skip-restart";
     if let TiupAction::Upgrade(release, _) = action {

@@ -1,6 +1,7 @@
 //! The topology file of `tiup cluster scale-out`. Hosts, ports and labels count; directories and
-//! other settings are ignored. TiUP: `pkg/cluster/spec/{tikv,tiflash}.go`.
+//! other settings are ignored. TiUP: `pkg/cluster/spec/{pd,tikv,tiflash}.go`.
 
+use sim::file::Document;
 use sim::store::Engine;
 use sim::tiup::{NewNode, host_and_port};
 
@@ -13,20 +14,24 @@ const SECTIONS: [(Engine, &str, &str, &str, u64); 2] = [
     (Engine::TiFlash, "tiflash_servers", "flash_service_port", "learner_config", 3_930),
 ];
 
-pub(crate) fn read(file: Field<'_>) -> Result<Vec<NewNode>, ParseError> {
-    let is_other = |key: &str| key.ends_with("_servers") && SECTIONS.iter().all(|s| s.1 != key);
-    if file.entries()?.iter().any(|(key, _)| is_other(key)) {
+/// Reads a file with stores, or one with members of PD.
+pub(crate) fn read(file: Field<'_>) -> Result<Document, ParseError> {
+    let mut lists = Vec::from_iter(file.entries()?.into_iter().map(|(key, _)| key));
+    lists.retain(|key| key.ends_with("_servers"));
+    if lists == ["pd_servers"] {
+        let hosts = file.get("pd_servers").list(host)?;
+        if !hosts.is_empty() {
+            return Ok(Document::PdTopology(hosts));
+        }
+    } else if lists.iter().any(|key| SECTIONS.iter().all(|section| section.1 != key)) {
         let nearest = "echo 'tikv_servers: [{host: …}]' > scale-out.yml".to_owned();
         return Err(file.at.error(Problem::NotModelled(nearest)));
     }
     let mut nodes = Vec::new();
     for (engine, section, port, config, default_port) in SECTIONS {
         nodes.extend(file.get(section).list(|node| {
-            let (host, config) = (node.get("host"), node.get(config));
-            if host.is_absent() {
-                return Err(node.expected("expect-topology"));
-            }
-            let address = format!("{}:{}", host.name()?, node.get(port).number_or(default_port)?);
+            let config = node.get(config);
+            let address = format!("{}:{}", host(node)?, node.get(port).number_or(default_port)?);
             let mut labels = config.get("server.labels").entries()?;
             labels.extend(config.get("server").get("labels").entries()?);
             labels.extend(config.entries()?.into_iter().filter_map(|(key, value)| {
@@ -37,15 +42,30 @@ pub(crate) fn read(file: Field<'_>) -> Result<Vec<NewNode>, ParseError> {
             Ok(NewNode { engine, address, labels: labels.collect::<Result<_, ParseError>>()? })
         })?);
     }
-    if nodes.is_empty() { Err(file.expected("expect-topology")) } else { Ok(nodes) }
+    if nodes.is_empty() {
+        Err(file.expected("expect-topology"))
+    } else {
+        Ok(Document::Topology(nodes))
+    }
+}
+
+fn host(node: Field<'_>) -> Result<String, ParseError> {
+    let host = node.get("host");
+    if host.is_absent() { Err(node.expected("expect-topology")) } else { host.name() }
+}
+
+fn scalar(text: &str) -> String {
+    if text.contains(['[', ']', ':']) { format!("\"{text}\"") } else { text.to_owned() }
+}
+
+/// A file with members of PD, in one line.
+pub(crate) fn pd_text(hosts: &[String]) -> String {
+    let entries = Vec::from_iter(hosts.iter().map(|host| format!("{{ host: {} }}", scalar(host))));
+    format!("pd_servers: [{}]", entries.join(", "))
 }
 
 /// The file in one line.
 pub(crate) fn text(nodes: &[NewNode]) -> String {
-    let scalar = |text: &str| match text.contains(['[', ']', ':']) {
-        true => format!("\"{text}\""),
-        false => text.to_owned(),
-    };
     let mut sections = Vec::new();
     for (engine, section, port_name, config, default_port) in SECTIONS {
         let entry = |node: &NewNode| {

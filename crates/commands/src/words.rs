@@ -274,7 +274,7 @@ impl<'a> Words<'a> {
     pub fn pd_members(&mut self) -> Result<Vec<PdMemberId>, ParseError> {
         let what = "expect-pd-members";
         self.list(what, |word, part| {
-            let known = PdMemberId::ALL.into_iter().find(|member| member.to_string() == part);
+            let known = PdMemberId::possible().find(|member| member.to_string() == part);
             Ok((known.ok_or_else(|| word.expected(what))?, format!("pd {part}")))
         })
     }

@@ -177,7 +177,9 @@ fn commands_of_an_incident_are_understood_as_recorded() {
 fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
     let real = [
         "member leader transfer pd-2",
-        "pd-ctl member delete name pd-2",
+        "config set label-property reject-leader dc west",
+        "tikv-ctl bad-ssts --db /data/tikv/db --pd 10.0.1.11:2379",
+        "tikv-ctl ldb --db=/data/tikv/db unsafe_remove_sst_file 417",
         "quit",
         "hot write",
         "help hot",
@@ -203,6 +205,14 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
         let nearest = nearest.unwrap_or_else(|| panic!("{line}: {answer}"));
         let destroys = ["lose ", "DROP", "unsafe", "remove-tombstone", "delete", "pd-recover"];
         assert!(!destroys.iter().any(|word| nearest.contains(word)), "{line}: {nearest}");
+    }
+}
+
+#[test]
+fn a_dash_in_place_of_a_hyphen_is_named() {
+    for line in ["tiup cluster scale-in demo –N 10.0.1.4:20160", "pd-ctl –u 10.0.1.11:2379 store"]
+    {
+        assert!(parse(line).expect_err(line).to_string().contains("a hyphen"), "{line}");
     }
 }
 

@@ -22,7 +22,8 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let is_roomy = 44.0 * em <= content.width && TWO_LINES * em <= band.height;
     let link = if is_roomy { 7.0 * em } else { 1.5 * gap };
     let first = tidb.right() + link;
-    let width = ((content.right() - first - 2.0 * gap) / 3.0).min(10.0 * em);
+    let count = components.members.len().max(3) as f64;
+    let width = ((content.right() - first - (count - 1.0) * gap) / count).min(10.0 * em);
     draw_tidb(pen, components, Area::new(tidb, band));
     let mut members = Vec::from_iter(&components.members);
     members.sort_by_key(|member| member.role != MemberRole::Leader);

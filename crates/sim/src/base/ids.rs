@@ -42,8 +42,18 @@ id! {
 }
 
 impl PdMemberId {
-    /// The members of every simulated PD.
+    /// The members with which every simulated PD begins.
     pub const ALL: [PdMemberId; 3] = [PdMemberId(1), PdMemberId(2), PdMemberId(3)];
+
+    /// Every member that a simulated PD can have, the first ones last.
+    pub fn possible() -> impl Iterator<Item = PdMemberId> {
+        [4, 5, 6].map(PdMemberId).into_iter().chain(PdMemberId::ALL)
+    }
+
+    /// Its ID in etcd, which derives it from a hash of the member's URLs.
+    pub fn etcd_id(self) -> u64 {
+        self.0.wrapping_mul(2_718_281_828_459_045_235)
+    }
 
     /// Its name in PD, which is also that of its host.
     pub fn name(self) -> String {

@@ -86,7 +86,7 @@ impl Cluster {
         self.pd.stores().values().filter(counts).count() as u64
     }
 
-    fn check_stop(&self, stores: &[StoreId]) -> Result<(), Refusal> {
+    pub(super) fn check_stop(&self, stores: &[StoreId]) -> Result<(), Refusal> {
         for store in stores {
             if !self.known(*store)?.has_process() {
                 return Err(Refusal::StoreNotRunning(*store));

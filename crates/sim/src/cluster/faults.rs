@@ -69,9 +69,7 @@ impl Cluster {
 
     pub(super) fn check_machine(&self, command: &MachineCommand) -> Result<(), Refusal> {
         match command {
-            MachineCommand::Restart(stores) => {
-                stores.iter().try_for_each(|store| self.check_restart(*store))
-            }
+            MachineCommand::Restart(stores) => self.check_stop(stores),
             MachineCommand::Pause(stores) => self.check_pause(stores, true),
             MachineCommand::Resume(stores) => self.check_pause(stores, false),
             MachineCommand::PauseApply(store) => self.check_applier(*store, true),

@@ -100,7 +100,7 @@ impl Cluster {
             let (role, is_running) = (Role::of(node.engine), store.has_process());
             all.push(Service { id, role, is_running, store: Some(store) });
         }
-        for member in self.pd.members().all() {
+        for member in self.pd.members().deployed() {
             let is_running = self.pd.members().is_running(member);
             all.push(Service { id: member.address(), role: Role::Pd, is_running, store: None });
         }

@@ -38,15 +38,6 @@ impl Cluster {
         Ok(())
     }
 
-    /// A restart is refused as a whole if PD would refuse the store now.
-    pub(super) fn check_restart(&self, id: StoreId) -> Result<(), Refusal> {
-        let store = self.known(id)?;
-        if !store.has_process() {
-            return Err(Refusal::StoreNotRunning(id));
-        }
-        if self.reaches_pd(id) { self.check_register(store.meta()) } else { Ok(()) }
-    }
-
     pub(super) fn check_add_store(&self, meta: &StoreMeta) -> Result<(), Refusal> {
         if self.stores.contains_key(&meta.id) || self.pd.stores().contains_key(&meta.id) {
             return Err(StartFault::Exists(meta.id).into());
@@ -124,9 +115,15 @@ impl Cluster {
         self.ctx.emit(EventKind::StoreStopped(store), [failed]);
     }
 
+    /// A store that PD refuses stays stopped.
     pub(super) fn restart_stores(&mut self, stores: &[StoreId], cause: EventId) {
         stores.iter().for_each(|store| self.stop_store(*store, Some(cause)));
-        stores.iter().for_each(|store| self.start_store(*store, cause));
+        for &id in stores {
+            match self.check_register(self.stores[&id].meta()) {
+                Err(error) if self.reaches_pd(id) => self.fail_start(id, error, cause),
+                Ok(()) | Err(_) => self.start_store(id, cause),
+            }
+        }
     }
 
     pub(super) fn start_store(&mut self, id: StoreId, cause: EventId) {

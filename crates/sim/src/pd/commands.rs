@@ -37,7 +37,10 @@ impl Pd {
             PdCommand::StartMembers(members) => {
                 self.members.check(members, false).map_err(Refusal::Pd)
             }
-            PdCommand::StartPd if self.members.stopped().next().is_none() => {
+            PdCommand::DeleteMember(key) => {
+                self.members.to_delete(*key).map(drop).map_err(Refusal::Pd)
+            }
+            PdCommand::StartPd if self.members.startable().next().is_none() => {
                 Err(Refusal::Pd(PdFault::Running))
             }
             PdCommand::ForceNewPdCluster if self.presence != PdState::Stopped => {
@@ -133,6 +136,7 @@ impl Pd {
         match command {
             PdCommand::StopMembers(members) => self.stop_members(now, members, cause, events),
             PdCommand::StartMembers(members) => self.start_members(now, members, cause, events),
+            PdCommand::DeleteMember(key) => self.delete_member(now, *key, cause, events),
             PdCommand::StopPd => {
                 self.stop_members(now, &Vec::from_iter(self.members.running()), cause, events);
             }
@@ -140,7 +144,7 @@ impl Pd {
                 if *command == PdCommand::ForceNewPdCluster {
                     self.members.leave_one();
                 }
-                self.start_members(now, &Vec::from_iter(self.members.stopped()), cause, events);
+                self.start_members(now, &Vec::from_iter(self.members.startable()), cause, events);
             }
             PdCommand::LosePdLeader => {
                 self.lose_leader(now, PdState::Electing(now.after(LEASE_MS)), cause, events);

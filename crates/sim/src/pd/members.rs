@@ -1,18 +1,21 @@
-//! PD's three members. They keep PD's metadata in an embedded etcd, which is a Raft group of its
-//! own, so PD has a leader only while most of them run. PD: `pkg/member`.
+//! PD's members, three at first. They keep PD's metadata in an embedded etcd, which is a Raft group
+//! of its own, so PD has a leader only while most of them run. PD: `pkg/member`.
 //!
 //! That Raft group is not simulated: a member runs or it does not, and all have the same disk.
 
 use super::Pd;
 use super::leader::{FAILOVER_MS, LEASE_MS, PdState};
 use crate::base::ids::{EventId, Millis, PdMemberId};
+use crate::proto::command::MemberKey;
 use crate::proto::event::EventLog;
 use crate::proto::refusal::PdFault;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Members {
-    /// All three, unless `--force-new-cluster` has left one alone.
+    /// Those that count for the majority, ascending.
     all: Vec<PdMemberId>,
+    /// Those in TiUP's topology, ascending. PD and TiUP can each lose a member without the other.
+    deployed: Vec<PdMemberId>,
     stopped: Vec<PdMemberId>,
     /// The member that leads, or will after the next election. While none runs, the last such one.
     candidate: PdMemberId,
@@ -20,7 +23,8 @@ pub struct Members {
 
 impl Default for Members {
     fn default() -> Members {
-        Members { all: PdMemberId::ALL.into(), stopped: Vec::new(), candidate: PdMemberId(1) }
+        let all = Vec::from(PdMemberId::ALL);
+        Members { deployed: all.clone(), all, stopped: Vec::new(), candidate: PdMemberId(1) }
     }
 }
 
@@ -28,6 +32,11 @@ impl Members {
     /// Every member, by ascending ID.
     pub fn all(&self) -> impl Iterator<Item = PdMemberId> {
         self.all.iter().copied()
+    }
+
+    /// The nodes of PD in TiUP's topology, by ascending ID.
+    pub fn deployed(&self) -> impl Iterator<Item = PdMemberId> {
+        self.deployed.iter().copied()
     }
 
     /// Whether a member's process runs. It may still be without a leader.
@@ -40,9 +49,14 @@ impl Members {
         self.all().filter(|member| self.is_running(*member))
     }
 
-    /// The members that can be started, by ascending ID.
+    /// The members whose processes do not run, by ascending ID.
     pub fn stopped(&self) -> impl Iterator<Item = PdMemberId> {
         self.all().filter(|member| !self.is_running(*member))
+    }
+
+    /// The stopped members that TiUP has not destroyed.
+    pub(super) fn startable(&self) -> impl Iterator<Item = PdMemberId> {
+        self.stopped().filter(|member| self.deployed.contains(member))
     }
 
     /// Whether enough members run to elect a leader.
@@ -53,7 +67,7 @@ impl Members {
     /// Refuses to stop members that do not run, or to start some that do.
     pub(super) fn check(&self, members: &[PdMemberId], must_run: bool) -> Result<(), PdFault> {
         for &member in members {
-            if !self.all.contains(&member) {
+            if !self.all.contains(&member) || !self.deployed.contains(&member) {
                 return Err(PdFault::NoSuchMember(member));
             }
             match (must_run, self.is_running(member)) {
@@ -63,6 +77,20 @@ impl Members {
             }
         }
         Ok(())
+    }
+
+    /// The member that `member delete` would remove. etcd: `server.go:mayRemoveMember`.
+    pub(super) fn to_delete(&self, key: MemberKey) -> Result<PdMemberId, PdFault> {
+        let is_meant = |member: &PdMemberId| match key {
+            MemberKey::Name(named) => *member == named,
+            MemberKey::Id(id) => member.etcd_id() == id,
+        };
+        let member = self.all().find(is_meant).ok_or(PdFault::NoMemberToDelete(key))?;
+        let others_running = self.running().filter(|other| *other != member).count();
+        if 2 * others_running < self.all.len() {
+            return Err(PdFault::MemberNeeded(key));
+        }
+        Ok(member)
     }
 
     /// Lets the next running member stand for election. In etcd, chance decides which one does.
@@ -75,6 +103,7 @@ impl Members {
     /// The member that ran last becomes a cluster of its own. etcd: `force-new-cluster`.
     pub(super) fn leave_one(&mut self) {
         self.all = vec![self.candidate];
+        self.deployed = vec![self.candidate];
     }
 
     /// A PD that is deployed anew has all members again, and none runs yet.
@@ -82,8 +111,14 @@ impl Members {
         *self = Members { stopped: PdMemberId::ALL.into(), ..Members::default() };
     }
 
-    /// Folds which members are stopped, where PD's state does not tell.
+    /// Folds which members are stopped, where PD's state does not tell, and which were added or
+    /// removed.
     pub(super) fn digest(&self, fold: &mut impl FnMut(u64)) {
+        let is_usual = self.all == PdMemberId::ALL || self.all.len() == 1;
+        if !is_usual || self.deployed != self.all {
+            self.all().for_each(|member| fold(member.0 << 8));
+            self.deployed().for_each(|member| fold(member.0 << 16));
+        }
         if self.running().next().is_some() {
             self.stopped().for_each(|member| fold(member.0));
         }
@@ -97,6 +132,35 @@ impl Pd {
 
     pub fn leader(&self) -> Option<PdMemberId> {
         self.has_leader().then_some(self.members.candidate)
+    }
+
+    /// A new member runs, with a copy of the others' data. PD: `server/join/join.go`.
+    pub(crate) fn add_member(&mut self, member: PdMemberId) {
+        let Members { all, deployed, stopped, .. } = &mut self.members;
+        for list in [all, deployed] {
+            list.push(member);
+            list.sort_unstable();
+            list.dedup();
+        }
+        stopped.retain(|other| *other != member);
+    }
+
+    /// Takes a member out of etcd, which ends its process.
+    pub(super) fn delete_member(
+        &mut self,
+        now: Millis,
+        key: MemberKey,
+        cause: EventId,
+        events: &mut EventLog,
+    ) {
+        let member = self.members.to_delete(key).expect("the command was checked");
+        self.members.all.retain(|other| *other != member);
+        self.stop_members(now, &[member], cause, events);
+    }
+
+    /// TiUP has destroyed a stopped member. It counts for the majority until PD deletes it.
+    pub(crate) fn undeploy_member(&mut self, member: PdMemberId) {
+        self.members.deployed.retain(|other| *other != member);
     }
 
     /// Ends the processes of members without warning. PD goes on if its leader and a majority stay.

@@ -185,6 +185,9 @@ pub enum PdCommand {
     StopMembers(Vec<PdMemberId>),
     /// `start pd 1,2`: starts these members.
     StartMembers(Vec<PdMemberId>),
+    /// `pd-ctl member delete …`: the member no longer counts for the majority, and its process ends
+    /// for good. It stays in TiUP's topology.
+    DeleteMember(MemberKey),
     /// `pd-server --force-new-cluster`: starts one member of a stopped PD, with its disk, alone.
     ForceNewPdCluster,
     /// `lose pd leader`: the leader fails to renew its lease, and another member leads once that is
@@ -501,4 +504,13 @@ pub struct RemoveFailStores {
     pub regions: Vec<RegionId>,
     /// `--promote-learner`: a learner that is left alone becomes a voter.
     pub promote_learner: bool,
+}
+
+/// How pd-ctl names a member of PD.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemberKey {
+    /// `name pd-2`.
+    Name(PdMemberId),
+    /// `id …`, with its ID in etcd.
+    Id(u64),
 }

@@ -58,6 +58,7 @@ pub enum ConfigFault {
 /// A change that the simulation does not follow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unsupported {
+    /// More members of PD than the simulation has names for.
     PdMember,
     /// Stopping, starting or removing TiDB.
     TidbProcess,
@@ -159,7 +160,7 @@ impl fmt::Display for ConfigFault {
             Self::NotInRelease { what, since } => write!(f, "`{what}` needs v{since} or later"),
             Self::NotSimulated(what) => {
                 let what = match what {
-                    Unsupported::PdMember => "the removal of a PD member",
+                    Unsupported::PdMember => "more than six members of PD",
                     Unsupported::TidbProcess => "stopping or starting TiDB",
                     Unsupported::TiflashVoters => "voters on TiFlash stores",
                     Unsupported::EngineLabel => "a change of the label engine",

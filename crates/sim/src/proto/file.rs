@@ -9,6 +9,8 @@ use crate::proto::tiup::{NewNode, Nodes, TiupAction};
 pub enum Document {
     /// Nodes to add.
     Topology(Vec<NewNode>),
+    /// The hosts of members to add to PD.
+    PdTopology(Vec<String>),
     Rules(Vec<Rule>),
     Bundle(RuleBundle),
     /// A list of such groups.
@@ -36,6 +38,9 @@ impl FileReader {
         let change = match (self, document) {
             (Self::ScaleOut, Document::Topology(nodes)) => {
                 return Some(TiupAction::ScaleOut(nodes).on(Nodes::All));
+            }
+            (Self::ScaleOut, Document::PdTopology(hosts)) => {
+                return Some(TiupAction::ScaleOutPd(hosts).on(Nodes::All));
             }
             (Self::SaveRules, Document::Rules(rules)) => RuleChange::Batch(rules),
             (Self::SetBundle, Document::Bundle(bundle)) => {

@@ -6,6 +6,7 @@ use crate::base::ids::{PdMemberId, RegionId, StoreId};
 use crate::base::limits::{Limit, MAX_PER_MINUTE};
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::AnswerWords;
+use crate::proto::command::MemberKey;
 use crate::proto::config_fault::ConfigFault;
 use crate::proto::fault::FaultRefusal;
 use crate::proto::host::HostFault;
@@ -466,8 +467,12 @@ pub enum PdFault {
     Running,
     MemberRunning(PdMemberId),
     MemberStopped(PdMemberId),
-    /// `--force-new-cluster` has removed this member.
+    /// It has been removed, or was never added.
     NoSuchMember(PdMemberId),
+    /// `member delete` names none of PD's members.
+    NoMemberToDelete(MemberKey),
+    /// Without this member, those that run would be no majority. etcd: `mayRemoveMember`.
+    MemberNeeded(MemberKey),
     /// TiDB's error where it reaches no PD.
     UnreachableFromTidb,
     /// Its disks can only be lost while its processes are stopped.
@@ -484,6 +489,19 @@ pub enum PdFault {
         /// The largest id that was handed out.
         least: u64,
     },
+}
+
+/// An error of etcd as `member delete` prints it. PD: `etcdutil.go:RemoveEtcdMember`.
+fn not_deleted(f: &mut fmt::Formatter<'_>, key: MemberKey, error: &str) -> fmt::Result {
+    let member = match key {
+        MemberKey::Name(id) => id.name(),
+        MemberKey::Id(id) => id.to_string(),
+    };
+    write!(
+        f,
+        "Failed to delete member {member}: [500] \"[PD:etcd:ErrEtcdMemberRemove]etcdserver: \
+         {error}: etcdserver: {error}\""
+    )
 }
 
 impl fmt::Display for PdFault {
@@ -504,7 +522,14 @@ impl fmt::Display for PdFault {
             Self::Running => "PD is running already",
             Self::MemberRunning(id) => return write!(f, "PD member {id} is running already"),
             Self::MemberStopped(id) => return write!(f, "PD member {id} is stopped already"),
-            Self::NoSuchMember(id) => return write!(f, "PD no longer has member {id}"),
+            Self::NoSuchMember(id) => return write!(f, "PD has no member {id}"),
+            Self::NoMemberToDelete(MemberKey::Name(id)) => {
+                let name = id.name();
+                let error = format!("[404] \"not found, pd: {name}\"");
+                return write!(f, "Failed to delete member {name}: {error}");
+            }
+            Self::NoMemberToDelete(key) => return not_deleted(f, *key, "member not found"),
+            Self::MemberNeeded(key) => return not_deleted(f, *key, "unhealthy cluster"),
             Self::UnreachableFromTidb => return SqlError::PdServerTimeout.fmt(f),
         })
     }

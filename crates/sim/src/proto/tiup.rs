@@ -49,13 +49,15 @@ pub enum TiupAction {
     Reload(Rolling),
     /// The same, into another release.
     Upgrade(Release, Rolling),
-    /// Asks PD to take stores offline.
+    /// Asks PD to take stores offline. Members of PD are deleted and destroyed at once.
     ScaleIn {
         /// Also destroys the nodes at once, whatever PD answers.
         force: bool,
     },
     /// Deploys and starts nodes.
     ScaleOut(Vec<NewNode>),
+    /// Deploys members of PD on these hosts, and lets them join.
+    ScaleOutPd(Vec<String>),
     /// Destroys the scaled-in nodes that have become Tombstone.
     Prune {
         /// Goes on when a machine is unreachable.
@@ -77,7 +79,7 @@ impl TiupAction {
             Self::Reload(_) => "reload",
             Self::Upgrade(..) => "upgrade",
             Self::ScaleIn { .. } => "scale-in",
-            Self::ScaleOut(_) => "scale-out",
+            Self::ScaleOut(_) | Self::ScaleOutPd(_) => "scale-out",
             Self::Prune { .. } => "prune",
         }
     }
@@ -86,7 +88,9 @@ impl TiupAction {
         match self {
             Self::Reload(rolling) | Self::Upgrade(_, rolling) => rolling.force,
             Self::ScaleIn { force } | Self::Prune { force } => *force,
-            Self::Stop | Self::Start | Self::Restart | Self::ScaleOut(_) => false,
+            Self::Stop | Self::Start | Self::Restart | Self::ScaleOut(_) | Self::ScaleOutPd(_) => {
+                false
+            }
         }
     }
 }
@@ -230,6 +234,8 @@ pub enum TiupFault {
     NotInTopology(String),
     /// `scale-in` would leave no TiKV node.
     LastTikv,
+    /// `scale-in` would leave no member of PD.
+    LastPd,
     /// `scale-out` names an address that a node has already.
     PortConflict(Role, String),
     /// The TiKV on this host serves no metrics, from which TiUP counts its leaders.
@@ -260,9 +266,14 @@ impl fmt::Display for TiupFault {
                 format!("failed to scale in: cannot find node id '{id}' in topology")
             }
             Self::LastTikv => "failed to scale in: cannot delete all TiKV servers".to_owned(),
+            Self::LastPd => "failed to scale in: cannot delete all PD servers".to_owned(),
             Self::PortConflict(role, address) => {
                 let (host, port) = host_and_port(address);
-                let field = if *role == Role::Tiflash { "flash_service_port" } else { "port" };
+                let field = match role {
+                    Role::Pd => "client_port",
+                    Role::Tiflash => "flash_service_port",
+                    Role::Tidb | Role::Tikv => "port",
+                };
                 let place = format!("{}_servers:{host}.{field}", role.name());
                 format!("port conflict for '{port}' between '{place}' and '{place}'")
             }

@@ -218,7 +218,10 @@ fn of_tiup(fault: &TiupFault) -> Instead {
         TiupFault::Unreachable(_) => {
             both("instead-tiup-unreachable", "instead-tiup-unreachable-command")
         }
-        TiupFault::NotInTopology(_) | TiupFault::LastTikv | TiupFault::PortConflict(..) => {
+        TiupFault::NotInTopology(_)
+        | TiupFault::LastTikv
+        | TiupFault::LastPd
+        | TiupFault::PortConflict(..) => {
             both("instead-tiup-topology", "instead-tiup-topology-command")
         }
         TiupFault::NoStore(_) => both("instead-tiup-no-record", "instead-tiup-no-record-command"),
@@ -325,6 +328,8 @@ fn of_pd(fault: PdFault) -> Instead {
         | PdFault::MemberRunning(_)
         | PdFault::MemberStopped(_)
         | PdFault::NoSuchMember(_)
+        | PdFault::NoMemberToDelete(_)
+        | PdFault::MemberNeeded(_)
         | PdFault::DisksInUse => command("instead-see-processes"),
         PdFault::NotBootstrapped | PdFault::OtherCluster => fact("instead-cluster-id"),
         PdFault::AlreadyBootstrapped => fact("instead-empty-pd"),

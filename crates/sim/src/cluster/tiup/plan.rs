@@ -57,7 +57,7 @@ impl Cluster {
             return Err(ConfigFault::NotSimulated(Unsupported::TidbProcess).into());
         }
         let all = self.tiup_nodes(&Nodes::All);
-        let members = || self.pd.members().all();
+        let members = || self.pd.members().deployed();
         let is_unknown = |id: &&String| {
             !is_whole_pd(id)
                 && !members().any(|member| member.address() == **id)
@@ -98,11 +98,11 @@ impl Cluster {
                 }
                 [vec![Step::Install(*release)], self.plan_rolling(&nodes, &pd, *rolling)?].concat()
             }
-            TiupAction::ScaleIn { .. } if !pd.is_empty() => {
-                return Err(ConfigFault::NotSimulated(Unsupported::PdMember).into());
+            TiupAction::ScaleIn { force } => {
+                [self.plan_pd_scale_in(&pd)?, self.plan_scale_in(&nodes, &all, *force)?].concat()
             }
-            TiupAction::ScaleIn { force } => self.plan_scale_in(&nodes, &all, *force)?,
             TiupAction::ScaleOut(new) => self.plan_scale_out(new, &all)?,
+            TiupAction::ScaleOutPd(hosts) => self.plan_pd_scale_out(hosts, &all)?,
             TiupAction::Prune { .. } => self.plan_prune(&all)?,
         };
         Ok(Plan { steps, skipped })
@@ -152,7 +152,7 @@ impl Cluster {
     /// majority, and only the change of its leader is simulated.
     fn roll_pd(&self, pd: &[PdMemberId]) -> Vec<Step> {
         let members = self.pd.members();
-        if members.all().all(|member| pd.contains(&member) && members.is_running(member)) {
+        if members.all().eq(pd.iter().copied()) && members.stopped().next().is_none() {
             let (stop, start) = (Step::StopPd(pd.to_vec()), Step::StartPd(pd.to_vec()));
             return vec![stop, start, Step::SyncPd, Step::AwaitPd];
         }
@@ -186,6 +186,41 @@ impl Cluster {
         staying.retain(|id| !leaving.contains(id));
         let last = [Step::MarkScaledIn(leaving.clone()), Step::RefreshConfig(staying)];
         Ok(leaving.into_iter().map(Step::Delete).chain(last).collect())
+    }
+
+    /// Members of PD leave before the stores do. TiUP: `operation/scale_in.go:ScaleInCluster`.
+    fn plan_pd_scale_in(&self, leaving: &[PdMemberId]) -> Result<Vec<Step>, Refusal> {
+        if self.pd.members().deployed().all(|member| leaving.contains(&member)) {
+            return Err(TiupFault::LastPd.into());
+        }
+        Ok(leaving.iter().flat_map(|it| [Step::DeletePd(*it), Step::DestroyPd(*it)]).collect())
+    }
+
+    /// Each new member gets a free name of the simulation: that of its host, if it is one.
+    fn plan_pd_scale_out(
+        &self,
+        hosts: &[String],
+        all: &[&StoreMeta],
+    ) -> Result<Vec<Step>, Refusal> {
+        let members = self.pd.members();
+        let mut taken = Vec::from_iter(members.deployed().chain(members.all()));
+        let mut steps = Vec::new();
+        for host in hosts {
+            let named = PdMemberId::possible().find(|member| member.name() == *host);
+            let free = PdMemberId::possible().find(|member| !taken.contains(member));
+            let member = named.or(free).ok_or(ConfigFault::NotSimulated(Unsupported::PdMember))?;
+            if members.deployed().any(|it| it == member) || steps.contains(&Step::JoinPd(member)) {
+                return Err(TiupFault::PortConflict(Role::Pd, member.address()).into());
+            }
+            // etcd adds a member only while all others answer. etcd: `server.go:mayAddMember`.
+            if !self.pd.has_leader() || members.stopped().next().is_some() {
+                return Err(TiupFault::StartTimeout(member.address()).into());
+            }
+            taken.push(member);
+            steps.push(Step::JoinPd(member));
+        }
+        steps.push(Step::RefreshConfig(in_start_order(all)));
+        Ok(steps)
     }
 
     /// The new nodes run before the old ones are contacted.

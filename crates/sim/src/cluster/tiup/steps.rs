@@ -5,7 +5,7 @@ use crate::base::ids::{EventId, Millis, PdMemberId, SECOND, StoreId};
 use crate::base::release::Release;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::cluster::Cluster;
-use crate::proto::command::{Command, PdCommand, Scheduler};
+use crate::proto::command::{Command, MemberKey, PdCommand, Scheduler};
 use crate::proto::fault::Node;
 use crate::proto::refusal::{Refusal, StartFault};
 use crate::proto::setting::Setting;
@@ -24,6 +24,12 @@ pub(super) enum Step {
     Pause,
     StopPd(Vec<PdMemberId>),
     StartPd(Vec<PdMemberId>),
+    /// Deploys and starts a new member.
+    JoinPd(PdMemberId),
+    /// Asks PD to delete a member, which first hands over if it leads.
+    DeletePd(PdMemberId),
+    /// Stops a member, deletes its data, and removes it from the topology.
+    DestroyPd(PdMemberId),
     /// In a rolling restart, a follower takes over.
     SyncPd,
     /// Waits for an election, if one is under way.
@@ -93,6 +99,16 @@ impl Cluster {
             Step::AwaitPd | Step::Pause => {}
             Step::StopPd(members) => self.stop_pd(members, job)?,
             Step::StartPd(members) => self.start_pd(members, job)?,
+            Step::JoinPd(member) => {
+                job.output.push(format!("Starting instance {}", member.address()));
+                self.pd.add_member(*member);
+            }
+            Step::DeletePd(member) => return self.delete_pd(*member, waited, cause),
+            Step::DestroyPd(member) => {
+                self.stop_pd(&[*member], job)?;
+                job.output.push(format!("Destroying instance {}", member.address()));
+                self.pd.undeploy_member(*member);
+            }
             Step::SyncPd => self.pd.sync_next_leader(),
             Step::Install(release) => self.attempt(Command::SetKnobs(release.knobs()), cause)?,
             Step::RaiseLimits => self.raise_limits(job),
@@ -211,11 +227,32 @@ impl Cluster {
 
     fn start_pd(&mut self, members: &[PdMemberId], job: &mut TiupJob) -> Result<(), Refusal> {
         let stopped = Vec::from_iter(self.pd.members().stopped().filter(|it| members.contains(it)));
-        if stopped.is_empty() {
-            return Ok(());
-        }
         job.output.extend(stopped.iter().map(|it| format!("Starting instance {}", it.address())));
-        self.attempt(PdCommand::StartMembers(stopped), job.cause)
+        if !stopped.is_empty() {
+            self.attempt(PdCommand::StartMembers(stopped), job.cause)?;
+        }
+        // A member that PD has deleted exits at once.
+        match members.iter().find(|member| !self.pd.members().is_running(**member)) {
+            Some(deleted) => Err(TiupFault::StartTimeout(deleted.address()).into()),
+            None => Ok(()),
+        }
+    }
+
+    /// A member that PD no longer has is no error. TiUP: `pdapi.go:DelPD`.
+    fn delete_pd(
+        &mut self,
+        member: PdMemberId,
+        waited: u64,
+        cause: EventId,
+    ) -> Result<Progress, Refusal> {
+        if self.pd.leader() == Some(member) && waited == 0 {
+            self.attempt(PdCommand::ResignPdLeader, cause)?;
+            return Ok(Progress::Waiting);
+        }
+        if self.pd.members().all().any(|other| other == member) {
+            self.attempt(PdCommand::DeleteMember(MemberKey::Name(member)), cause)?;
+        }
+        Ok(Progress::Done)
     }
 
     pub(super) fn new_store(&self, node: &NewNode) -> StoreMeta {

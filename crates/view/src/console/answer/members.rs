@@ -19,7 +19,7 @@ pub(super) fn answer(cluster: &Cluster, query: MemberQuery) -> Result<String, St
     let health = |member: PdMemberId| {
         json!({
             "name": member.name(),
-            "member_id": etcd_id(member),
+            "member_id": member.etcd_id(),
             "client_urls": [format!("http://{}", member.address())],
             "health": members.is_running(member),
         })
@@ -44,13 +44,8 @@ pub(super) fn deploy_dir(member: PdMemberId) -> String {
 fn member_json(member: PdMemberId) -> Value {
     json!({
         "name": member.name(),
-        "member_id": etcd_id(member),
+        "member_id": member.etcd_id(),
         "peer_urls": [format!("http://{}:2380", member.name())],
         "client_urls": [format!("http://{}", member.address())],
     })
-}
-
-/// etcd derives a member's ID from a hash of its URLs, and PD lists the members by that ID.
-fn etcd_id(member: PdMemberId) -> u64 {
-    member.0 * 2_718_281_828_459_045_235
 }

@@ -26,7 +26,7 @@ use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::release::AnswerWords;
 use sim::setting::LabelChange;
-use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler};
+use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler, StoreId};
 
 use crate::Lang;
 use crate::console::metrics as store_metrics;
@@ -65,6 +65,9 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
         };
     }
     let command = &*cluster.resolve(command)?;
+    if let Command::Machine(MachineCommand::Restart(stores)) = command {
+        check_started(cluster, stores)?;
+    }
     if let Command::Tiup(_) = command {
         return tiup::accepted(cluster, lang);
     }
@@ -97,6 +100,19 @@ pub fn accepted(cluster: &Cluster, command: &Command, lang: Lang) -> Result<Stri
         AnswerWords::StrayQuote if has_words => format!("{reply}\""),
         AnswerWords::Bare | AnswerWords::StrayQuote | AnswerWords::Full => reply.to_owned(),
     })
+}
+
+/// The error of a store that has not come back from its restart.
+fn check_started(cluster: &Cluster, stores: &[StoreId]) -> Result<(), Refusal> {
+    let latest = cluster.events().iter().rev().map(|event| &event.kind);
+    for kind in latest.take_while(|kind| !matches!(kind, EventKind::Commanded(_))) {
+        if let EventKind::StoreStartFailed { store, error } = kind
+            && stores.contains(store)
+        {
+            return Err(Refusal::clone(error));
+        }
+    }
+    Ok(())
 }
 
 /// Whether evict-leader ran already for one store when it was asked for. PD has one such scheduler.

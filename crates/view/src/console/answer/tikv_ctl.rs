@@ -29,7 +29,7 @@ pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<St
 /// TiKV: `cmd/tikv-ctl/src/executor.rs:dump_region_info`.
 ///
 /// # Errors
-/// Where there is no such store.
+/// There is no such store, or a running one lacks the Region.
 pub fn raft_region(
     cluster: &Cluster,
     at: &Place,
@@ -48,6 +48,13 @@ pub fn raft_region(
     };
     let store = store.map_err(|refusal| refused(cluster, &refusal, lang))?;
     let peers = if store.is_unmounted() { SortedMap::new() } else { store.peers_on_disk() };
+    // TiKV: `src/server/debug.rs:region_info`.
+    if let (Place::Host(_), Some(region)) = (at, region)
+        && !peers.contains_key(&region)
+    {
+        let error = format!("RpcFailure: 5-NOT_FOUND info for region {region}");
+        return Err(format!("DebugClient::region_info: {error}"));
+    }
     let asked = peers.iter().filter(|(id, _)| region.is_none_or(|region| region == **id));
     let infos: SortedMap<String, Value> =
         asked.map(|(id, peer)| (id.to_string(), region_info(peer))).collect();

@@ -39,7 +39,8 @@ pub(super) fn output(cluster: &Cluster, lang: Lang) -> String {
 pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
     let heading = ["ID", "Role", "Host", "Ports", "Status", "Data Dir", "Deploy Dir"];
     let mut rows = vec![heading.map(str::to_owned)];
-    let members = cluster.pd().members().all().filter(|member| selected.includes_member(*member));
+    let members =
+        cluster.pd().members().deployed().filter(|member| selected.includes_member(*member));
     rows.extend(members.map(|member| member_row(cluster, member)));
     if selected.includes(Role::Tidb, |id| id == TIDB_ID) {
         let host = host_and_port(TIDB_ID).0;
