@@ -108,7 +108,9 @@ fn action(command: Command) -> Option<Action> {
                 TiupAction::ScaleIn { force: false } => Action::ScaleIn(nodes),
                 TiupAction::ScaleIn { force: true } => Action::Destroy(nodes),
                 TiupAction::Prune { .. } => Action::RemoveTombstones,
-                TiupAction::Start | TiupAction::ScaleOut(_) => return None,
+                TiupAction::Start | TiupAction::ScaleOut(_) | TiupAction::ScaleOutPd(_) => {
+                    return None;
+                }
             }
         }
         _ => return None,
