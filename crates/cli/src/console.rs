@@ -130,6 +130,9 @@ impl Console {
                 Typed::End => return Ok(Ending::AsExpected),
             };
             self.is_interrupted.store(false, Ordering::Relaxed);
+            if scenario::is_commented_command(&lines) {
+                writeln!(terminal::stdout(), "{}", view::Lang::En.text("console-comment"))?;
+            }
             for line in pasted(lines.lines()) {
                 // What was pasted is shown as it is understood.
                 if self.line(&line, line != lines.trim())? == Next::Exit {

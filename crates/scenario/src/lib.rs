@@ -22,7 +22,7 @@ mod link;
 
 pub use commands::{
     Candidate, Completion, Condition, DEFAULT_LIMIT_MS, LineFilter, Names, ParseError, Problem,
-    Query, Request, Wait, complete, help_first, is_real, parse, pasted,
+    Query, Request, Wait, complete, help_first, is_commented_command, is_real, parse, pasted,
 };
 pub use divergence::{Comparison, Divergence};
 pub mod story {

@@ -32,3 +32,4 @@ help-pipes = Output can be piped into jq, grep, head, tail, sort, uniq and wc -l
 problem-no-command = `{ $word }` is not a command of this console
 problem-no-command-near = `{ $word }` is not a command of this console. Did you mean { $near }?
 limit-filters = filters in a line
+console-comment = `#` begins a comment, so nothing was run. If it is the prompt of root, leave it out

@@ -32,3 +32,4 @@ help-pipes = 输出可通过管道交给 jq、grep、head、tail、sort、uniq �
 problem-no-command = 本控制台没有 `{ $word }` 命令
 problem-no-command-near = 本控制台没有 `{ $word }` 命令。是否想输入 { $near }？
 limit-filters = 个管道过滤器
+console-comment = `#` 表示注释，因此没有执行任何命令。如果它是 root 的提示符，请去掉

@@ -123,6 +123,10 @@ impl Console {
     /// The inputs in a typed or pasted text. A line that cannot be read is answered at once.
     pub(super) fn read(&mut self, text: &str, target: Target, lang: Lang) -> Vec<RunInput> {
         let mut inputs = Vec::new();
+        if scenario::is_commented_command(text) {
+            let hint = lang.text("console-comment").to_owned();
+            self.show([Entry::of_page(text.trim(), EntryKind::Refused, hint)]);
+        }
         for line in scenario::pasted(text.lines()) {
             self.remember(&line);
             if line == "clear" {
