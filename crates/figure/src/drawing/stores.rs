@@ -59,7 +59,8 @@ fn zone(pen: &mut Pen<'_>, first: usize, last: usize) -> bool {
     pen.rect(("zone", key, 0), Depth::Zone, Area::new(span, band), 0.9, Paint::fill(ground));
 
     let (name, font) = (&columns[0].zone, Font::small(ink).bold().at_start());
-    let full = text!(pen.lang, "picture-zone", name);
+    let says_zone = pen.picture.is_of_files && name.to_lowercase().starts_with("zone");
+    let full = if says_zone { name.clone() } else { text!(pen.lang, "picture-zone", name) };
     let wordings = [full.clone(), pen.clipped(name, font, cards.width)];
     let at = (cards.left + (0.35 * pen.em).min(0.03 * cards.width), layout.zones.middle());
     pen.write_fitting(("zone-name", key, 0), &wordings, at, font, cards.width);
@@ -133,6 +134,12 @@ fn name(pen: &mut Pen<'_>, at: usize, span: Span) {
         _ => Target::Stores(column.stores.clone()),
     };
     let label = words::store_in_full(column, pen.lang);
+    // The tables of a real cluster can make its cards higher than the window.
+    if pen.picture.is_of_files {
+        let (wordings, top) = ([column.name(), column.number()], layout.body.top - 0.9 * em);
+        let font = Font::small(Color::Ink).bold();
+        pen.write_fitting(("name", key, 1), &wordings, (span.middle(), top), font, span.width);
+    }
     if layout.name_layout == NameLayout::Beside {
         let margin =
             ((span.width - pen.width(&column.name(), font) - 2.3 * em) / 2.0).min(0.7 * em);
