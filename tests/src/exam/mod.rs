@@ -133,13 +133,15 @@ pub fn treat_once(run: &mut Run, name: &str, score: &mut Score) -> Option<String
 /// steps have left: a step may be unsafe only if the cure says what it gives up.
 fn follow(run: &mut Run, cure: &Cure, name: &str, score: &mut Score) -> Result<(), String> {
     for step in &cure.steps {
-        // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile.
+        // These notes say that Regions, or queries on TiFlash, are unavailable meanwhile. Lost
+        // nodes leave before their replacements come, since TiUP cannot scale out beside them.
         let is_announced = matches!(
             step.task(),
             Some(
                 Task::Restart(_)
                     | Task::Stop(_)
                     | Task::Upgrade(_)
+                    | Task::Remove { .. }
                     | Task::Reload(Engine::TiFlash, _)
             )
         );

@@ -42,7 +42,7 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
         of_region.peek().is_some() && of_region.all(|table| reset.contains(&table.id))
     };
     let others = context.regions(found).filter(|region| !is_reset(region));
-    let mut steps = PlannedCommand::remove_peers(others.flat_map(dead));
+    let mut steps = PlannedCommand::remove_peers(input, others.flat_map(dead));
     steps.extend(PlannedCommand::reset_tiflash(input, &tables, tiflash_stores(context)));
     steps.extend(tables.iter().filter_map(|table| until_ready(context, table)));
     let mut explanation = Explanation::new(Prognosis::Stays).with_bug(&bugs::DEAD_LEARNERS);
@@ -61,7 +61,7 @@ pub(super) fn dead_learner(context: Context<'_>, found: &Observation) -> Explana
     if tables.is_empty() {
         return explanation;
     }
-    let removals = PlannedCommand::remove_peers(context.regions(found).flat_map(dead));
+    let removals = PlannedCommand::remove_peers(input, context.regions(found).flat_map(dead));
     explanation.cured_by(check.into_iter().chain(removals))
 }
 
@@ -184,7 +184,7 @@ pub(super) fn dead_peer(context: Context<'_>, found: &Observation) -> Explanatio
     match (kept.is_empty(), is_blocked) {
         (false, _) => Explanation::new(Prognosis::Stays)
             .because([text!(lang, "cause-kept")])
-            .cured_by(PlannedCommand::remove_peers(kept)),
+            .cured_by(PlannedCommand::remove_peers(context.input, kept)),
         (true, true) => Explanation::new(Prognosis::WithOthers),
         (true, false) => Explanation::new(prognosis(context)),
     }

@@ -50,13 +50,7 @@ pub(super) fn down(context: Context<'_>, found: &Observation) -> Explanation {
     {
         return explanation;
     }
-    let is_in_service =
-        |id: &StoreId| store(id).is_some_and(|it| it.status() != Some(StoreStatus::Offline));
-    let lost: Vec<StoreId> = found.stores.iter().copied().filter(is_in_service).collect();
-    let mut steps = replacement(context, &found.stores);
-    steps.extend(lost.iter().copied().map(PlannedCommand::Delete));
-    steps.extend(lost.iter().map(|store| Wait::Tombstone(*store).into()));
-    explanation.if_lost(found.stores.clone(), steps)
+    explanation.if_lost(found.stores.clone(), super::lost::cure(context, &found.stores))
 }
 
 /// Adds the stores without which PD could not replace the replicas of lost ones: those that the

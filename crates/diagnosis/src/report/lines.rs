@@ -203,6 +203,10 @@ pub fn plan(report: &Report<'_>) -> Vec<Line> {
         lines.add(2, Style::Comment, lang.text("commands-wait"));
     }
     for ListedCommand { command, note, is_held } in sheet.commands {
+        if command.is_empty() {
+            lines.add(2, Style::Comment, note);
+            continue;
+        }
         let command = if is_held { format!("# {command}") } else { command };
         lines.add(2, Style::CommandWith { note }, command);
     }

@@ -102,7 +102,7 @@ fn is_reproduced(report: &Report<'_>, step: &PlannedCommand) -> bool {
     use PlannedCommand::{CheckMount, FindRegion, Forget, RemoveTombstones, ResignLeader, Save};
     match step.task() {
         Some(Task::Start(stores)) => stores.iter().all(|id| report.input.stores.contains_key(id)),
-        Some(task) => matches!(task, Task::ScaleOut(..)),
+        Some(task) => matches!(task, Task::ScaleOut(..) | Task::ScaleOutPd | Task::Remove { .. }),
         None => !matches!(
             step,
             RemoveTombstones | ResignLeader | Forget { .. } | FindRegion(_) | Save(_) | CheckMount

@@ -79,7 +79,8 @@ fn choice(cure: &PlayableCure, view: &ClusterView, lang: Lang) -> Choice {
 
     // `add store` is the simulation's short form of a scale-out, and needs no host names. The next
     // diagnosis brings the rest of the cure.
-    if let Some(PlannedCommand::DescribeStores(stores)) = cure.steps.first() {
+    let mut steps = cure.steps.iter().filter(|it| !matches!(it.task(), Some(Task::Remove { .. })));
+    if let Some(PlannedCommand::DescribeStores(stores)) = steps.next() {
         let engine = stores[0].engine;
         let count = stores.iter().filter(|store| store.engine == engine).count();
         return choice::add_stores(view, engine, count as u64, lang);
