@@ -145,7 +145,12 @@ fn steps_keep_sql_apart_from_the_shell_and_set_apart_what_gives_up_stores() {
     assert_eq!(blocks.len(), page.matches("data-do=\"copy\"").count());
     let (safe, rest) = page.split_once("gives-up").expect("the recovery is offered");
     assert!(!safe.contains("remove-failed-stores 1") && rest.contains("remove-failed-stores 1"));
-    assert!(safe.contains("scale-in CLUSTER_NAME -N tikv-1:20160,tikv-2:20160,"), "{safe}");
+    assert!(!safe.contains("scale-in") && !safe.contains("curl -X DELETE"), "{safe}");
+    let in_order = ["cluster start", "Before a rec", "stores 1", "scale-in CLU", "After a rec"];
+    let (_, mut plan) = page.split_once("Recovery plan").expect("a majority is lost");
+    for words in in_order {
+        (_, plan) = plan.split_once(words).unwrap_or_else(|| panic!("{words} is early: {page}"));
+    }
 }
 
 #[test]
@@ -270,12 +275,9 @@ fn running_recovery_is_shown_once_and_beside_it_what_comes_afterwards() {
     let text = html(&snapshot, None);
     let (text, _) = text.split_once("<h2>Findings").expect("the recovery is a finding, too");
     assert_eq!(text.matches("PD is collecting a report").count(), 1, "{text}");
-    assert!(
-        text.contains("AFTER A RECOVERY") && !text.contains("Only if the data of the failed"),
-        "{text}"
-    );
+    assert!(text.contains("After a recovery") && !text.contains("Only if the data of"), "{text}");
     // PD has given up the stores: it is too late to start one.
-    assert!(!text.contains("Start store") && !text.contains("To start a store"), "{text}");
+    assert!(!text.contains("Start store") && !text.contains("try to start the stores"), "{text}");
 }
 
 #[test]

@@ -6,11 +6,11 @@ use diagnosis::words::{meaning, name};
 use explore::real_cluster::CureId;
 use figure::terms;
 use sim::health::Severity;
-use text::text;
+use text::{Lang, text};
 use yew::{Html, html};
 
-use super::Page;
 use super::steps::block;
+use super::{Page, sentence};
 
 /// How many IDs or names of a list are shown at once.
 const FEW: usize = 12;
@@ -52,10 +52,10 @@ impl Page<'_> {
             (text!(lang, "diagnosis-tables"), self.listed(tables)),
             (text!(lang, "diagnosis-stores"), self.listed(stores)),
             (text!(lang, "diagnosis-regions", count = regions.len()), self.listed(regions)),
-            (text!(lang, "diagnosis-evidence"), sentences(evidence)),
-            (text!(lang, "diagnosis-why"), sentences(causes)),
-            (text!(lang, "diagnosis-course"), sentences(course.as_slice())),
-            (text!(lang, "diagnosis-release"), sentences(fix.as_slice())),
+            (text!(lang, "diagnosis-evidence"), sentences(evidence, lang)),
+            (text!(lang, "diagnosis-why"), sentences(causes, lang)),
+            (text!(lang, "diagnosis-course"), sentences(course.as_slice(), lang)),
+            (text!(lang, "diagnosis-release"), sentences(fix.as_slice(), lang)),
             (text!(lang, "diagnosis-incident"), incident),
         ];
         let entry = |(term, value): (String, Option<Html>)| {
@@ -137,7 +137,12 @@ impl Page<'_> {
     }
 }
 
-fn sentences(lines: &[String]) -> Option<Html> {
-    let line = |line: &String| html! { <p>{ terms::with_code(line) }</p> };
-    (!lines.is_empty()).then(|| lines.iter().map(line).collect())
+/// One sentence, or a list of several.
+fn sentences(lines: &[String], lang: Lang) -> Option<Html> {
+    let item = |line: &String| html! { <li>{ sentence(line, lang) }</li> };
+    match lines {
+        [] => None,
+        [only] => Some(sentence(only, lang)),
+        _ => Some(html! { <ul class="points">{ for lines.iter().map(item) }</ul> }),
+    }
 }

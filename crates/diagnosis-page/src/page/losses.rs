@@ -2,12 +2,11 @@
 
 use diagnosis::Forecast;
 use diagnosis::recovery::rehearsal::TiflashRepair;
-use figure::terms;
 use text::text;
 use yew::{Html, classes, html};
 
-use super::Page;
 use super::rows::TableGroup;
+use super::{Page, sentence};
 
 impl Page<'_> {
     /// What a recovery would cost the tables.
@@ -58,9 +57,11 @@ impl Page<'_> {
                         }) }
                     </tbody>
                 </table>
-                <div class="meanings">
-                    { for meanings.iter().map(|it| html! { <p>{ terms::with_code(it) }</p> }) }
-                </div>
+                if !meanings.is_empty() {
+                    <ul class="points meanings">
+                        { for meanings.iter().map(|it| html! { <li>{ sentence(it, *lang) }</li> }) }
+                    </ul>
+                }
             </div>
         }
     }

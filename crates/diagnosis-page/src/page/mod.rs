@@ -9,8 +9,9 @@ mod rows;
 mod steps;
 
 use cluster_files::{Problem, Snapshot};
+use diagnosis::cure::commands::Tool;
 use diagnosis::recovery::plan::TABLE_NAMES;
-use diagnosis::report::sheet::{self, Section, advice};
+use diagnosis::report::sheet::{self, Entry, Section, advice};
 use diagnosis::{Plan, Progress, Report};
 use figure::terms;
 use sim::health::Health;
@@ -51,8 +52,8 @@ impl<'a> Page<'a> {
                 { self.facts() }
                 { self.verdict() }
                 { self.progress() }
-                { notices(advice::warnings(self.report)) }
-                if !is_complete { { notices(self.report.problems.clone()) } }
+                { notices(advice::warnings(self.report), self.lang) }
+                if !is_complete { { notices(self.report.problems.clone(), self.lang) } }
                 if has_picture {
                     { self.members() }
                     if has_losses { { self.losses() } }
@@ -64,7 +65,7 @@ impl<'a> Page<'a> {
                 if is_complete && !self.report.problems.is_empty() {
                     <section class="part">
                         <h2>{ self.lang.text("diagnosis-problems") }</h2>
-                        { notices(self.report.problems.clone()) }
+                        { notices(self.report.problems.clone(), self.lang) }
                     </section>
                 }
                 { self.unchecked() }
@@ -164,7 +165,7 @@ impl<'a> Page<'a> {
             if !lines.is_empty() {
                 <section class="progress">
                     <h2>{ self.lang.text("plan-page-running") }</h2>
-                    { for lines.iter().map(|line| html! { <p>{ terms::with_code(line) }</p> }) }
+                    { notices(lines, self.lang) }
                 </section>
             }
         }
@@ -184,31 +185,55 @@ impl<'a> Page<'a> {
     }
 }
 
-fn notices(lines: Vec<String>) -> Html {
+/// Sentences as a list.
+fn notices(lines: Vec<String>, lang: Lang) -> Html {
     html! {
         if !lines.is_empty() {
             <ul class="problems">
-                { for lines.iter().map(|line| html! { <li>{ terms::with_code(line) }</li> }) }
+                { for lines.iter().map(|line| html! { <li>{ sentence(line, lang) }</li> }) }
             </ul>
         }
     }
 }
 
-/// A section of the plan's text. A long list can be unfolded.
-fn section(section: &Section) -> Html {
+/// A text with the full stop that a line of a terminal does without. A command gets none.
+fn sentence(text: &str, lang: Lang) -> Html {
+    if text.ends_with(['.', '。', ':', '：', '`', ';']) || text.contains("SELECT ") {
+        return terms::with_code(text);
+    }
+    terms::with_code(&text!(lang, "plan-page-sentence", text))
+}
+
+/// A section of the plan under its own heading.
+fn section(section: &Section, lang: Lang) -> Html {
     html! {
         <section class="more">
             <h3>{ terms::with_code(&section.heading) }</h3>
-            { for section.lines.iter().map(|line| html! {
-                if line.rest.is_empty() {
-                    <p>{ terms::with_code(&line.text) }</p>
+            { entries(&section.lines, lang) }
+        </section>
+    }
+}
+
+/// The lines of a section as a list. A long list can be unfolded, and a command has its box.
+fn entries(lines: &[Entry], lang: Lang) -> Html {
+    let entry = |line: &Entry| {
+        html! {
+            <li>
+                if let Some(command) = &line.command {
+                    <div class="cure gives-up">
+                        <p>{ sentence(&line.text, lang) }</p>
+                        { steps::block(std::slice::from_ref(command), Tool::Shell, None, lang) }
+                    </div>
+                } else if line.rest.is_empty() {
+                    { sentence(&line.text, lang) }
                 } else {
                     <details>
                         <summary>{ &line.text }</summary>
                         { for line.rest.iter().map(|line| html! { <p>{ line }</p> }) }
                     </details>
                 }
-            }) }
-        </section>
-    }
+            </li>
+        }
+    };
+    html! { <ul class="points">{ for lines.iter().map(entry) }</ul> }
 }

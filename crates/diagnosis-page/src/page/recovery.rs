@@ -1,29 +1,34 @@
-//! The recovery plan: the stores to start instead, the remarks, and the steps of the recovery.
+//! The recovery plan in the order of time: the stores to start instead, what to know before a
+//! recovery, its steps, and what follows it.
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
-use diagnosis::report::sheet::{self, advice};
+use diagnosis::report::sheet::{self, Entry, Section, advice};
 use explore::real_cluster::CureId;
-use figure::terms;
 use yew::{Html, html};
 
-use super::steps::block;
-use super::{Page, notices, section};
+use super::steps::{block, note};
+use super::{Page, section};
 
 impl Page<'_> {
     /// The plan where a majority is lost. The risks come before the commands.
     pub(super) fn recovery_plan(&self) -> Html {
         let Page { report, snapshot, plan, lang, .. } = *self;
-        let mut course = sheet::course(snapshot, plan, &report.forecasts, lang);
+        let mut lines = sheet::course(snapshot, plan, &report.forecasts, lang);
         if report.recovery.iter().any(PlannedCommand::gives_up) {
-            course.push(lang.text("plan-page-cannot-tell").to_owned());
+            lines.push(lang.text("plan-page-cannot-tell").to_owned());
         }
+        let before = Section {
+            heading: lang.text("plan-page-before-recovery").to_owned(),
+            lines: lines.into_iter().map(Entry::from).collect(),
+        };
         html! {
             <section class="part" id="recovery-plan">
                 <h2>{ lang.text("plan-page-recovery-plan") }</h2>
                 { self.starts() }
-                { for sheet::remarks(report).iter().map(section) }
-                { notices(course) }
+                if !before.lines.is_empty() { { section(&before, lang) } }
+                { for sheet::remarks(report).iter().map(|it| section(it, lang)) }
                 { self.recovery() }
+                { for sheet::afterwards(report).map(|it| section(&it, lang)) }
             </section>
         }
     }
@@ -32,15 +37,16 @@ impl Page<'_> {
     /// further failures.
     pub(super) fn without_recovery(&self) -> Html {
         let Page { report, lang, .. } = *self;
-        let (remarks, starts) = (sheet::remarks(report), advice::starts(report));
+        let (mut remarks, starts) = (sheet::remarks(report), advice::starts(report));
+        remarks.splice(0..0, sheet::afterwards(report));
         let has_checks = !report.recovery.is_empty();
         html! {
             if !remarks.is_empty() || has_checks || !starts.is_empty() {
                 <section class="part">
                     <h2>{ lang.text("plan-page-good-to-know") }</h2>
                     { self.starts() }
-                    { for remarks.iter().map(section) }
                     { self.recovery() }
+                    { for remarks.iter().map(|it| section(it, lang)) }
                 </section>
             }
         }
@@ -49,11 +55,16 @@ impl Page<'_> {
     /// The steps of the recovery, or the checks that remain after it.
     fn recovery(&self) -> Html {
         let Some(cure) = advice::recovery(self.report) else { return Html::default() };
-        let key = if cure.gives_up.is_empty() { "plan-page-to-check" } else { "plan-page-only-if" };
+        let lang = self.lang;
+        let (title, heading) = if cure.gives_up.is_empty() {
+            (lang.text("plan-page-to-check"), lang.text("cure-first").to_owned())
+        } else {
+            (lang.text("plan-page-the-recovery"), cure.heading(0, lang))
+        };
         html! {
             <section class="more">
-                <h3>{ self.lang.text("report-commands") }</h3>
-                { self.cure(&cure, CureId::Recovery, self.lang.text(key).to_owned()) }
+                <h3>{ title }</h3>
+                { self.cure(&cure, CureId::Recovery, heading) }
                 { self.tiup_ctl() }
             </section>
         }
@@ -68,6 +79,7 @@ impl Page<'_> {
             1 => lang.text("cure-first"),
             _ => lang.text("plan-page-one-of"),
         };
+        let first = &starts[0].steps[0];
         let commands = starts.iter().flat_map(|cure| &cure.steps).map(PlannedCommand::command);
         html! {
             <section class="more">
@@ -75,7 +87,7 @@ impl Page<'_> {
                 <div class="cure">
                     { self.cure_head(CureId::Start(0), heading.to_owned()) }
                     { for commands.map(|command| block(&[command], Tool::Shell, None, lang)) }
-                    <p class="aside">{ terms::with_code(lang.text("plan-start-again")) }</p>
+                    <p class="aside">{ note(&sheet::how_to_start(first, lang), first, lang) }</p>
                 </div>
             </section>
         }

@@ -196,6 +196,9 @@ fn rows(
         let rest = hit.split_off(MOST_ROWS - 1);
         hit.extend(rest.into_iter().map(TableGroup::together).reduce(TableGroup::with));
     }
+    // The worst have a row of their own. Among those that lose the same, a reader looks for a name.
+    let first = |row: &TableGroup| (names.get(&row.tables[0]), row.tables[0]);
+    hit.sort_by_key(|row| (row.is_sum, row.emptied == 0, first(row)));
     hit.into_iter().chain(others).chain(outside).collect()
 }
 

@@ -7,18 +7,20 @@ use figure::terms;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 
-use super::Page;
+use super::{Page, sentence};
 
 /// Above so many lines, a block of commands scrolls.
 const SHORT: usize = 8;
 
 impl Page<'_> {
-    /// A cure under a heading. One that gives up stores is set apart.
+    /// A cure under a heading. One that cannot be undone is set apart.
     pub(super) fn cure(&self, cure: &Cure, id: CureId, heading: String) -> Html {
         let lang = self.lang;
         let steps = cure.numbered(lang).into_iter().zip(1..);
+        let is_final =
+            !cure.gives_up.is_empty() || cure.steps.iter().any(PlannedCommand::is_destructive);
         html! {
-            <div class={classes!("cure", (!cure.gives_up.is_empty()).then_some("gives-up"))}>
+            <div class={classes!("cure", is_final.then_some("gives-up"))}>
                 { self.cure_head(id, heading) }
                 <ol>{ for steps.map(|(steps, number)| step(steps, number, lang)) }</ol>
             </div>
@@ -59,10 +61,25 @@ fn step(steps: &[PlannedCommand], number: usize, lang: Lang) -> Html {
     let lines: Vec<String> = steps.iter().map(PlannedCommand::command).collect();
     let label = text!(lang, "plan-page-copy-step", number);
     html! {
-        <li class={classes!(first.gives_up().then_some("final"))}>
-            <p>{ terms::with_code(&first.instruction(lang)) }</p>
+        <li class={classes!(first.is_destructive().then_some("final"))}>
+            <p>{ note(&first.instruction(lang), first, lang) }</p>
             { block(&lines, first.tool(), Some(label), lang) }
         </li>
+    }
+}
+
+/// A text about a step, in which the address of its documentation is a link.
+pub(super) fn note(text: &str, step: &PlannedCommand, lang: Lang) -> Html {
+    let parts = step.link().and_then(|link| Some((link, text.split_once(link)?)));
+    let Some((link, (before, after))) = parts else { return sentence(text, lang) };
+    html! {
+        <>
+            { terms::with_code(before) }
+            <a href={link.to_owned()} target="_blank" rel="noreferrer">
+                { lang.text("plan-page-docs") }
+            </a>
+            { sentence(after, lang) }
+        </>
     }
 }
 
