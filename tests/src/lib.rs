@@ -21,5 +21,7 @@ pub mod rig;
 pub mod script;
 pub mod site;
 pub mod source;
+#[cfg(unix)]
+pub mod terminal;
 pub mod tikv;
 pub mod webdriver;

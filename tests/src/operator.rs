@@ -89,6 +89,7 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (_, Some(until)) => wait(run, &line, until)?,
             // The simulation has no indexes to compare, and no shell that saves files.
             (PlannedCommand::CheckTable(_) | PlannedCommand::Save(_), _) => {}
+            (PlannedCommand::MayFail(_) | PlannedCommand::RecoverAgain(_), _) => {}
             (PlannedCommand::CheckMount, _) => {
                 let unmounted = cluster(run).stores().filter(|store| store.is_unmounted());
                 for store in Vec::from_iter(unmounted.map(|store| store.id())) {
@@ -102,7 +103,11 @@ pub fn follow(run: &mut Run, steps: &[PlannedCommand]) -> Result<(), String> {
             (PlannedCommand::PauseWrites, _) => {
                 ["load off", "wait 1m"].into_iter().try_for_each(|line| enter(run, line))?;
             }
-            _ => enter(run, &line)?,
+            // Its note says that an earlier cure may have removed the nodes.
+            _ => match enter(run, &line) {
+                Err(error) if error.contains("cannot find node id") => {}
+                result => result?,
+            },
         }
     }
     Ok(())

@@ -37,6 +37,8 @@ mod pd_unsafe_recovery;
 mod plan_advice;
 mod plan_commands;
 mod plan_page;
+#[cfg(unix)]
+mod plan_scripts;
 mod playground;
 mod precheck;
 mod refusals;

@@ -8,6 +8,7 @@ use diagnosis::cure::commands::{NewStore, PlannedCommand};
 use diagnosis::cure::deploy::Task;
 use diagnosis::cure::waits::Wait;
 use diagnosis::recovery::warning::Warning;
+use diagnosis::report::lines;
 use diagnosis::{Forecast, Majorities, Options, Plan, Report, Sheet};
 use scenario::{Run, Scenario};
 use sim::health::Scope;
@@ -18,6 +19,7 @@ use sim::{Millis, Release, StoreId, TableId};
 use tests::console::type_line;
 use tests::operator;
 use tests::script::cluster_of;
+use view::Lang;
 
 /// Six TiKV and a TiFlash store. Regions 10 and 20 lose their majority without stores 1 and 2.
 const CLUSTER: &str = "\
@@ -113,6 +115,7 @@ fn stores_without_a_record_are_detected() {
 fn stores_with_a_record_are_given_up_before_others_are_detected() {
     let then = ["stop store 4,5", "wait 30s"];
     let mut run = after(CLUSTER, Release::V8_5_7, &[&RECORDS_LOST[..], &then].concat());
+    let before = snapshot(&mut run);
     let steps = recover(&mut run);
     let named = PlannedCommand::RemoveFailedStores([4, 5].map(StoreId).into());
     assert_eq!(
@@ -123,6 +126,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::Show(ShowWords::Capitals),
             PlannedCommand::AutoDetect,
             PlannedCommand::Show(ShowWords::Capitals),
+            Task::Remove { stores: [4, 5].map(StoreId).into(), members: Vec::new() }.on(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
             Task::ScaleOut(Engine::TiKv, 1).on(&Snapshot::default()),
             Wait::UpCount(4).into(),
@@ -318,6 +322,66 @@ fn nothing_is_to_be_typed_where_pd_would_refuse_it_or_no_region_needs_it() {
     assert_eq!(PlannedCommand::all(&snapshot, &what_if, None), []);
     let answer = type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     assert!(answer.contains("store 2 is up and connected"), "{answer}");
+}
+
+#[test]
+fn each_pod_is_named_with_its_namespace_and_no_command_changes_one() {
+    for (end, version) in [(".svc", "stable"), (".svc.cluster.local", "stable"), ("", "v2.0")] {
+        let store = |(id, namespace)| {
+            format!("store {id} tikv address a-tikv-0.a-tikv-peer.{namespace}{end}:20160\n")
+        };
+        let stores = [(1, "east"), (2, "west"), (3, "north")].map(store).concat();
+        let input = snapshot(&mut after(stores.trim(), Release::V8_5_8, &["wait 15s"]));
+        let stores = vec![StoreId(2), StoreId(3)];
+        assert_eq!(
+            Task::Start(stores.clone()).on(&input).command(),
+            "kubectl describe pod -n north a-tikv-0; kubectl describe pod -n west a-tikv-0"
+        );
+        let restart = Task::Restart(stores.clone()).on(&input).note(Lang::En);
+        assert!(restart.contains("west/a-tikv-0, north/a-tikv-0"), "{restart}");
+        for task in [
+            Task::Restart(stores.clone()),
+            Task::Reload(Engine::TiKv, stores.clone()),
+            Task::Upgrade(Release::V8_5_8),
+            Task::ScaleOut(Engine::TiKv, 1),
+            Task::Remove { stores, members: Vec::new() },
+        ] {
+            let step = task.on(&input);
+            let is_query =
+                step.command().starts_with("pd-ctl store --jq") && step.until().is_some();
+            assert!(is_query || step.command().is_empty(), "{step:?}");
+            assert!(step.note(Lang::En).contains(&format!("/tidb-in-kubernetes/{version}/")));
+        }
+    }
+}
+
+#[test]
+fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
+    let ahead = ["load all 1/s", "wait 15s", "delay 1,2 3 3s", "wait 5s", "stop store 1,2"];
+    let lines = [&ahead[..], &["load off", "heal", "wait 40s"]].concat();
+    let mut run = after(SMALL, Release::V7_5_2, &lines);
+    let printed = |run: &mut Run| {
+        let input = operator::read(&operator::files(run));
+        let report = Report::of(&input, &Options::default());
+        [lines::diagnosis(&report), lines::plan(&report)]
+            .map(|lines| lines.iter().map(|line| format!("{line}\n")).collect::<String>())
+    };
+    for text in printed(&mut run) {
+        let (before, _) = text.rsplit_once("remove-failed-stores 1,2").expect("it is offered");
+        assert!(before.contains("is ahead: 4. Then upgrade to 7.5.8"), "{text}");
+    }
+
+    type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
+    type_line(&mut run, "wait 13m");
+    let [diagnosis, plan] = printed(&mut run);
+    assert!(
+        diagnosis.contains("Next: Upgrade to 7.5.8, and run the recovery again"),
+        "{diagnosis}"
+    );
+    for text in [diagnosis, plan] {
+        assert!(text.contains("Upgrade to 7.5.8, and run the recovery again"), "{text}");
+        assert!(!text.to_lowercase().contains("lost for good"), "{text}");
+    }
 }
 
 fn tikv() -> NewStore {

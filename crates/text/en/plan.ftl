@@ -40,7 +40,7 @@ report-alone = Each alone gives a majority to:
 report-bring-back-some = DO NOT RECOVER YET. Bring back what you can, the first store first
 report-bring-back-unlisted = DO NOT RECOVER YET. Bring back the stores that still have their data, but none that an earlier recovery has removed
 report-bring-back-none = NO FAILED STORE CAN GIVE A REGION ITS MAJORITY AGAIN BY ITSELF
-report-what-if = WHAT IF THESE STORES STOPPED: { $stores }
+report-what-if = What if these stores stopped: { $stores }
 report-what-if-alive = PD hears from them now. { $count ->
     [0] Every Region would keep its majority
     [one] One Region would lose its majority
@@ -49,6 +49,7 @@ report-what-if-alive = PD hears from them now. { $count ->
 report-what-if-scope = This is about stopping them, not about scaling in. To ask whether a restart or a scale-in is safe now, run `regionscope diagnose FILE… --before 'COMMAND'`
 report-regained = { $count } of { $all } Regions
 report-recovery = ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD: { $command }
+report-recovery-again = THE NEXT RECOVERY: { $command }
 report-recovery-withheld = NO RECOVERY COMMAND IS GIVEN: see PROBLEMS. If the data of the failed stores is lost for good:
 report-recovery-begun = WHAT THE RECOVERY DOES
 report-kept = { $count ->
@@ -93,20 +94,20 @@ report-fails = Simulated on TiKV { $release }: the recovery fails after { $secon
 report-of = { $count } of { $all } Regions
 report-more = … and { $more } more
 report-rest-in-json = { $line }. `--json` lists all
-report-tiflash = TIFLASH
+report-with-command = { $line }: `{ $command }`
+report-tiflash = TiFlash
 report-tiflash-left = { $left ->
     [0] No TiFlash store is left
     [one] One TiFlash store is left
    *[other] { $left } TiFlash stores are left
 }. These tables want more replicas than that: { $tables }
-report-afterwards = AFTER A RECOVERY
+report-afterwards = After a recovery
 report-check = PD names these tables as affected. Compare their rows and indexes with `ADMIN CHECK TABLE`: { $tables }
 report-check-all = Compare the rows and the indexes of each table that was hit: `ADMIN CHECK TABLE`
-report-scale-in = If TiUP has deployed the cluster, its scale-out and upgrade fail on machines that it cannot reach. After the recovery and before either of them, remove the lost stores from its topology. This deletes their data wherever TiUP can still reach it: `{ $command }`
 report-remove-tombstone = Wait some minutes before `store remove-tombstone`. Right after a recovery, PD does not know all Regions yet, and deletes the records of stores that still have members
 report-restart = If PD restarts later and a range of keys has no leader, search PD’s log for `region is stale`. A dead Region from PD’s storage may be in the way of a recovered one. Make sure that no store has a replica of it, and delete it
-report-delete-from-storage = From PD 7.3 on, this deletes it: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
-report-delete-from-cache = Before 7.3, PD can delete it only from its cache. Repeat this after each restart of PD: `curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/cache/region/REGION_ID`
+report-delete-from-storage = From PD 7.3 on, this deletes such a Region
+report-delete-from-cache = Before 7.3, PD can delete such a Region only from its cache. Repeat this after each restart of PD
 report-commands = COMMANDS
 report-commands-if-lost = COMMANDS, ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD
 report-no-loss = EVERY REGION HAS ITS MAJORITY. Do not run `unsafe remove-failed-stores`
@@ -125,7 +126,7 @@ report-not-simulated = Not simulated on TiKV { $release }: { $count ->
     [one] one Region
    *[other] { $count } Regions
 } with unusual peers, such as a voter on TiFlash: { $regions }
-report-tolerance = IF MORE FAILS
+report-tolerance = If more fails
 report-down-voters = These Regions have a voter that is down although its store is alive: { $regions }. It counts as dead here
 report-pending-voters = These Regions have a pending voter: { $regions }. It counts as alive here, but if another voter fails, writes may have to wait until it has caught up
 report-one-store = store
@@ -139,7 +140,7 @@ report-worst-two = Two at once: { $pairs ->
     [one] one pair would cost majorities
    *[other] { $pairs } pairs would cost majorities
 } beyond what each costs alone. The worst is { $worst }
-report-labels = LABELS
+report-labels = Labels
 report-label-missing = These stores have no label `{ $label }`, others have: { $stores }
 report-one-machine = Stores { $stores } run on { $machine }, but differ by the label `{ $label }`. PD may put several replicas of a Region on this machine
 warn-not-named = PD does not hear from stores that were not named: { $stores }. This plan assumes that they run again before a recovery. Otherwise the recovery waits for them, and cannot finish
@@ -368,13 +369,15 @@ plan-page-live = Open in the lab
 plan-page-good-to-know = Good to know
 plan-page-ticket = Copy for a ticket
 plan-page-cannot-tell = A recovery loses the writes that only failed stores have. These files cannot tell how many
-plan-page-only-if = Only if the data of the failed stores is lost for good
 plan-page-to-check = To check after the recovery
 plan-page-tiup-ctl = Where TiUP has deployed the cluster, type `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` in place of `pd-ctl`.
-plan-page-start-again = To start a store again
+plan-page-start-again = First, try to start the stores again
+plan-page-before-recovery = Before a recovery
+plan-page-the-recovery = The recovery
+plan-page-sentence = { $text }.
+plan-page-docs = documentation
 plan-page-copy = Copy
 
-plan-pods-down = Kubernetes restarts Pods by itself. This shows why these are not running (TiDB Operator, not simulated)
 ## A real cluster in the lab
 
 live-title = Your cluster

@@ -22,7 +22,7 @@ report-alone = 每个 store 单独恢复运行时，重新拥有多数派的有�
 report-bring-back-some = 先不要执行恢复。请尽可能让故障 store 恢复运行，从第一个开始
 report-bring-back-unlisted = 先不要执行恢复。请启动数据仍在的 store，但不要启动已被之前的恢复移除的 store
 report-bring-back-none = 没有任何故障 STORE 能单独使 REGION 重新拥有多数派
-report-what-if = 假如这些 STORE 停止运行：{ $stores }
+report-what-if = 假如这些 store 停止运行：{ $stores }
 report-what-if-alive = PD 目前能收到它们的心跳。{ $count ->
     [0] 所有 Region 仍会有多数派
    *[other] { $count } 个 Region 将失去多数派
@@ -30,6 +30,7 @@ report-what-if-alive = PD 目前能收到它们的心跳。{ $count ->
 report-what-if-scope = 这里说的是停止运行，而不是缩容。要判断现在重启或缩容是否安全，请运行 `regionscope diagnose FILE… --before 'COMMAND'`
 report-regained = { $all } 个 Region 中的 { $count } 个
 report-recovery = 仅当故障 store 的数据已永久丢失时：{ $command }
+report-recovery-again = 下一次恢复：{ $command }
 report-recovery-withheld = 不提供恢复命令，原因见“问题”。如果故障 store 的数据永久丢失：
 report-recovery-begun = 恢复的影响
 report-kept = { $count } 个 Region 仍有多数派，不丢失任何数据
@@ -62,7 +63,8 @@ report-fails = 在 TiKV { $release } 上模拟：恢复在 { $seconds } 秒后�
 report-of = { $all } 个 Region 中的 { $count } 个
 report-more = …… 另有 { $more } 项
 report-rest-in-json = { $line }，可用 `--json` 列出全部
-report-tiflash = TIFLASH
+report-with-command = { $line }：`{ $command }`
+report-tiflash = TiFlash
 report-tiflash-left = { $left ->
     [0] 没有剩余的 TiFlash store
    *[other] 剩余 { $left } 个 TiFlash store
@@ -70,11 +72,10 @@ report-tiflash-left = { $left ->
 report-afterwards = 恢复之后
 report-check = PD 显示以下表受到影响，请使用 `ADMIN CHECK TABLE` 检查其数据和索引是否一致：{ $tables }
 report-check-all = 请检查每张受影响的表的行数据与索引是否一致：`ADMIN CHECK TABLE`
-report-scale-in = 如果集群由 TiUP 部署，存在无法连接的机器时，扩容和升级会失败。请在恢复之后、扩容或升级之前，把丢失的 store 从拓扑中移除。只要 TiUP 还能连接，该命令就会删除它们的数据：`{ $command }`
 report-remove-tombstone = 请等待几分钟后再执行 `store remove-tombstone`。恢复刚结束时，PD 尚未获知所有 Region，会删除仍有 Region 成员的 store 的记录
 report-restart = 如果 PD 之后重启，且某段 key 没有 leader，请在 PD 日志中搜索 `region is stale`。可能是 PD 存储中已失效的 Region 阻挡了恢复后的 Region。请确认没有 store 保存着它的副本，然后将其删除
-report-delete-from-storage = PD 7.3 及之后的版本使用以下命令删除：`curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/storage/region/REGION_ID`
-report-delete-from-cache = 7.3 之前的 PD 只能将其从缓存中删除，每次 PD 重启后都需要重新执行：`curl -X DELETE http://PD_ADDRESS:2379/pd/api/v1/admin/cache/region/REGION_ID`
+report-delete-from-storage = PD 7.3 及之后的版本使用以下命令删除这样的 Region
+report-delete-from-cache = 7.3 之前的 PD 只能将这样的 Region 从缓存中删除，每次 PD 重启后都需要重新执行
 report-commands = 命令
 report-commands-if-lost = 命令，仅当故障 STORE 的数据已永久丢失时使用
 report-no-loss = 所有 REGION 都拥有多数派。不要执行 `unsafe remove-failed-stores`
@@ -264,13 +265,15 @@ plan-page-live = 在实验室中打开
 plan-page-good-to-know = 其他须知
 plan-page-ticket = 复制到工单
 plan-page-cannot-tell = 恢复会丢失只有故障 store 才有的写入。无法从这些文件判断会丢失多少写入
-plan-page-only-if = 仅当故障 store 的数据永久丢失时
 plan-page-to-check = 恢复之后需要检查
 plan-page-tiup-ctl = 如果集群由 TiUP 部署，请用 `tiup ctl:v{ $version } pd -u http://PD_ADDRESS:2379` 代替 `pd-ctl`。
-plan-page-start-again = 重新启动 store
+plan-page-start-again = 首先尝试重新启动 store
+plan-page-before-recovery = 恢复之前
+plan-page-the-recovery = 执行恢复
+plan-page-sentence = { $text }。
+plan-page-docs = 文档
 plan-page-copy = 复制
 
-plan-pods-down = Kubernetes 会自动重启 Pod。以下命令可查看这些 Pod 没有运行的原因（TiDB Operator，未经模拟）
 ## A real cluster in the lab
 
 live-title = 你的集群

@@ -31,6 +31,8 @@ const NPM: [Need; 1] = [Need { programs: &["npm"], package: "npm" }];
 /// What makes the documentation with Hugo; its package on npm only downloads it from elsewhere.
 const HUGO: [Need; 1] = [Need { programs: &["hugo"], package: "hugo" }];
 
+const SHELLCHECK: [Need; 1] = [Need { programs: &["shellcheck"], package: "shellcheck" }];
+
 /// What Firefox's tests need beside geckodriver, which is on crates.io.
 const FIREFOX: [Need; 1] = [Need { programs: &["firefox-esr", "firefox"], package: "firefox-esr" }];
 
@@ -84,6 +86,11 @@ pub(crate) fn npm(workspace: &Workspace) -> Result<()> {
 /// Sees to Hugo.
 pub(crate) fn hugo(workspace: &Workspace) -> Result<()> {
     find_or_install(workspace, &HUGO)
+}
+
+/// Sees to shellcheck.
+pub(crate) fn shellcheck(workspace: &Workspace) -> Result<()> {
+    find_or_install(workspace, &SHELLCHECK)
 }
 
 /// Where Chromium is.

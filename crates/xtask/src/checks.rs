@@ -27,7 +27,7 @@ enum Action {
 }
 
 /// In the order in which they run.
-const CHECKS: [Check; 19] = {
+const CHECKS: [Check; 20] = {
     use Action::{Plain, Tests};
     const fn check(name: &'static str, claim: &'static str, run: Action) -> Check {
         Check { name, claim, run }
@@ -44,6 +44,7 @@ const CHECKS: [Check; 19] = {
         check("quick", "the native tests pass, without the slow ones", Tests(quick)),
         check("unit", "the native tests pass, with few seeds", Tests(unit)),
         check("random", "the random tests pass with all seeds", Tests(random)),
+        check("shell", "shellcheck accepts the scripts of the cures", Plain(shell)),
         check("page", "the page builds", Plain(build_page)),
         check("journeys", "the main journeys work in Chromium", Tests(journeys)),
         check("details", "the other browser tests pass in Chromium", Tests(details)),
@@ -71,8 +72,8 @@ const CHECKS: [Check; 19] = {
 const USUAL: [&str; 5] = ["chromium", "compile", "unit", "page", "journeys"];
 
 /// `cargo xtask test remaining`, which CI runs after that.
-const REMAINING: [&str; 9] =
-    ["format", "js", "licences", "lint", "doc", "random", "page", "details", "smoke"];
+const REMAINING: [&str; 10] =
+    ["format", "js", "licences", "lint", "doc", "random", "shell", "page", "details", "smoke"];
 
 /// The checks that run side by side, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
@@ -235,6 +236,17 @@ fn unit(checks: &Checks) -> Result<Counts> {
 
 fn random(checks: &Checks) -> Result<Counts> {
     native_tests::random(checks.workspace, checks.native_programs()?, checks.filters)
+}
+
+/// The native tests leave one script in each language, with every step that they have run.
+fn shell(checks: &Checks) -> Result<()> {
+    browsers::shellcheck(checks.workspace)?;
+    let scripts = ["en", "zh-CN"].map(|lang| format!("tmp/cures-{lang}.sh"));
+    let scripts = scripts.map(|script| checks.workspace.target().join(script));
+    ensure!(scripts[0].is_file(), "first run `cargo xtask quick -- plan_scripts::`");
+    let mut shellcheck = checks.workspace.command("shellcheck");
+    shellcheck.args(scripts).arg(checks.workspace.root().join("tests/src/terminal/stand-in.sh"));
+    quiet::run(shellcheck.env("LC_ALL", "C.UTF-8"), "checking the scripts").map(drop)
 }
 
 fn build_page(checks: &Checks) -> Result<()> {

@@ -41,6 +41,7 @@ const SLOW: &[&str] = &[
     "limits::",
     "links::",
     "no_line_makes_the_parser_panic",
+    "plan_scripts::every_",
     "playground::picture_verdict",
     "playground::suggestions_end",
     "scenarios::scenario_files",

@@ -11,11 +11,17 @@ use text::{Lang, list, text};
 
 use crate::cure::deploy::{Deployed, Task, is_kubernetes};
 use crate::cure::waits::{Until, Wait};
+use crate::recovery::forecast::Risk;
 use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
 /// The placeholder for the host of a new store, which its number follows.
 pub const NEW_HOST: &str = "NEW_HOST_";
+
+pub(crate) const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
+
+/// How PD is rebuilt, from a surviving member or from none.
+const PD_RECOVER_GUIDE: &str = "https://docs.pingcap.com/tidb/stable/pd-recover";
 
 /// One step for the operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,6 +42,10 @@ pub enum PlannedCommand {
     RemoveTombstones,
     /// Shows the operators that run. PD does not cancel them when a recovery begins (pd#10908).
     ShowOperators,
+    /// Says why the recovery that follows may fail.
+    MayFail(Risk),
+    /// Says how to go on after a failed recovery: with an upgrade first, if a bug was the cause.
+    RecoverAgain(Option<Release>),
     /// Gives up these stores, all at once. Tombstones among them are accepted.
     RemoveFailedStores(Vec<StoreId>),
     /// Gives up the stores that PD has no record of, which no command can name.
@@ -46,6 +56,16 @@ pub enum PlannedCommand {
     ResignLeader,
     /// Writes the topology file of new stores.
     DescribeStores(Vec<NewStore>),
+    /// Writes that of the new member of PD with this number.
+    DescribeMember(usize),
+    /// Deletes a member of PD, by its ID in etcd.
+    DeleteMember(u64),
+    /// Checks that PD has not merely started on another directory.
+    CheckPdData,
+    /// Gives an empty PD the cluster ID that the stores hold, if the files show it.
+    RecoverPd(Option<u64>),
+    /// Points to the guide for a PD of which most members have lost their data.
+    RebuildPd,
     /// Lets a stopped store forget these failed ones, as releases before 6.1 recover.
     RepairOffline {
         /// The store whose data is changed.
@@ -195,16 +215,21 @@ impl PlannedCommand {
     /// Removes these members. PD refuses a second operator for a Region while the first one runs,
     /// so they go in rounds of one for each Region.
     pub(crate) fn remove_peers(
+        snapshot: &Snapshot,
         members: impl IntoIterator<Item = (RegionId, StoreId)>,
     ) -> Vec<PlannedCommand> {
         let members = Vec::from_iter(members);
+        let regions = BTreeMap::from_iter(snapshot.regions.iter().map(|it| (it.id, it)));
         let mut left = Vec::from_iter(members.chunk_by(|a, b| a.0 == b.0));
         let mut steps = Vec::new();
         while !left.is_empty() {
             steps.extend(left.iter().map(|its| PlannedCommand::RemovePeer(its[0].0, its[0].1)));
             left.retain(|its| its.len() > 1);
             for its in &mut left {
-                steps.push(Wait::Removed(its[0].0, its[0].1).into());
+                let (region, store) = its[0];
+                if let Some(peer) = regions.get(&region).and_then(|it| it.peer_on(store)) {
+                    steps.push(Wait::Removed(region, peer.id).into());
+                }
                 *its = &its[1..];
             }
         }
@@ -216,13 +241,48 @@ impl PlannedCommand {
         matches!(self, RemoveFailedStores(_) | AutoDetect | Delete(_) | RepairOffline { .. })
     }
 
+    /// Whether it cannot be undone: it gives up stores, or deletes nodes or PD's identity.
+    pub fn is_destructive(&self) -> bool {
+        use PlannedCommand::{DeleteMember, RebuildPd, RecoverPd};
+        self.gives_up()
+            || matches!(self, DeleteMember(_) | RecoverPd(_) | RebuildPd)
+            || matches!(self.task(), Some(Task::Remove { .. }))
+    }
+
+    /// Whether it is a task for TiDB Operator, which no command carries out.
+    pub fn is_for_operator(&self) -> bool {
+        matches!(self, PlannedCommand::Deploy(Deployed { operator: Some(_), .. }))
+    }
+
+    fn wait(&self) -> Option<&Wait> {
+        if let PlannedCommand::Await(wait) = self {
+            return Some(wait);
+        }
+        let PlannedCommand::Deploy(deployed) = self else { return None };
+        deployed.operator.as_ref()?.result.as_ref()
+    }
+
     /// The answer that ends it, if it is a wait.
     pub fn until(&self) -> Option<Until> {
-        if let PlannedCommand::Await(wait) = self {
-            return Some(wait.until());
+        if let PlannedCommand::Show(words) = self {
+            return Some(Until::Says(words.finished()));
         }
-        let PlannedCommand::Show(words) = self else { return None };
-        Some(Until::Says(words.finished()))
+        self.wait().map(Wait::until)
+    }
+
+    /// The deadline of a wait in minutes, and the seconds between its looks. A recovery fails up to
+    /// two minutes after its timeout of ten.
+    pub(crate) fn patience(&self) -> (u64, u64) {
+        self.wait().map_or((15, 10), Wait::patience)
+    }
+
+    /// The page of the documentation that its note names.
+    pub fn link(&self) -> Option<&str> {
+        if let PlannedCommand::Deploy(deployed) = self {
+            return deployed.link();
+        }
+        let is_of_pd = matches!(self, PlannedCommand::RecoverPd(_) | PlannedCommand::RebuildPd);
+        is_of_pd.then_some(PD_RECOVER_GUIDE)
     }
 
     /// The wait for a recovery. Scripts compare the answer, and releases differ in a capital.
@@ -232,10 +292,7 @@ impl PlannedCommand {
 
     pub fn tool(&self) -> Tool {
         use PlannedCommand as Step;
-        if matches!(
-            self,
-            Step::FreeDisk(_) | Step::CheckNetwork(_) | Step::CheckMount | Step::PauseWrites
-        ) {
+        if self.command().is_empty() {
             return Tool::Manual;
         }
         let is_sql = matches!(
@@ -250,7 +307,6 @@ impl PlannedCommand {
 
     /// The command line; empty for a manual step.
     pub fn command(&self) -> String {
-        const API: &str = "http://PD_ADDRESS:2379/pd/api/v1";
         match self {
             Self::Deploy(Deployed { command, .. })
             | Self::Save(command)
@@ -271,6 +327,15 @@ impl PlannedCommand {
             Self::Show(_) => "pd-ctl unsafe remove-failed-stores show".to_owned(),
             Self::ResignLeader => "pd-ctl member leader resign".to_owned(),
             Self::DescribeStores(stores) => write_topology(stores, NEW_HOST),
+            Self::DescribeMember(number) => {
+                format!("echo 'pd_servers: [{{host: {NEW_HOST}PD_{number}}}]' > scale-out.yml")
+            }
+            Self::DeleteMember(id) => format!("pd-ctl member delete id {id}"),
+            Self::RecoverPd(cluster_id) => {
+                let id = cluster_id.map_or("CLUSTER_ID".to_owned(), |id| id.to_string());
+                let ids = format!("--cluster-id {id} --alloc-id ALLOC_ID");
+                format!("pd-recover --endpoints http://PD_ADDRESS:2379 {ids}")
+            }
             Self::RepairOffline { store, failed, has_data_dir } => {
                 let (flag, below) =
                     if *has_data_dir { ("--data-dir", "") } else { ("--db", "/db") };
@@ -306,9 +371,14 @@ impl PlannedCommand {
             }
             Self::CheckTable(table) => format!("ADMIN CHECK TABLE {table};"),
             Self::Await(wait) => wait.query(),
-            Self::FreeDisk(_) | Self::CheckNetwork(_) | Self::CheckMount | Self::PauseWrites => {
-                String::new()
-            }
+            Self::FreeDisk(_)
+            | Self::CheckNetwork(_)
+            | Self::CheckMount
+            | Self::PauseWrites
+            | Self::MayFail(_)
+            | Self::RecoverAgain(_)
+            | Self::CheckPdData
+            | Self::RebuildPd => String::new(),
         }
     }
 
@@ -325,18 +395,28 @@ impl PlannedCommand {
     pub fn note(&self, lang: Lang) -> String {
         let key = match self {
             Self::Deploy(deployed) => return deployed.note(lang),
-            Self::CancelDelete { is_kubernetes: true, .. } => {
-                return text!(lang, "step-not-simulated", note = lang.text("step-keep-pod"));
+            Self::CancelDelete { store, is_kubernetes: true, .. } => {
+                return text!(lang, "step-keep-pod", store);
             }
             Self::CancelDelete { .. } => "step-cancel-delete",
             Self::Delete(_) => "step-delete",
             Self::RemoveTombstones => "step-erase-tombstones",
             Self::ShowOperators => "step-show-operators",
+            Self::MayFail(risk) => return risk.text(lang),
+            Self::RecoverAgain(Some(release)) => {
+                return text!(lang, "step-upgrade-and-recover", release = release.last_patch());
+            }
+            Self::RecoverAgain(None) => "step-recover-again",
             Self::RemoveFailedStores(_) => "step-remove-failed-stores",
             Self::AutoDetect => "step-auto-detect",
             Self::Show(_) => "step-show",
             Self::ResignLeader => "step-resign",
             Self::DescribeStores(_) => "step-topology",
+            Self::DescribeMember(_) => "step-pd-topology",
+            Self::DeleteMember(_) => "step-delete-member",
+            Self::CheckPdData => "step-check-pd-data",
+            Self::RecoverPd(_) => return text!(lang, "step-recover-pd", link = PD_RECOVER_GUIDE),
+            Self::RebuildPd => return text!(lang, "step-rebuild-pd", link = PD_RECOVER_GUIDE),
             Self::RepairOffline { .. } => "step-repair-offline",
             Self::FindRegion(_) => "step-find-region",
             Self::DeleteTiflashRule(_) => "step-delete-rule",
@@ -379,13 +459,20 @@ pub(crate) fn offers(snapshot: &Snapshot, commands: PdCommands) -> bool {
     snapshot.release().or_else(oldest).is_none_or(|it| it.knobs().pd_commands >= commands)
 }
 
-/// The clause that keeps a table's `LOCATION LABELS`.
+/// The clause that keeps a table's `LOCATION LABELS`. One that would need escapes, which depend on
+/// the SQL mode, becomes a placeholder.
 fn location(labels: &[String]) -> String {
     if labels.is_empty() {
         return String::new();
     }
-    let quoted = labels.iter().map(|label| format!("\"{}\"", plain(label, "LABEL")));
-    format!(" LOCATION LABELS {}", Vec::from_iter(quoted).join(", "))
+    let quoted = |label: &String| {
+        if label.contains(|c: char| c.is_control() || "\"\\\u{fffd}".contains(c)) {
+            "\"LABEL\"".to_owned()
+        } else {
+            format!("\"{label}\"")
+        }
+    };
+    format!(" LOCATION LABELS {}", Vec::from_iter(labels.iter().map(quoted)).join(", "))
 }
 
 /// A label from the files, or a placeholder if it has characters that PD allows in none.
@@ -472,13 +559,13 @@ pub struct ListedCommand {
     pub is_held: bool,
 }
 
-/// The steps as commands to copy. Those that give up stores, follow a wait or are not for a shell
+/// The steps as commands to copy. Those that cannot be undone, follow a wait or are not for a shell
 /// are held.
 pub fn listed(steps: &[PlannedCommand], lang: Lang) -> Vec<ListedCommand> {
     let mut waits = false;
     let listed = |step: &PlannedCommand| {
-        let is_held = waits || step.gives_up() || step.tool() != Tool::Shell;
-        waits |= step.until().is_some();
+        let is_held = waits || step.is_destructive() || step.tool() != Tool::Shell;
+        waits |= step.until().is_some() || step.is_destructive();
         let tool = if step.tool() == Tool::Sql { "[SQL] " } else { "" };
         let note = format!("{tool}{}", step.instruction(lang));
         ListedCommand { command: step.command(), note, is_held }

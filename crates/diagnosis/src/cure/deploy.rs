@@ -1,16 +1,19 @@
-//! The steps that the cluster's deployment tool carries out: TiUP, or TiDB Operator v1.
+//! The steps that the cluster's deployment tool carries out: TiUP, or TiDB Operator.
 //!
-//! The simulation has TiUP only. The steps for Operator follow its documentation, and say that they
-//! were not simulated.
+//! The simulation has TiUP only, so no command changes anything through Operator. A step says what
+//! has to happen there, links Operator's documentation, and asks PD for the result.
+
+use std::collections::BTreeMap;
 
 use cluster_files::Snapshot;
 use sim::store::Engine;
-use sim::tiup::{Role, host_and_port};
+use sim::tiup::host_and_port;
 use sim::{Release, StoreId};
 use text::{Lang, text};
 
 use super::commands::PlannedCommand;
 use super::shell;
+use super::waits::Wait;
 
 /// A request to the cluster's deployment tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,11 +26,21 @@ pub enum Task {
     Stop(Vec<StoreId>),
     /// Restart TiKV stores at the same time.
     Restart(Vec<StoreId>),
+    /// Restart every node, PD too.
+    RestartAll,
     /// Restart stores of one engine one by one. TiKV's leaders move first.
     Reload(Engine, Vec<StoreId>),
     Upgrade(Release),
     /// Add so many stores of an engine. TiUP takes all engines from one file.
     ScaleOut(Engine, usize),
+    /// Add one member to PD.
+    ScaleOutPd,
+    /// Forget lost nodes without reaching their machines. It deletes the data that it does reach.
+    Remove {
+        stores: Vec<StoreId>,
+        /// Members of PD, by their client addresses.
+        members: Vec<String>,
+    },
     /// Show the nodes and their states.
     Display,
     /// The same, to find dead machines at which TiUP's next command would fail.
@@ -38,128 +51,182 @@ pub enum Task {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deployed {
     pub task: Task,
-    /// The line to type.
+    /// The line to type. With Operator it only looks, or is empty.
     pub command: String,
-    pub is_kubernetes: bool,
+    /// `None` with TiUP.
+    pub operator: Option<Operator>,
 }
 
-/// A cluster of TiDB Operator.
-struct Operator<'a> {
+/// What a task means in a cluster of TiDB Operator.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Operator {
+    /// The Pods that it concerns, each as `NAMESPACE/NAME`.
+    pods: Vec<String>,
+    /// The page of Operator's documentation that says how.
+    link: Option<String>,
+    /// What shows in PD that Operator is done, unless a step of its own waits for that.
+    pub(super) result: Option<Wait>,
+}
+
+/// Where Operator runs a node. Clusters in several namespaces can share one PD.
+struct Pod<'a> {
     name: &'a str,
     namespace: &'a str,
+    is_of_v2: bool,
 }
 
 /// Whether TiDB Operator has deployed the cluster.
 pub fn is_kubernetes(input: &Snapshot) -> bool {
-    Operator::of(input).is_some()
+    Pod::all(input).next().is_some()
 }
 
 impl Task {
     /// The step for the tool that has deployed this cluster.
     pub fn on(self, input: &Snapshot) -> PlannedCommand {
-        let operator = Operator::of(input);
-        let command = match &operator {
-            Some(operator) => operator.command(&self, input),
-            None => tiup(&self, input),
-        };
-        PlannedCommand::Deploy(Deployed { task: self, command, is_kubernetes: operator.is_some() })
-    }
-}
-
-fn tiup(task: &Task, input: &Snapshot) -> String {
-    let name = shell::cluster_name(input);
-    let on = |verb: &str, stores: &[StoreId]| {
-        format!("tiup cluster {verb} {name} -N {}", shell::nodes(input, stores))
-    };
-    match task {
-        Task::Start(stores) => on("start", stores),
-        Task::StartPd(members) => {
-            let nodes = members.iter().map(|id| shell::plain_or(id, "PD_ADDRESS:2379"));
-            format!("tiup cluster start {name} -N {}", Vec::from_iter(nodes).join(","))
-        }
-        Task::Stop(stores) => on("stop", stores),
-        Task::Restart(stores) => on("restart", stores),
-        Task::Reload(_, stores) => on("reload", stores),
-        Task::Upgrade(release) => format!("tiup cluster upgrade {name} v{}", release.last_patch()),
-        Task::ScaleOut(..) => format!("tiup cluster scale-out {name} scale-out.yml"),
-        Task::Display | Task::CheckTopology => format!("tiup cluster display {name}"),
-    }
-}
-
-impl<'a> Operator<'a> {
-    /// Operator's stores advertise `POD.NAME-tikv-peer.NAMESPACE.svc`.
-    fn of(input: &'a Snapshot) -> Option<Operator<'a>> {
-        input.stores.values().find_map(|store| {
-            let parts = Vec::from_iter(host_and_port(&store.meta.address).0.split('.'));
-            let [_, service, namespace, "svc", ..] = parts[..] else { return None };
-            let name = service.strip_suffix("-tikv-peer")?;
-            Some(Operator {
-                name: shell::plain_or(name, "CLUSTER_NAME"),
-                namespace: shell::plain_or(namespace, "NAMESPACE"),
-            })
+        PlannedCommand::Deploy(match Pod::all(input).next() {
+            Some(pod) => self.for_operator(input, pod.is_of_v2),
+            None => Deployed { command: self.for_tiup(input), task: self, operator: None },
         })
     }
 
-    fn command(&self, task: &Task, input: &Snapshot) -> String {
-        let Operator { name, namespace } = self;
-        let pod = |address: &str| {
-            shell::plain_or(address.split(['.', ':']).next().unwrap_or_default(), "POD").to_owned()
+    fn for_tiup(&self, input: &Snapshot) -> String {
+        let name = shell::cluster_name(input);
+        let on = |verb: &str, stores: &[StoreId], members: &[String]| {
+            format!("tiup cluster {verb} {name} -N {}", shell::nodes(input, stores, members))
         };
-        let pods = |stores: &[StoreId]| {
-            let address = |id| input.stores.get(id).map_or("", |it| it.meta.address.as_str());
-            Vec::from_iter(stores.iter().map(address).map(pod)).join(" ")
-        };
-        let patch = |spec: String| {
-            format!("kubectl patch tc {name} -n {namespace} --type merge -p '{{\"spec\":{spec}}}'")
-        };
-        match task {
-            Task::Start(stores) | Task::Stop(stores) => {
-                format!("kubectl describe pod -n {namespace} {}", pods(stores))
-            }
-            Task::StartPd(members) => {
-                let pods = Vec::from_iter(members.iter().map(|it| pod(it)));
-                format!("kubectl describe pod -n {namespace} {}", pods.join(" "))
-            }
-            Task::Restart(stores) => format!("kubectl delete pod -n {namespace} {}", pods(stores)),
-            Task::Reload(engine, _) => patch(format!(
-                r#"{{"{}":{{"annotations":{{"tidb.pingcap.com/restartedAt":"CURRENT_TIME"}}}}}}"#,
-                Role::of(*engine).name()
-            )),
+        match self {
+            Task::Start(stores) => on("start", stores, &[]),
+            Task::StartPd(members) => on("start", &[], members),
+            Task::Stop(stores) => on("stop", stores, &[]),
+            Task::Restart(stores) => on("restart", stores, &[]),
+            Task::RestartAll => format!("tiup cluster restart {name}"),
+            Task::Reload(_, stores) => on("reload", stores, &[]),
             Task::Upgrade(release) => {
-                patch(format!(r#"{{"version":"v{}"}}"#, release.last_patch()))
+                format!("tiup cluster upgrade {name} v{}", release.last_patch())
             }
-            Task::ScaleOut(engine, _) => {
-                patch(format!(r#"{{"{}":{{"replicas":NEW_COUNT}}}}"#, Role::of(*engine).name()))
+            Task::ScaleOut(..) | Task::ScaleOutPd => {
+                format!("tiup cluster scale-out {name} scale-out.yml")
             }
-            Task::Display | Task::CheckTopology => {
-                format!("kubectl get pods -n {namespace} -l app.kubernetes.io/instance={name}")
+            Task::Remove { stores, members } => on("scale-in", stores, members) + " --force",
+            Task::Display | Task::CheckTopology => format!("tiup cluster display {name}"),
+        }
+    }
+
+    fn for_operator(self, input: &Snapshot, is_v2: bool) -> Deployed {
+        let of_stores = |stores: &[StoreId]| {
+            let known = stores.iter().filter_map(|id| input.stores.get(id));
+            Vec::from_iter(known.filter_map(|store| Pod::at(&store.meta.address)))
+        };
+        let (pods, page, result) = match &self {
+            Task::Start(stores) => (of_stores(stores), Some("deploy-failures"), None),
+            Task::StartPd(members) => {
+                let pods = members.iter().filter_map(|address| Pod::at(address));
+                (pods.collect(), Some("deploy-failures"), None)
+            }
+            Task::Restart(stores) | Task::Reload(_, stores) => {
+                let restarted = Wait::restarted(input, stores.clone());
+                (of_stores(stores), Some("restart-a-tidb-cluster"), Some(restarted))
+            }
+            Task::RestartAll => (Vec::new(), Some("restart-a-tidb-cluster"), None),
+            Task::Upgrade(_) => {
+                (Vec::new(), Some("upgrade-a-tidb-cluster"), Some(Wait::upgraded(input)))
+            }
+            Task::ScaleOut(..) => (Vec::new(), Some("scale-a-tidb-cluster"), None),
+            Task::ScaleOutPd => (Vec::new(), Some("maintain-a-kubernetes-node"), None),
+            Task::Stop(stores) | Task::Remove { stores, .. } => {
+                (of_stores(stores), Some("maintain-a-kubernetes-node"), None)
+            }
+            Task::Display | Task::CheckTopology => (Pod::all(input).collect(), None, None),
+        };
+
+        let mut by_namespace: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for pod in &pods {
+            by_namespace.entry(pod.namespace).or_default().push(pod.name);
+        }
+        let mut commands = Vec::from_iter(result.as_ref().map(Wait::query));
+        for (namespace, names) in by_namespace {
+            if matches!(self, Task::Start(_) | Task::StartPd(_)) {
+                commands.push(format!("kubectl describe pod -n {namespace} {}", names.join(" ")));
+            } else if matches!(self, Task::Display | Task::CheckTopology) {
+                commands.push(format!("kubectl get pods -n {namespace}"));
             }
         }
+        let version = if is_v2 { "v2.0" } else { "stable" };
+        let operator = Operator {
+            pods: pods.iter().map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect(),
+            link: page.map(|page| {
+                format!("https://docs.pingcap.com/tidb-in-kubernetes/{version}/{page}")
+            }),
+            result,
+        };
+        Deployed { task: self, command: commands.join("; "), operator: Some(operator) }
+    }
+}
+
+impl<'a> Pod<'a> {
+    /// Operator v1's nodes advertise `POD.NAME-tikv-peer.NAMESPACE.svc`, and v2's the same without
+    /// `.svc`. tidb-operator v2.0.1: `pkg/apiutil/core/v1alpha1/tikv.go`.
+    fn at(address: &'a str) -> Option<Pod<'a>> {
+        let parts = Vec::from_iter(host_and_port(address).0.split('.'));
+        let ([name, service, namespace] | [name, service, namespace, "svc", ..]) = parts[..] else {
+            return None;
+        };
+        let services = ["-tikv-peer", "-tiflash-peer", "-pd-peer"];
+        services.iter().any(|end| service.ends_with(end)).then(|| Pod {
+            name: shell::plain_or(name, "POD"),
+            namespace: shell::plain_or(namespace, "NAMESPACE"),
+            is_of_v2: parts.len() == 3,
+        })
+    }
+
+    fn all(input: &'a Snapshot) -> impl Iterator<Item = Pod<'a>> {
+        let stores = input.stores.values().map(|store| &store.meta.address);
+        stores.chain(input.pd_members.keys()).filter_map(|address| Pod::at(address))
     }
 }
 
 impl Deployed {
+    pub(super) fn link(&self) -> Option<&str> {
+        self.operator.as_ref()?.link.as_deref()
+    }
+
     /// What it is for, in words.
     pub(super) fn note(&self, lang: Lang) -> String {
-        let key = match (&self.task, self.is_kubernetes) {
-            (Task::Start(_) | Task::StartPd(_), true) => "step-pod-down",
-            (Task::Start(_), false) => "step-start-stores",
-            (Task::StartPd(_), false) => "step-start-pd",
-            (Task::Stop(_), _) => "step-stop-stores",
-            (Task::Restart(_), _) => "step-restart",
-            (Task::Reload(Engine::TiKv, _), _) => "step-reload",
-            (Task::Reload(Engine::TiFlash, _), _) => "step-reload-tiflash",
-            (Task::Upgrade(_), true) => "step-upgrade-pods",
-            (Task::Upgrade(_), false) => "step-upgrade",
-            (Task::ScaleOut(_, count), true) => {
-                let note = text!(lang, "step-more-pods", count);
-                return text!(lang, "step-not-simulated", note);
-            }
-            (Task::ScaleOut(..), false) => "step-scale-out",
-            (Task::Display, _) => "step-display",
-            (Task::CheckTopology, _) => "step-check-topology",
+        let Some(operator) = &self.operator else {
+            let key = match &self.task {
+                Task::Start(_) => "step-start-stores",
+                Task::StartPd(_) => "step-start-pd",
+                Task::Stop(_) => "step-stop-stores",
+                Task::Restart(_) => "step-restart",
+                Task::RestartAll => "step-restart-all",
+                Task::Reload(Engine::TiKv, _) => "step-reload",
+                Task::Reload(Engine::TiFlash, _) => "step-reload-tiflash",
+                Task::Upgrade(_) => "step-upgrade",
+                Task::ScaleOut(..) => "step-scale-out",
+                Task::ScaleOutPd => "step-scale-out-pd",
+                Task::Remove { .. } => "step-remove-nodes",
+                Task::Display => "step-display",
+                Task::CheckTopology => "step-check-topology",
+            };
+            return lang.text(key).to_owned();
         };
-        let note = lang.text(key);
-        if self.is_kubernetes { text!(lang, "step-not-simulated", note) } else { note.to_owned() }
+        let (pods, link) = (lang.list(&operator.pods), self.link().unwrap_or_default());
+        match &self.task {
+            Task::Start(_) | Task::StartPd(_) => text!(lang, "step-pod-down", link),
+            Task::Stop(_) => lang.text("step-stop-stores").to_owned(),
+            Task::Restart(_) => text!(lang, "step-restart-pods", pods, link),
+            Task::RestartAll => text!(lang, "step-restart-all-pods", link),
+            Task::Reload(Engine::TiKv, _) => text!(lang, "step-reload-pods", pods, link),
+            Task::Reload(Engine::TiFlash, _) => text!(lang, "step-reload-tiflash-pods", pods, link),
+            Task::Upgrade(release) => {
+                text!(lang, "step-upgrade-pods", release = release.last_patch(), link)
+            }
+            Task::ScaleOut(engine, count) => {
+                text!(lang, "step-more-pods", engine = engine.name(), count, link)
+            }
+            Task::ScaleOutPd => text!(lang, "step-replace-pd-pod", link),
+            Task::Remove { .. } => text!(lang, "step-replace-pods", pods, link),
+            Task::Display | Task::CheckTopology => lang.text("step-display").to_owned(),
+        }
     }
 }

@@ -32,12 +32,18 @@ impl Stage<'_> {
             Step::Deploy(deployed) => match &deployed.task {
                 Task::Start(stores) => vec![format!("start store {}", List(stores))],
                 Task::Restart(stores) => vec![format!("restart store {}", List(stores))],
-                Task::Display | Task::CheckTopology => Vec::new(),
+                // A stage has no dead machines, and does not share the members of a real PD.
+                Task::Display | Task::CheckTopology | Task::Remove { .. } | Task::ScaleOutPd => {
+                    Vec::new()
+                }
                 Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) => {
+                    if step.is_for_operator() {
+                        return None;
+                    }
                     vec![step.command(), until("tiup finished")]
                 }
                 Task::StartPd(_) => vec!["start pd".to_owned(), until("pd has leader")],
-                Task::Stop(_) => return None,
+                Task::Stop(_) | Task::RestartAll => return None,
             },
             Step::SetTiflashReplica { table, count, .. } => set(table, *count),
             Step::RemoveTiflashReplicas(table) => set(table, 0),
@@ -51,6 +57,9 @@ impl Stage<'_> {
             Step::CheckTable(_)
             | Step::CheckNetwork(_)
             | Step::CheckMount
+            | Step::MayFail(_)
+            | Step::RecoverAgain(_)
+            | Step::DescribeMember(_)
             | Step::FindRegion(_)
             | Step::Save(_) => Vec::new(),
             Step::CancelDelete { .. }
@@ -65,9 +74,13 @@ impl Stage<'_> {
             | Step::ResignLeader
             | Step::Set(..)
             | Step::RemoveEvictLeader(_) => vec![step.command()],
-            Step::RepairOffline { .. } | Step::DeleteTiflashRule(_) | Step::PauseWrites => {
-                return None;
-            }
+            Step::RepairOffline { .. }
+            | Step::DeleteTiflashRule(_)
+            | Step::PauseWrites
+            | Step::DeleteMember(_)
+            | Step::CheckPdData
+            | Step::RecoverPd(_)
+            | Step::RebuildPd => return None,
         })
     }
 
@@ -75,8 +88,8 @@ impl Stage<'_> {
     fn conditions(&self, wait: &Wait) -> Option<Vec<String>> {
         Some(match wait {
             Wait::Up(stores) => vec![format!("running {}", List(stores))],
-            // The scale-out before it has waited for its stores.
-            Wait::UpCount(_) => Vec::new(),
+            // The step before it has waited for its nodes.
+            Wait::UpCount(_) | Wait::Members(_) => Vec::new(),
             Wait::Tombstone(store) => vec![format!("store {store} is Tombstone")],
             Wait::Removed(..) => vec!["operators at most 0".to_owned()],
             Wait::AllRegions => vec!["all regions led".to_owned()],
@@ -88,7 +101,7 @@ impl Stage<'_> {
                 let tables = self.tables_named(&self.input.sql_name(*table)?).into_iter();
                 tables.map(|table| format!("available {table}")).collect()
             }
-            Wait::NoRecovery => return None,
+            Wait::NoRecovery | Wait::Restarted(..) | Wait::Upgraded(..) => return None,
         })
     }
 

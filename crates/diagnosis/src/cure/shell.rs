@@ -27,19 +27,10 @@ pub(super) fn cluster_name(snapshot: &Snapshot) -> &str {
     plain_or(snapshot.cluster_name.as_deref().unwrap_or_default(), "CLUSTER_NAME")
 }
 
-/// TiUP's command to forget these stores without reaching their machines.
-pub(crate) fn scale_in(snapshot: &Snapshot, stores: &[StoreId]) -> String {
-    format!(
-        "tiup cluster scale-in {} -N {} --force",
-        cluster_name(snapshot),
-        nodes(snapshot, stores)
-    )
-}
-
-/// TiUP's IDs of these stores. TiUP knows a TiKV node by its address (`BaseInstance.ID`), and a
-/// TiFlash node by a port that only `tiup cluster display` shows. Where TiFlash has its default
-/// port in PD, that port is taken for the default one, too.
-pub(crate) fn nodes(snapshot: &Snapshot, stores: &[StoreId]) -> String {
+/// TiUP's IDs of these stores and members of PD. TiUP knows a TiKV node by its address
+/// (`BaseInstance.ID`), and a TiFlash node by a port that only `tiup cluster display` shows. Where
+/// TiFlash has its default port in PD, that port is taken for the default one, too.
+pub(super) fn nodes(snapshot: &Snapshot, stores: &[StoreId], members: &[String]) -> String {
     let node = |id: &StoreId| {
         let store = snapshot.stores.get(id);
         let is_usual = |it: &&StoreMeta| it.engine == Engine::TiKv || it.address.ends_with(":3930");
@@ -47,7 +38,8 @@ pub(crate) fn nodes(snapshot: &Snapshot, stores: &[StoreId]) -> String {
         let usual = usual.map(|meta| node_id(meta.engine, &meta.address));
         address(*id, &store.and_then(|store| store.node.clone()).or(usual).unwrap_or_default())
     };
-    stores.iter().map(node).collect::<Vec<_>>().join(",")
+    let members = members.iter().map(|id| plain_or(id, "ADDRESS_OF_MEMBER").to_owned());
+    Vec::from_iter(stores.iter().map(node).chain(members)).join(",")
 }
 
 /// The address at which a store answers tikv-ctl.

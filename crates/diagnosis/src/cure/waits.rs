@@ -4,10 +4,11 @@
 use std::collections::BTreeSet;
 
 use sim::region::Key;
-use sim::store::Engine;
-use sim::{RegionId, StoreId, TableId};
+use sim::store::{Engine, StoreStatus};
+use sim::{PeerId, RegionId, StoreId, TableId};
 use text::{Lang, text};
 
+use super::shell;
 use cluster_files::Snapshot;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,9 +17,15 @@ pub enum Wait {
     Up(Vec<StoreId>),
     /// At least so many stores are Up.
     UpCount(usize),
+    /// These stores are Up, and have started after this second of Unix time.
+    Restarted(Vec<StoreId>, u64),
+    /// These stores are Up, with another release than this one.
+    Upgraded(Vec<StoreId>, String),
+    /// PD has at least so many members, and all answer.
+    Members(usize),
     Tombstone(StoreId),
-    /// The Region has no member on the store any more.
-    Removed(RegionId, StoreId),
+    /// The Region no longer has this peer. PD may add a new one on the same store at once.
+    Removed(RegionId, PeerId),
     /// PD has a Region for every key.
     AllRegions,
     /// No Region of these tables has a learner on a TiFlash store.
@@ -46,6 +53,25 @@ pub enum Until {
 }
 
 impl Wait {
+    /// The wait until these stores have started anew.
+    pub(super) fn restarted(snapshot: &Snapshot, stores: Vec<StoreId>) -> Wait {
+        let started = snapshot.stores.values().filter_map(|store| store.started_ms).max();
+        match started.or(snapshot.now_ms) {
+            Some(ms) => Wait::Restarted(stores, ms / 1_000),
+            None => Wait::Up(stores),
+        }
+    }
+
+    /// The wait until the stores that are Up have left the cluster's release.
+    pub(super) fn upgraded(snapshot: &Snapshot) -> Wait {
+        let up = snapshot.stores.values().filter(|it| it.status == Some(StoreStatus::Up));
+        let stores = up.map(|store| store.meta.id).collect();
+        match shell::version(snapshot) {
+            Some(version) => Wait::Upgraded(stores, version.to_owned()),
+            None => Wait::restarted(snapshot, stores),
+        }
+    }
+
     /// The wait until the TiFlash learners of these tables are gone.
     pub(crate) fn no_learners(snapshot: &Snapshot, tables: BTreeSet<TableId>) -> Wait {
         // Partitions usually have consecutive IDs. The indexes between their rows have no learners.
@@ -73,17 +99,28 @@ impl Wait {
             if tests.is_empty() { "false".to_owned() } else { tests.join(" or ") }
         };
         let up = r#".stores[].store | select(.state_name == "Up")"#;
+        let all_up = |stores: &[StoreId], test: &str| {
+            let (these, count) = (any(".id", stores), stores.len());
+            format!("pd-ctl store --jq='[{up} | select({these}){test}] | length == {count}'")
+        };
         match self {
-            Wait::Up(stores) => {
-                let (these, count) = (any(".id", stores), stores.len());
-                format!("pd-ctl store --jq='[{up} | select({these})] | length == {count}'")
+            Wait::Up(stores) => all_up(stores, ""),
+            Wait::Restarted(stores, second) => {
+                all_up(stores, &format!(" | select(.start_timestamp > {second})"))
+            }
+            // TiFlash puts a `v` before its version.
+            Wait::Upgraded(stores, old) => {
+                all_up(stores, &format!(r#" | select(.version | ltrimstr("v") != "{old}")"#))
+            }
+            Wait::Members(count) => {
+                format!("pd-ctl health | jq 'length >= {count} and all(.[]; .health)'")
             }
             Wait::UpCount(count) => format!("pd-ctl store --jq='[{up}] | length >= {count}'"),
             Wait::Tombstone(store) => {
                 format!(r#"pd-ctl store {store} --jq='.store.state_name == "Tombstone"'"#)
             }
-            Wait::Removed(region, store) => {
-                format!("pd-ctl region {region} --jq='all(.peers[]; .store_id != {store})'")
+            Wait::Removed(region, peer) => {
+                format!("pd-ctl region {region} --jq='all(.peers[]; .id != {peer})'")
             }
             // Without gaps, each end is another Region's start, and the empty key is both.
             Wait::AllRegions => concat!(
@@ -112,6 +149,9 @@ impl Wait {
         match self {
             Wait::Up(_)
             | Wait::UpCount(_)
+            | Wait::Restarted(..)
+            | Wait::Upgraded(..)
+            | Wait::Members(_)
             | Wait::Tombstone(_)
             | Wait::Removed(..)
             | Wait::AllRegions
@@ -121,10 +161,29 @@ impl Wait {
         }
     }
 
+    /// After how many minutes a script gives up, and how many seconds it leaves between two looks.
+    /// What copies data can take hours. A look at all Regions is costly for PD.
+    pub(super) fn patience(&self) -> (u64, u64) {
+        match self {
+            Wait::Up(_)
+            | Wait::UpCount(_)
+            | Wait::Members(_)
+            | Wait::Removed(..)
+            | Wait::NoRecovery => (15, 10),
+            Wait::AllRegions => (15, 60),
+            Wait::NoLearners { .. } => (6 * 60, 60),
+            Wait::Restarted(..)
+            | Wait::Upgraded(..)
+            | Wait::Tombstone(_)
+            | Wait::TiflashReady(_) => (24 * 60, 60),
+        }
+    }
+
     /// What is waited for, in words.
     pub fn note(&self, lang: Lang) -> &'static str {
         lang.text(match self {
-            Wait::Up(_) | Wait::UpCount(_) => "wait-up",
+            Wait::Up(_) | Wait::UpCount(_) | Wait::Restarted(..) | Wait::Upgraded(..) => "wait-up",
+            Wait::Members(_) => "wait-members",
             Wait::Tombstone(_) => "wait-tombstone",
             Wait::Removed(..) => "wait-removed",
             Wait::AllRegions => "step-await-regions",

@@ -2,6 +2,7 @@
 
 pub(crate) mod bugs;
 pub(crate) mod evidence;
+pub(crate) mod lost;
 mod members;
 mod order;
 mod outages;
@@ -70,6 +71,8 @@ pub enum Prognosis {
 pub struct Cure {
     /// The stores that it gives up. It is only for the case that their data is lost for good.
     pub gives_up: Vec<StoreId>,
+    /// Whether a recovery that failed has given them up already.
+    pub is_repeat: bool,
     pub steps: Vec<PlannedCommand>,
 }
 
@@ -96,10 +99,21 @@ impl Cure {
 
     /// The heading of the cure at this place among those of its finding.
     pub fn heading(&self, place: usize, lang: Lang) -> String {
-        match (self.gives_up.is_empty(), place) {
-            (false, _) => text!(lang, "cure-if-lost", stores = list(lang, &self.gives_up)),
-            (true, 0) => text!(lang, "cure-first"),
-            (true, _) => text!(lang, "cure-instead"),
+        let has_members = self.steps.iter().any(|step| {
+            matches!(step.task(), Some(Task::ScaleOutPd))
+                || matches!(step, PlannedCommand::RecoverPd(_) | PlannedCommand::RebuildPd)
+        });
+        let (count, stores) = (self.gives_up.len(), list(lang, &self.gives_up));
+        if self.is_repeat {
+            text!(lang, "cure-again")
+        } else if count > 0 && has_members {
+            text!(lang, "cure-if-machines-lost", stores)
+        } else if count > 0 {
+            text!(lang, "cure-if-lost", count, stores)
+        } else if has_members {
+            text!(lang, "cure-if-pd-lost")
+        } else {
+            lang.text(if place == 0 { "cure-first" } else { "cure-instead" }).to_owned()
         }
     }
 }
@@ -146,7 +160,7 @@ impl Explanation {
     ) -> Explanation {
         let steps = Vec::from_iter(steps);
         if !steps.is_empty() {
-            self.cures.push(Cure { gives_up, steps });
+            self.cures.push(Cure { gives_up, is_repeat: false, steps });
         }
         self
     }

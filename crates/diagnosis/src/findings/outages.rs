@@ -11,12 +11,13 @@ use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
 use text::{list, text};
 
-use super::{Context, Explanation, Prognosis, bugs};
+use super::{Context, Cure, Explanation, Prognosis, bugs, lost};
 use crate::cure::commands::{NamedTable, PlannedCommand, offers};
 use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::shell;
 use crate::cure::waits::Wait;
 use crate::recovery::plan::TABLE_NAMES;
+use crate::recovery::steps::{after_failure, is_repeat};
 use crate::recovery::warning::Warning;
 
 /// Stores come back first. A recovery is only for the case that their data is lost.
@@ -63,7 +64,9 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
     if !unnamed.is_empty() {
         explanation.causes.push(Warning::Unnamed(unnamed).text(lang));
     }
-    explanation.if_lost(plan.given_up(), context.recovery.iter().cloned())
+    let (gives_up, steps) = (plan.given_up(), context.recovery.to_vec());
+    explanation.cures.push(Cure { gives_up, is_repeat: is_repeat(input, plan), steps });
+    explanation
 }
 
 /// Tombstones with voters that the finished recovery did not name. PD took them for empty, and they
@@ -215,22 +218,31 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Expla
     }
     // What follows depends on the state after the recovery has ended.
     let save = PlannedCommand::Save("pd-ctl region > region.json".to_owned());
-    match bugs::of_recovery(input, context.facts.recovery.as_ref()) {
-        Some(bug) => Explanation::new(Prognosis::Stays)
-            .because([text!(lang, "cause-tiflash-ahead")])
-            .cured_by(bug.upgrade(input).into_iter().chain([save]))
-            .with_bug(bug),
-        None => Explanation::new(Prognosis::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(input)),
-    }
+    let Some(bug) = bugs::of_recovery(input, context.facts.recovery.as_ref()) else {
+        return Explanation::new(Prognosis::Unknown).with_bug(bugs::NEVER_REPORTS.if_in(input));
+    };
+    // The upgrade ends the recovery. Removing its stores deletes data, so it is no first cure.
+    let named = context.facts.recovery.as_ref().map_or(Vec::new(), |it| it.named.clone());
+    let mut steps = lost::before_upgrade(input, &named);
+    steps.extend(bug.upgrade(input));
+    steps.push(save);
+    let mut explanation = Explanation::new(Prognosis::Stays)
+        .because([text!(lang, "cause-tiflash-ahead")])
+        .cured_by(bug.upgrade_to(input).map(|to| PlannedCommand::RecoverAgain(Some(to))))
+        .with_bug(bug);
+    explanation.cures.push(Cure { gives_up: named, is_repeat: true, steps });
+    explanation
 }
 
+/// The steps of the next recovery are with the lost majority. This names the way there.
 pub(super) fn recovery_failed(context: Context<'_>) -> Explanation {
+    let explanation = Explanation::new(Prognosis::WithOthers)
+        .cured_by(after_failure(context.input, context.recovery));
     if bugs::auto_detect_fails(context.input) {
-        let cause = text!(context.lang, "cause-auto-detect");
-        return Explanation::new(Prognosis::WithOthers).because([cause]);
+        return explanation.because([text!(context.lang, "cause-auto-detect")]);
     }
     let bug = bugs::of_recovery(context.input, context.facts.recovery.as_ref());
-    Explanation::new(Prognosis::WithOthers)
+    explanation
         .because(bug.map(|_| text!(context.lang, "cause-tiflash-ahead")))
         .with_bug(bug.or(bugs::NEVER_REPORTS.if_in(context.input)))
 }

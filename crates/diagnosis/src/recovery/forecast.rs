@@ -6,10 +6,13 @@ use sim::health::recovery::Obstacle;
 use sim::placement::Rule;
 use sim::store::Engine;
 use sim::{RegionId, Release, StoreId, TableId};
+use text::{Lang, list, text};
 
 use crate::Plan;
+use crate::findings::bugs;
 use crate::recovery::rehearsal::{self, Chance, Condition, Outlook, Rehearsal, TiflashRepair};
 use crate::recovery::tables::TableIds;
+use crate::releases::LATEST;
 use cluster_files::Snapshot;
 
 /// What comes of the recovery that a plan is about, on one release.
@@ -28,6 +31,17 @@ pub struct Forecast {
     /// The TiFlash stores whose logs decide what brings the TiFlash replicas back: it takes more
     /// where one of them is ahead of all running TiKV stores.
     pub tiflash_decides: BTreeSet<StoreId>,
+}
+
+/// Why a recovery may fail, which the files do not decide.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Risk {
+    /// The name of the release that was simulated.
+    release: String,
+    /// The TiFlash stores whose logs decide it; none if other logs do.
+    stores: Vec<StoreId>,
+    /// The release on which those do not.
+    fixed: Release,
 }
 
 /// How often something happens, over all that the logs can be. Of several Regions the highest
@@ -113,7 +127,33 @@ impl Forecast {
     }
 }
 
+impl Risk {
+    pub fn text(&self, lang: Lang) -> String {
+        let Risk { release, stores, fixed } = self;
+        if stores.is_empty() {
+            return text!(lang, "report-may-fail", release);
+        }
+        let (stores, fixed) = (list(lang, stores), fixed.last_patch());
+        text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
+    }
+}
+
 impl Forecast {
+    /// `None` if the recovery ends the same way whatever the logs are.
+    pub(crate) fn risk(&self, snapshot: &Snapshot) -> Option<Risk> {
+        let Chance::Sometimes(condition) = &self.fails else { return None };
+        let stores = if let Condition::TiflashAhead(stores) = condition {
+            stores.clone()
+        } else {
+            Vec::new()
+        };
+        let fixed = match bugs::FORCED_COMMIT.upgrade_to(snapshot) {
+            Some(fixed) if snapshot.release() == Some(self.release) => fixed,
+            Some(_) | None => LATEST,
+        };
+        Some(Risk { release: snapshot.name_of(self.release).to_owned(), stores, fixed })
+    }
+
     /// Whether a table has TiFlash replicas of which there is something to say.
     pub fn has_tiflash(&self) -> bool {
         self.tables.values().any(|table| table.tiflash.is_some())

@@ -9,9 +9,9 @@ use sim::store::Engine;
 use sim::{Release, StoreId, TableId};
 
 use crate::cure::commands::{NamedTable, PlannedCommand};
-use crate::cure::deploy::Task;
+use crate::cure::deploy::{Task, is_kubernetes};
 use crate::cure::waits::Wait;
-use crate::findings::{bugs, placement};
+use crate::findings::{bugs, lost, placement};
 use crate::recovery::rehearsal::Chance;
 use crate::recovery::tiflash::Resets;
 use crate::{Forecast, Plan, Progress};
@@ -34,15 +34,31 @@ impl PlannedCommand {
         if plan.recovery.steps.is_empty() || forecast.is_some_and(|it| it.fails == Chance::Always) {
             return Vec::new();
         }
-        let mut steps = PlannedCommand::recover(snapshot, plan, Progress::facts(snapshot).as_ref());
-        steps
-            .extend(PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan)));
+        let earlier = Progress::facts(snapshot);
+        let mut steps = PlannedCommand::recover(snapshot, plan, earlier.as_ref());
+
+        // After an upgrade, the forecast for the old release no longer applies.
+        let is_upgraded = upgrade(snapshot, earlier.as_ref()).is_some();
+        if !is_upgraded && let Some(risk) = forecast.and_then(|it| it.risk(snapshot)) {
+            let first = steps.iter().position(PlannedCommand::gives_up).unwrap_or(0);
+            steps.insert(first, PlannedCommand::MayFail(risk));
+        }
+
+        // With TiUP, the lost nodes have made way for the upgrade already.
+        let new = PlannedCommand::scale_out(snapshot, placement::after_recovery(snapshot, plan));
+        let (new, removal) = if is_upgraded && !is_kubernetes(snapshot) {
+            (new, Vec::new())
+        } else {
+            lost::replace(snapshot, &plan.given_up(), new)
+        };
+        steps.extend(new);
         let tiflash = tiflash(snapshot, plan, forecast);
         if !tiflash.is_empty() {
             steps.push(Wait::AllRegions.into());
         }
         steps.extend(tiflash);
         steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        steps.extend(removal);
         steps
     }
 
@@ -56,9 +72,9 @@ impl PlannedCommand {
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
         }
-        steps.extend(bugs::of_recovery(snapshot, earlier).and_then(|bug| bug.upgrade(snapshot)));
-        if bugs::auto_detect_fails(snapshot) {
-            steps.push(Task::Upgrade(Release::V6_5_11).on(snapshot));
+        if let Some(release) = upgrade(snapshot, earlier) {
+            steps.extend(lost::before_upgrade(snapshot, &plan.given_up()));
+            steps.push(Task::Upgrade(release).on(snapshot));
         }
         for step in &plan.recovery.steps {
             let command = match step {
@@ -78,6 +94,33 @@ impl PlannedCommand {
         }
         steps
     }
+}
+
+/// The release to upgrade to, if a bug has made the `earlier` recovery fail.
+fn upgrade(snapshot: &Snapshot, earlier: Option<&RecoveryFacts>) -> Option<Release> {
+    if bugs::auto_detect_fails(snapshot) {
+        return Some(Release::V6_5_11);
+    }
+    bugs::of_recovery(snapshot, earlier)?.upgrade_to(snapshot)
+}
+
+/// The way on after a recovery that has failed, if these `steps` run it again.
+pub(crate) fn after_failure(
+    snapshot: &Snapshot,
+    steps: &[PlannedCommand],
+) -> Option<PlannedCommand> {
+    let failed = Progress::facts(snapshot).filter(|it| it.stage == RecoveryStage::Failed)?;
+    let again = PlannedCommand::RecoverAgain(upgrade(snapshot, Some(&failed)));
+    steps.iter().any(PlannedCommand::gives_up).then_some(again)
+}
+
+/// Whether a recovery that failed has made all stores of the plan Tombstone, so that none is left
+/// to decide about.
+pub(crate) fn is_repeat(snapshot: &Snapshot, plan: &Plan) -> bool {
+    Progress::facts(snapshot).is_some_and(|earlier| {
+        earlier.stage == RecoveryStage::Failed
+            && plan.given_up().iter().all(|store| earlier.named.contains(store))
+    })
 }
 
 fn checks(snapshot: &Snapshot, tables: impl Iterator<Item = TableId>) -> Vec<PlannedCommand> {

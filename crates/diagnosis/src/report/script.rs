@@ -1,71 +1,183 @@
-//! A cure as a Bash script that waits where the cure waits, and stops at the first failure.
+//! A cure as a Bash script. It waits where the cure waits, and stops at the first failure with its
+//! reason. It runs only commands that the tests run against a simulated cluster; others it shows.
 
 use std::collections::BTreeSet;
 
-use text::{Lang, text};
+use sim::store::Engine;
+use text::Lang;
 
 use crate::cure::commands::{PlannedCommand, Tool};
+use crate::cure::deploy::Task;
 use crate::cure::waits::Until;
 use crate::findings::Cure;
 
-/// The beginnings of the words that an operator has to replace in a command.
+/// The variables of `script.sh` that hold its messages, with the keys of those.
+const MESSAGES: [(&str, &str); 7] = [
+    ("stopped", "script-stopped"),
+    ("declined", "script-declined"),
+    ("failed", "script-failed"),
+    ("unexpected", "script-unexpected"),
+    ("not_recovered", "script-not-recovered"),
+    ("too_late", "script-too-late"),
+    ("waiting", "script-waiting"),
+];
+
+/// The words that an operator has to replace in a shell command. Those that end in `_` go on with a
+/// number or a label's name.
 const PLACEHOLDERS: [&str; 9] = [
     "CLUSTER_NAME",
+    "CLUSTER_ID",
+    "ALLOC_ID",
     "PD_ADDRESS",
+    "LABEL",
+    "VALUE",
     "NEW_",
     "ADDRESS_OF_",
     "HOST_OF_",
-    "DATA_DIR_OF_",
-    "CURRENT_TIME",
-    "NAMESPACE",
-    "POD",
 ];
 
-/// The whole script. It asks before a step that gives up stores or is done by hand.
+/// The whole script. It asks before a step that deletes data or depends on what the operator sees.
 pub fn script(cure: &Cure, lang: Lang) -> String {
-    let mut lines = vec![include_str!("script.sh").to_owned()];
-    let shell = cure.steps.iter().filter(|step| step.tool() == Tool::Shell);
-    let commands = Vec::from_iter(shell.map(PlannedCommand::command));
-    let words = commands.iter().flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'));
-    let open = BTreeSet::from_iter(
-        words.filter(|word| PLACEHOLDERS.iter().any(|it| word.starts_with(it))),
-    );
-    if !open.is_empty() {
-        let words = Vec::from_iter(open).join(", ");
-        lines
-            .push(format!("echo {} >&2; exit 64\n", quoted(&text!(lang, "script-replace", words))));
-    }
+    let messages = MESSAGES.map(|(name, key)| format!("{name}={}", quoted(lang.text(key))));
+    let mut lines = vec![include_str!("script.sh").replace("# TEXTS", &messages.join("\n"))];
+
+    lines.push("cure() {".to_owned());
     for (steps, number) in cure.numbered(lang).into_iter().zip(1..) {
-        let note = quoted(&format!("{number}. {}", steps[0].note(lang)));
-        // What follows a look at the stores depends on what it shows.
-        let is_look = matches!(steps[0], PlannedCommand::FindRegion(_));
-        let must_ask = steps[0].gives_up() || steps[0].tool() == Tool::Manual;
-        lines.push(format!("{} {note}", if must_ask { "confirm" } else { "echo" }));
-        lines.extend(steps.iter().filter(|step| step.tool() != Tool::Manual).map(line));
-        if is_look {
-            lines.push(format!("confirm {}", quoted(lang.text("script-go-on"))));
-        }
-        lines.push(String::new());
+        lines.push(format!("    step {number} {}", quoted(&steps[0].note(lang))));
+        lines.extend(of_steps(steps, lang).into_iter().map(|line| format!("    {line}")));
     }
+    lines.push("}\n".to_owned());
+
+    // Nothing that is missing may show only halfway through the cure.
+    let run = Vec::from_iter(cure.steps.iter().filter(|step| is_run(step)));
+    let open = BTreeSet::from_iter(run.iter().flat_map(|step| placeholders(step)));
+    if !open.is_empty() {
+        // The brackets keep the pattern out of the operator's search and replace.
+        let words = open.iter().map(|word| format!("[{}]{}", &word[..1], &word[1..]));
+        let pattern = quoted(&Vec::from_iter(words).join("|"));
+        lines.push(format!("left=$(declare -f cure | grep -owE {pattern} | sort -u) || :"));
+        let message = quoted(lang.text("script-replace"));
+        lines.push(format!("[[ -z $left ]] || printf '%s\\n' {message} \"$left\" >&2"));
+        lines.push("[[ -z $left ]] || exit 64".to_owned());
+    }
+    if run.iter().any(|step| step.command().starts_with("pd-ctl")) {
+        lines.push(": \"${PD_CTL:?}\"".to_owned());
+    }
+    if run.iter().any(|step| step.tool() == Tool::Sql) {
+        lines.push(": \"${MYSQL:?}\"".to_owned());
+    }
+    lines.push("cure".to_owned());
+    lines.push(format!("printf '\\n%s\\n' {}\n", quoted(lang.text("script-done"))));
     lines.join("\n")
 }
 
-fn line(step: &PlannedCommand) -> String {
+/// The lines of steps of one kind.
+fn of_steps(steps: &[PlannedCommand], lang: Lang) -> Vec<String> {
+    let confirm = |key| format!("confirm {}", quoted(lang.text(key)));
+    let first = &steps[0];
+    let mut lines = Vec::new();
+    if !is_run(first) {
+        let commands = steps.iter().map(PlannedCommand::command).filter(|it| !it.is_empty());
+        lines.extend(commands.map(|command| format!("echo {}", quoted(&command))));
+        lines.push(confirm(if lines.is_empty() { "script-go-on" } else { "script-by-hand" }));
+        return lines;
+    }
+    if has_condition(first) {
+        lines.push(confirm("script-go-on"));
+    }
+    for step in steps {
+        lines.extend(of_step(step, lang));
+    }
+    if first.task() == Some(&Task::CheckTopology) {
+        lines.push(confirm("script-go-on"));
+    }
+    lines
+}
+
+fn of_step(step: &PlannedCommand, lang: Lang) -> Vec<String> {
     let mut command = step.command();
     if step.tool() == Tool::Sql {
         command = format!("sql {}", quoted(&command));
     }
-    match step.until() {
-        None => command,
-        Some(Until::True) => format!("until [[ $({command}) == true ]]; do sleep 10; done"),
-        Some(Until::Row) => format!("until [[ -n $({command}) ]]; do sleep 10; done"),
-        Some(Until::Says(words)) => format!(
-            "until answer=$({command} || :); [[ $answer == *{}* ]]; do\n    \
-             [[ $answer != *'recovery failed'* ]] || {{ echo \"$answer\"; exit 1; }}\n    \
-             sleep 10\ndone",
-            quoted(words)
-        ),
+    if let Some(until) = step.until() {
+        let mut patterns = quoted(match until {
+            Until::True => "^true$",
+            Until::Row => ".",
+            Until::Says(words) => words,
+        });
+        // Releases differ in the capital. A new leader of PD knows of no recovery.
+        if matches!(step, PlannedCommand::Show(_)) {
+            patterns += " 'recovery [Ff]ailed|No on-going recovery'";
+        }
+        let (minutes, pause_s) = step.patience();
+        return vec![
+            format!("query() {{ {command}; }}"),
+            format!("await {minutes} {pause_s} {patterns}"),
+        ];
     }
+    vec![if let Some(pattern) = expected(step) {
+        format!("expect {} {command}", quoted(pattern))
+    } else if matches!(step.task(), Some(Task::Remove { .. })) {
+        format!("{command} || confirm {}", quoted(lang.text("script-removed-already")))
+    } else if command.starts_with("echo ") {
+        format!("{command} || stop \"$failed\"")
+    } else {
+        format!("run {command}")
+    }]
+}
+
+/// The answer on which the script goes on, for a tool whose exit status does not tell.
+fn expected(step: &PlannedCommand) -> Option<&'static str> {
+    use PlannedCommand as Step;
+    if matches!(step, Step::FindRegion(_)) {
+        Some("NOT_FOUND|NotFound|Tombstone")
+    } else if matches!(step, Step::RecoverPd(_)) {
+        Some("recover success")
+    } else if matches!(step, Step::Delete(_)) {
+        // TiUP's scale-in may have drained the store already.
+        Some("Success!|has been removed")
+    } else if *step == Step::ShowOperators {
+        Some(r"\[|null")
+    } else if step.command().starts_with("pd-ctl") {
+        Some("Success!")
+    } else {
+        None
+    }
+}
+
+/// Whether the script runs a step itself. The simulation has no indexes, no files of logs and no
+/// Kubernetes, and an offline repair is typed on other machines.
+fn is_run(step: &PlannedCommand) -> bool {
+    use PlannedCommand::{CheckTable, RepairOffline, Save};
+    let is_shown = matches!(step, CheckTable(_) | RepairOffline { .. } | Save(_))
+        || step.is_for_operator() && step.until().is_none();
+    step.tool() != Tool::Manual && !is_shown
+}
+
+/// Whether its note asks the operator to decide or to do something first.
+fn has_condition(step: &PlannedCommand) -> bool {
+    use PlannedCommand::{CancelDelete, DeleteTiflashRule};
+    step.is_destructive()
+        || step.is_for_operator()
+        || matches!(step, DeleteTiflashRule(_) | CancelDelete { is_kubernetes: true, .. })
+        || matches!(
+            step.task(),
+            Some(Task::Stop(_) | Task::RestartAll | Task::Reload(Engine::TiFlash, _))
+        )
+}
+
+/// The words of a command that stand for something that the files do not name.
+fn placeholders(step: &PlannedCommand) -> Vec<String> {
+    let command = step.command();
+    let is_placeholder = |word: &&str| {
+        // A masked file calls its tables so. Other names of tables are real, such as `NEW_ORDER`.
+        if step.tool() == Tool::Sql {
+            return word.starts_with("db.table_") || *word == "LABEL";
+        }
+        PLACEHOLDERS.iter().any(|it| word == it || it.ends_with('_') && word.starts_with(it))
+    };
+    let words = command.split(|c: char| !c.is_ascii_alphanumeric() && !"_.".contains(c));
+    words.filter(is_placeholder).map(str::to_owned).collect()
 }
 
 /// A text as one word that the shell does not interpret.

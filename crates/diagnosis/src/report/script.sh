@@ -1,17 +1,60 @@
 #!/usr/bin/env bash
 # PD_CTL is pd-ctl with its address, such as: tiup ctl:v8.5.2 pd -u http://10.0.1.10:2379
 # MYSQL is the SQL client with its login, such as: mysql -h 10.0.1.20 -P 4000 -u root
+# WAIT_MINUTES, if it is set, is the deadline of every wait.
+# shellcheck disable=SC1112,SC2016 # What stands in quotes is text.
+# shellcheck disable=SC2317,SC2329 # No cure calls every function.
 set -euo pipefail
 
-# pd-ctl ends with the status 0 even if PD refuses a command.
-pd-ctl() {
-    local answer
-    answer=$(command ${PD_CTL:?} "$@")
-    printf '%s\n' "$answer"
-    [[ $answer != Failed* ]]
+# TEXTS
+
+client() {
+    local -a words
+    read -ra words <<<"$1"
+    command "${words[@]}" "${@:2}"
 }
-sql() { ${MYSQL:?} --skip-column-names --execute "$1"; }
+pd-ctl() { client "$PD_CTL" "$@"; }
+sql() { client "$MYSQL" --skip-column-names --execute "$1"; }
+curl() { command curl --fail --silent --show-error "$@"; }
+
+step() {
+    number=$1
+    printf '\n%s. %s\n' "$1" "$2"
+}
+stop() {
+    printf '\n%s\n%s\n' "$1" "${stopped/\%/$number}" >&2
+    exit 1
+}
 confirm() {
-    read -r -p "$1 [yes/no] " reply
-    [[ $reply == yes ]]
+    local reply
+    printf '%s [yes/no] ' "$1"
+    read -r reply || reply=no
+    [[ $reply == yes ]] || stop "$declined"
+}
+run() {
+    printf '$ %s\n' "$*"
+    "$@" || stop "$failed"
+}
+
+# expect PATTERN COMMAND…: pd-ctl ends with the status 0 when PD refuses, and tikv-ctl with 255 when
+# a Region is absent. Only their answers tell.
+expect() {
+    local answer
+    printf '$ %s\n' "${*:2}"
+    answer=$("${@:2}" 2>&1) || :
+    printf '%s\n' "$answer"
+    [[ $answer =~ $1 ]] || stop "$unexpected"
+}
+
+# await MINUTES SECONDS PATTERN [FAILURE]: repeats `query` every SECONDS until its answer has
+# PATTERN. It stops after MINUTES, or at an answer with FAILURE.
+await() {
+    local answer waited=0 deadline=$((60 * ${WAIT_MINUTES:-$1}))
+    until answer=$(query) || :; [[ $answer =~ $3 ]]; do
+        [[ -z ${4:-} || ! $answer =~ $4 ]] || stop "$answer"$'\n'"$not_recovered"
+        ((waited < deadline)) || stop "$answer"$'\n'"$too_late"
+        printf '%s: %s/%s s\n' "$waiting" "$waited" "$deadline"
+        sleep "$2"
+        waited=$((waited + $2))
+    done
 }

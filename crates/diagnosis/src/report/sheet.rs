@@ -10,18 +10,16 @@ use sim::{StoreId, TableId};
 use text::{Lang, list, text};
 use unicode_width::UnicodeWidthStr;
 
-use crate::cure::commands::{self, ListedCommand, PlannedCommand};
-use crate::cure::deploy::is_kubernetes;
+use crate::cure::commands::{self, API, ListedCommand, PlannedCommand};
 use crate::cure::shell;
-use crate::findings::bugs;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::forecast::{Forecast, Frequency};
-use crate::recovery::rehearsal::{Chance, Condition, TiflashRepair};
+use crate::recovery::rehearsal::{Chance, TiflashRepair};
+use crate::recovery::steps::{after_failure, is_repeat};
 use crate::recovery::tables::TableLoss;
 use crate::recovery::tiflash::Resets;
 use crate::recovery::tolerance::{self, Level, Loss, Mislabeled};
 use crate::recovery::warning::Warning;
-use crate::releases::LATEST;
 use crate::{Majorities, Plan, Progress, Report};
 use cluster_files::{Problem, Snapshot};
 
@@ -57,21 +55,31 @@ pub struct Entry {
     pub text: String,
     /// The rest of a list, where the line only says how long that is.
     pub rest: Vec<String>,
+    /// The command that the line leads up to. It deletes something, so the page sets it apart.
+    pub command: Option<String>,
 }
 
 impl Entry {
     /// Its text for a terminal or a ticket, where nobody can unfold the rest of a list.
     pub fn folded(&self, lang: Lang) -> String {
-        match self.rest.is_empty() {
-            true => self.text.clone(),
-            false => text!(lang, "report-rest-in-json", line = self.text),
+        match &self.command {
+            Some(command) => text!(lang, "report-with-command", line = self.text, command),
+            None if self.rest.is_empty() => self.text.clone(),
+            None => text!(lang, "report-rest-in-json", line = self.text),
         }
+    }
+}
+
+impl Section {
+    /// The same with its heading in capitals, as a terminal shows it.
+    fn in_capitals(self) -> Section {
+        Section { heading: self.heading.to_uppercase(), ..self }
     }
 }
 
 impl From<String> for Entry {
     fn from(text: String) -> Entry {
-        Entry { text, rest: Vec::new() }
+        Entry { text, ..Entry::default() }
     }
 }
 
@@ -103,16 +111,19 @@ impl Sheet {
             facts.insert(at, Section { heading: lang.text("report-problems").to_owned(), lines });
         }
         let progress = Progress::of(snapshot).filter(|shown| shown.stage != RecoveryStage::Idle);
-        let progress = progress.map(|shown| page.section("report-progress", shown.lines(lang)));
-        let what_if = what_if(report);
+        let way_on = after_failure(snapshot, steps).map(|step| step.note(lang));
+        let progress = progress.map(|shown| {
+            page.section("report-progress", shown.lines(lang).into_iter().chain(way_on).collect())
+        });
+        let what_if = what_if(report).map(Section::in_capitals);
         let (follows, afterwards) = match plan.regions.lost() {
             0 => (page.healthy(), None),
             _ if advice::is_only_what_if(report) => (vec![page.recovered()], None),
-            _ => (page.recovery(), Some(page.afterwards())),
+            _ => (page.recovery(), Some(page.afterwards().in_capitals())),
         };
         let sections = progress.into_iter().chain(what_if).chain(follows).collect();
         let commands = commands::listed(steps, lang);
-        let gives_up = steps.iter().any(PlannedCommand::gives_up);
+        let gives_up = steps.iter().any(PlannedCommand::gives_up) && !is_repeat(snapshot, plan);
         let commands_heading =
             lang.text(if gives_up { "report-commands-if-lost" } else { "report-commands" });
         Sheet { facts, sections, commands_heading, commands, afterwards }
@@ -142,17 +153,33 @@ pub fn tolerance(report: &Report<'_>) -> Vec<String> {
     plan.tolerance(snapshot).iter().map(worst).collect()
 }
 
-/// The remarks on a recovery, beside its losses: TiFlash replicas, and what to do afterwards. Where
-/// no Region has lost its majority, the cost of further failures.
+/// What to know beside the losses of a recovery: about its TiFlash replicas. Where no Region has
+/// lost its majority, the cost of further failures.
 pub fn remarks(report: &Report<'_>) -> Vec<Section> {
     let Report { input: snapshot, plan, forecasts, lang, .. } = report;
     let page = Page { snapshot, plan, forecasts, lang: *lang };
     let rest: Vec<Section> = match plan.regions.lost() {
-        0 => page.finished().map(|_| page.afterwards()).into_iter().chain(page.risks()).collect(),
+        0 => page.risks(),
         _ if advice::is_only_what_if(report) => Vec::new(),
-        _ => page.tiflash(Vec::new()).into_iter().chain([page.afterwards()]).collect(),
+        _ => Vec::from_iter(page.tiflash(Vec::new())),
     };
     what_if(report).into_iter().chain(rest).collect()
+}
+
+/// What to know after the recovery that is planned, or that PD shows as finished.
+pub fn afterwards(report: &Report<'_>) -> Option<Section> {
+    let Report { input: snapshot, plan, forecasts, lang, .. } = report;
+    let page = Page { snapshot, plan, forecasts, lang: *lang };
+    let is_due = match plan.regions.lost() {
+        0 => page.finished().is_some(),
+        _ => !advice::is_only_what_if(report),
+    };
+    is_due.then(|| page.afterwards())
+}
+
+/// What to know about a step that starts stores instead of a recovery.
+pub fn how_to_start(step: &PlannedCommand, lang: Lang) -> String {
+    if step.is_for_operator() { step.note(lang) } else { text!(lang, "plan-start-again") }
 }
 
 /// Says that living stores were named as failed, so that the plan does not read as an outage.
@@ -255,9 +282,11 @@ impl Page<'_> {
     }
 
     fn recovery(&self) -> Vec<Section> {
-        let bring_back = (!self.has_begun()).then(|| self.bring_back());
+        let is_decided = self.has_begun() || is_repeat(self.snapshot, self.plan);
+        let bring_back = (!is_decided).then(|| self.bring_back());
         let mut sections: Vec<Section> = bring_back.into_iter().chain([self.recovered()]).collect();
-        sections.extend(self.tiflash(repairs(self.snapshot, self.forecasts, self.lang)));
+        let tiflash = self.tiflash(repairs(self.snapshot, self.forecasts, self.lang));
+        sections.extend(tiflash.map(Section::in_capitals));
         for (section, number) in sections.iter_mut().zip(1..) {
             section.heading = format!("{number}. {}", section.heading);
         }
@@ -274,26 +303,30 @@ impl Page<'_> {
         {
             lines.push(text!(lang, "report-check", tables = self.tables_named(&affected)));
         }
-        // The command deletes data, so it names only stores that a recovery may give up.
-        let (lost, is_advised) = (plan.given_up(), Warning::against_recovery(plan).is_empty());
-        if 0 < plan.regions.lost()
-            && !lost.is_empty()
-            && (is_advised || self.has_begun())
-            && !is_kubernetes(snapshot)
-        {
-            lines.push(text!(lang, "report-scale-in", command = shell::scale_in(snapshot, &lost)));
-        }
         // Where the names are known, the commands check the tables.
-        let is_unnamed = snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty();
-        let check = is_unnamed.then_some("report-check-all");
+        if snapshot.table_names.is_empty() || !plan.unnamed(snapshot).is_empty() {
+            lines.push(text!(lang, "report-check-all"));
+        }
+        lines.push(text!(lang, "report-remove-tombstone"));
+        lines.push(text!(lang, "report-restart"));
+        let mut section = self.section("report-afterwards", lines);
+
         // The route that deletes a Region from storage came with 7.3. PD: `server/api/router.go`.
         // The knobs cannot tell, because 7.1 stands for 7.2 to 7.4.
         let is_old = snapshot.is_before((7, 3));
-        let storage = (is_old != Some(true)).then_some("report-delete-from-storage");
-        let cache = (is_old != Some(false)).then_some("report-delete-from-cache");
-        let keys = [check, Some("report-remove-tombstone"), Some("report-restart"), storage, cache];
-        lines.extend(keys.into_iter().flatten().map(|key| lang.text(key).to_owned()));
-        self.section("report-afterwards", lines)
+        let mut delete = |key, place: &str| {
+            let command = format!("curl -X DELETE {API}/admin/{place}/region/REGION_ID");
+            section
+                .lines
+                .push(Entry { command: Some(command), ..lang.text(key).to_owned().into() });
+        };
+        if is_old != Some(true) {
+            delete("report-delete-from-storage", "storage");
+        }
+        if is_old != Some(false) {
+            delete("report-delete-from-cache", "cache");
+        }
+        section
     }
 
     /// Whether PD has carried out the command already that the plan is about.
@@ -336,9 +369,7 @@ impl Page<'_> {
         lines.extend(self.rows(rows.collect()));
         let start_again = crate::start_again(self.snapshot, plan);
         if !start_again.is_empty() {
-            let how =
-                if is_kubernetes(self.snapshot) { "plan-pods-down" } else { "plan-start-again" };
-            lines.extend([Entry::default(), lang.text(how).to_owned().into()]);
+            lines.extend([Entry::default(), how_to_start(&start_again[0], lang).into()]);
             lines.extend(start_again.into_iter().map(|start| Entry::from(start.command())));
         }
         Section { heading: lang.text(heading).to_owned(), lines }
@@ -377,6 +408,9 @@ impl Page<'_> {
             false if !Warning::against_recovery(plan).is_empty() => {
                 lang.text("report-recovery-withheld").to_owned()
             }
+            false if is_repeat(self.snapshot, plan) => {
+                text!(lang, "report-recovery-again", command)
+            }
             false => text!(lang, "report-recovery", command),
         };
         Section { heading, lines }
@@ -386,19 +420,12 @@ impl Page<'_> {
     fn course(&self, forecast: &Forecast) -> Vec<String> {
         let Forecast { fails, takes_s, unusual, tables, .. } = forecast;
         let (lang, release) = (self.lang, self.snapshot.name_of(forecast.release));
-        let mut lines = vec![match fails {
-            Chance::Never => text!(lang, "report-finishes", release, seconds = takes_s),
-            Chance::Sometimes(Condition::TiflashAhead(stores)) => {
-                let is_own = self.snapshot.release() == Some(forecast.release);
-                let fixed = match bugs::FORCED_COMMIT.upgrade_to(self.snapshot) {
-                    Some(fixed) if is_own => fixed,
-                    Some(_) | None => LATEST,
-                };
-                let (stores, fixed) = (list(lang, stores), fixed.last_patch());
-                text!(lang, "report-may-fail-by-tiflash", release, stores, fixed)
+        let mut lines = vec![match forecast.risk(self.snapshot) {
+            Some(risk) => risk.text(lang),
+            None if *fails == Chance::Always => {
+                text!(lang, "report-fails", release, seconds = takes_s)
             }
-            Chance::Sometimes(_) => text!(lang, "report-may-fail", release),
-            Chance::Always => text!(lang, "report-fails", release, seconds = takes_s),
+            None => text!(lang, "report-finishes", release, seconds = takes_s),
         }];
         let unavailable = tables.iter().filter(|(_, table)| Frequency::Never < table.unavailable);
         let unavailable: Vec<TableId> = unavailable.map(|(id, _)| *id).collect();
@@ -501,7 +528,7 @@ impl Page<'_> {
         let Page { snapshot, plan, lang, .. } = *self;
         if snapshot.stores.is_empty() || snapshot.regions.is_empty() {
             let no_data = self.section("report-no-data", Vec::new());
-            let afterwards = self.finished().map(|_| self.afterwards());
+            let afterwards = self.finished().map(|_| self.afterwards().in_capitals());
             return [no_data].into_iter().chain(afterwards).collect();
         }
         let heading = match plan.verdict(snapshot) {
@@ -520,9 +547,9 @@ impl Page<'_> {
             _ => Vec::new(),
         };
         let mut sections = vec![self.section(heading, lines)];
-        sections.extend(is_afterwards.then(|| self.afterwards()));
-        sections.extend(self.tiflash(Vec::new()));
-        sections.extend(self.risks());
+        sections.extend(is_afterwards.then(|| self.afterwards().in_capitals()));
+        sections.extend(self.tiflash(Vec::new()).map(Section::in_capitals));
+        sections.extend(self.risks().into_iter().map(Section::in_capitals));
         sections
     }
 
@@ -578,7 +605,8 @@ impl Page<'_> {
     fn first(&self, count: usize, mut lines: Vec<String>) -> Vec<Entry> {
         let rest = lines.split_off(count.min(lines.len()));
         let more = rest.len();
-        let last = (0 < more).then(|| Entry { text: text!(self.lang, "report-more", more), rest });
+        let text = text!(self.lang, "report-more", more);
+        let last = (0 < more).then_some(Entry { text, rest, command: None });
         lines.into_iter().map(Entry::from).chain(last).collect()
     }
 

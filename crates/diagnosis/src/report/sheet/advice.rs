@@ -13,6 +13,7 @@ use crate::cure::commands::PlannedCommand;
 use crate::findings::Cure;
 use crate::recovery::bring_back::BringBack;
 use crate::recovery::rehearsal::Chance;
+use crate::recovery::steps::{after_failure, is_repeat};
 use crate::recovery::warning::Warning;
 use crate::{Majorities, Progress, Report};
 
@@ -32,6 +33,11 @@ pub fn headline(report: &Report<'_>) -> Option<String> {
     let Report { input, plan, lang, .. } = report;
     if let Some(shown) = begun(report) {
         return Some(shown.lines(*lang).swap_remove(0));
+    }
+    if is_repeat(input, plan)
+        && let Some(way_on) = after_failure(input, &report.recovery)
+    {
+        return Some(way_on.note(*lang));
     }
     let living = living(report);
     if plan.regions.lost() == 0 && plan.assumed_to_return.is_empty() && living.is_empty() {
@@ -101,14 +107,18 @@ pub fn starts(report: &Report<'_>) -> Vec<Cure> {
         return Vec::new();
     }
     let starts = crate::start_again(report.input, &report.plan).into_iter();
-    starts.map(|start| Cure { gives_up: Vec::new(), steps: vec![start] }).collect()
+    starts
+        .map(|start| Cure { gives_up: Vec::new(), is_repeat: false, steps: vec![start] })
+        .collect()
 }
 
 /// The recovery, or the checks that remain after it.
 pub fn recovery(report: &Report<'_>) -> Option<Cure> {
     let steps = report.recovery.clone();
-    let gives_up = steps.iter().any(PlannedCommand::gives_up).then(|| report.plan.given_up());
-    (!steps.is_empty()).then(|| Cure { gives_up: gives_up.unwrap_or_default(), steps })
+    let recovers = steps.iter().any(PlannedCommand::gives_up);
+    let gives_up = if recovers { report.plan.given_up() } else { Vec::new() };
+    let is_repeat = recovers && is_repeat(report.input, &report.plan);
+    (!steps.is_empty()).then_some(Cure { gives_up, is_repeat, steps })
 }
 
 /// The stores that were named as failed although PD shows them as Up.

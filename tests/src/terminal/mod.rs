@@ -1,0 +1,153 @@
+//! Runs a Bash script against a simulated cluster. Each tool that it calls is a stand-in, which
+//! passes the call to the cluster and ends with the exit status of the real tool.
+
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use scenario::{Run, parse};
+use tempfile::TempDir;
+use view::console::Status;
+
+use crate::console::{last_answer, type_line};
+use crate::operator::cluster;
+use crate::project;
+
+/// A script that calls `kubectl` fails its test, and never reaches a real one.
+const TOOLS: [&str; 9] =
+    ["pd-ctl", "tiup", "mysql", "curl", "tikv-ctl", "pd-recover", "jq", "sleep", "kubectl"];
+
+/// A script that calls more tools than these would never end.
+const MOST_CALLS: usize = 1_000;
+
+/// How a script has ended.
+pub struct Ended {
+    pub status: i32,
+    /// Its standard output and its errors, as a terminal shows them.
+    pub output: String,
+    /// How often it has called a tool.
+    pub calls: usize,
+}
+
+/// Runs the script to its end. `agrees` answers each of its questions, given the output so far.
+pub fn run_script(
+    script: &str,
+    run: &mut Run,
+    wait_minutes: u64,
+    mut agrees: impl FnMut(&mut Run, &str) -> bool,
+) -> Ended {
+    let folder = TempDir::new().expect("a folder can be made");
+    let stand_in = project::root().join("tests/src/terminal/stand-in.sh");
+    for tool in TOOLS {
+        symlink(&stand_in, folder.path().join(tool)).expect("the folder is new");
+    }
+    fs::write(folder.path().join("cure.sh"), script).expect("the folder is new");
+
+    // Calls and output share one pipe, and so do answers and typed replies. That keeps their order.
+    let mut bash = Command::new("bash")
+        .args(["-c", r#"PATH=$PWD:$PATH exec bash cure.sh 2>&1 3>&1 4<&0"#])
+        .current_dir(&folder)
+        .envs([("PD_CTL", "pd-ctl -u http://127.0.0.1:2379"), ("MYSQL", "mysql -u root")])
+        .env("WAIT_MINUTES", wait_minutes.to_string())
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("bash starts");
+    let mut keyboard = bash.stdin.take().expect("it is piped");
+    let mut screen = BufReader::new(bash.stdout.take().expect("it is piped"));
+
+    let (mut output, mut calls, mut byte) = (Vec::new(), 0, [0]);
+    while screen.read(&mut byte).expect("bash writes") == 1 {
+        if byte == [0] {
+            calls += 1;
+            assert!(calls < MOST_CALLS, "it never ends:\n{}", String::from_utf8_lossy(&output));
+            let (status, answer) = Call::read(&mut screen).answer(run, folder.path());
+            write!(keyboard, "{status}\0{answer}\0").expect("the stand-in reads");
+            continue;
+        }
+        output.extend(byte);
+        if output.ends_with(b"[yes/no] ") {
+            let reply = if agrees(run, &String::from_utf8_lossy(&output)) { "yes" } else { "no" };
+            writeln!(keyboard, "{reply}").expect("the script reads");
+            output.push(b'\n');
+        }
+    }
+    let status = bash.wait().expect("bash ends").code().expect("no signal ends it");
+    Ended { status, output: String::from_utf8_lossy(&output).into_owned(), calls }
+}
+
+/// What a stand-in has sent.
+struct Call {
+    tool: String,
+    /// The standard input of `jq`.
+    input: String,
+    arguments: Vec<String>,
+}
+
+impl Call {
+    fn read(pipe: &mut impl BufRead) -> Call {
+        let mut field = || {
+            let mut bytes = Vec::new();
+            pipe.read_until(0, &mut bytes).expect("the stand-in writes");
+            bytes.pop();
+            String::from_utf8(bytes).expect("it writes text")
+        };
+        let count: usize = field().parse().expect("the number of arguments comes first");
+        Call { tool: field(), input: field(), arguments: (0..count).map(|_| field()).collect() }
+    }
+
+    /// The exit status and the text of the real tool.
+    fn answer(mut self, run: &mut Run, folder: &Path) -> (u8, String) {
+        let last = self.arguments.last().cloned().unwrap_or_default();
+        let has_fail = self.arguments.iter().any(|it| it == "--fail");
+        self.arguments.retain(|it| !["--fail", "--silent", "--show-error"].contains(&it.as_str()));
+        let quoted = |word: &String| match word.strip_prefix("--jq=") {
+            Some(filter) => format!("--jq='{filter}'"),
+            None => word.clone(),
+        };
+        let arguments = Vec::from_iter(self.arguments.iter().map(quoted));
+        let line = format!("{} {}", self.tool, arguments.join(" "));
+        match self.tool.as_str() {
+            "sleep" => typed(run, &format!("wait {last}s"), 1),
+            "jq" => {
+                let answer = jq::filter(&self.input, &last);
+                (if answer.starts_with("jq: ") { 5 } else { 0 }, answer.trim_end().to_owned())
+            }
+            "pd-ctl" => typed(run, &line, 0),
+            "tikv-ctl" => typed(run, &line, 255),
+            "pd-recover" => typed(run, &line, 1),
+            "curl" => typed(run, &line, if has_fail { 22 } else { 0 }),
+            // In batch mode, the client prints nothing but rows.
+            "mysql" => match typed(run, &last, 1) {
+                (0, answer) if !answer.contains(" in set") => (0, String::new()),
+                other => other,
+            },
+            "tiup" => {
+                if last == "scale-out.yml" {
+                    let file = fs::read_to_string(folder.join(&last)).expect("it was written");
+                    typed(run, &format!("echo '{}' > {last}", file.trim()), 1);
+                }
+                let begun = typed(run, &line, 1);
+                if !cluster(run).tiup().is_busy() {
+                    return begun;
+                }
+                type_line(run, "wait until tiup finished for at most 2h");
+                (u8::from(cluster(run).tiup().has_failed()), type_line(run, "tiup cluster audit"))
+            }
+            _ => panic!("the simulation cannot answer {line}"),
+        }
+    }
+}
+
+/// Types a line. The tool ends with the status `failure` if the cluster refuses it.
+fn typed(run: &mut Run, line: &str, failure: u8) -> (u8, String) {
+    let request = parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+    let text = type_line(run, line).trim_end().to_owned();
+    match last_answer(run, &request) {
+        Some(answer) if answer.status == Status::Done => (0, text),
+        Some(_) => (failure, text),
+        None => (0, String::new()),
+    }
+}

@@ -1,0 +1,250 @@
+//! The scripts of `diagnose --script` are run against simulated clusters: the cases of
+//! `tests/plans/cures.txt`, which describes its format.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use diagnosis::cure::commands::{PlannedCommand, Tool};
+use diagnosis::cure::deploy::Task;
+use diagnosis::findings::Cure;
+use diagnosis::report::script::script;
+use scenario::{Run, library};
+use sim::tiup::Nodes;
+use sim::{Release, StoreId};
+use tests::console::type_line;
+use tests::exam::{self, truth};
+use tests::operator::{self, cluster};
+use tests::project;
+use tests::script::cluster_of;
+use tests::terminal::{Ended, run_script};
+use view::Lang;
+
+/// What an operator puts in for the placeholders.
+const REPLACEMENTS: [(&str, &str); 4] = [
+    ("CLUSTER_NAME", "prod"),
+    ("PD_ADDRESS", "127.0.0.1"),
+    ("ALLOC_ID", "900000000"),
+    ("NEW_", "new-"),
+];
+
+/// Every kind of step, as [`kind`] names it.
+const KINDS: &str = "AddLearner AutoDetect CancelDelete CheckMount CheckNetwork CheckPdData \
+    CheckTable CheckTopology Delete DeleteMember DeleteTiflashRule DescribeMember DescribeStores \
+    Display FindRegion Forget FreeDisk MayFail PauseWrites RebuildPd RecoverAgain RecoverPd Reload \
+    Remove RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
+    RepairOffline ResignLeader Restart RestartAll Save ScaleOut ScaleOutPd Set SetTiflashReplica \
+    Show ShowOperators Start StartPd Stop Upgrade \
+    AllRegions Members NoLearners NoRecovery Removed TiflashReady Tombstone Up UpCount";
+
+/// A block of the file.
+struct Case(String);
+
+impl Case {
+    fn all() -> Vec<Case> {
+        let text = fs::read_to_string(project::root().join("tests/plans/cures.txt"));
+        let text = text.expect("the file is there").replace("\n    ", " ");
+        let blocks = text.split("\n\n").filter(|block| block.starts_with("case "));
+        blocks.map(|block| Case(block.to_owned())).collect()
+    }
+
+    fn values(&self, key: &str) -> impl Iterator<Item = &str> {
+        self.0.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix(' '))
+    }
+
+    fn value(&self, key: &str) -> &str {
+        self.values(key).next().unwrap_or_default()
+    }
+
+    fn releases(&self) -> impl Iterator<Item = Release> {
+        self.value("releases").split(' ').map(|name| Release::from_name(name).expect(name))
+    }
+
+    /// The cluster with its fault.
+    fn broken(&self, release: Release) -> Run {
+        let (scenario, steps) = match self.value("incident").split_once(' ') {
+            Some((id, steps)) => {
+                (library::load(id).expect(id), steps.parse::<usize>().expect(steps))
+            }
+            None => (cluster_of("cure", &self.value("cluster").replace("; ", "\n")), 0),
+        };
+        let mut run = Run::of_releases(scenario, &[release], None).expect("it can run");
+        for _ in 0..steps {
+            run.start_next_step();
+            run.finish_script();
+        }
+        type_lines(&mut run, self.value("fault"));
+        run
+    }
+
+    /// The cure that the diagnosis of the cluster's files gives.
+    fn cure(&self, run: &mut Run) -> Result<Cure, String> {
+        let mut files = operator::files(run);
+        files.retain(|(name, _)| !self.values("without").any(|end| name.ends_with(end)));
+        for added in self.values("with") {
+            let (name, text) = added.split_once(' ').expect("a file has a name");
+            files.push((name.to_owned(), text.replace("\\n", "\n").replace("\\t", "\t")));
+        }
+        for edit in self.values("edit") {
+            let (from, to) = edit.split_once(" => ").expect("an edit has two sides");
+            files.iter_mut().for_each(|(_, text)| *text = text.replace(from, to));
+        }
+        let findings = exam::report(&operator::read(&files)).findings;
+        let (code, number) = self.value("cure").split_once(':').expect("a cure has a number");
+        let finding = findings.iter().find(|finding| finding.code.name() == code);
+        let cure = finding.and_then(|it| it.cures.get(number.parse::<usize>().ok()? - 1));
+        cure.cloned().ok_or_else(|| format!("no such cure among {:?}", exam::codes(&findings)))
+    }
+
+    /// Runs the script, does by hand what it asks for, and checks that the cluster is sound then.
+    fn cures(&self, cure: &Cure, mut run: Run) -> Result<(), String> {
+        let mut by_hand = self.values("by-hand");
+        let ended = run_script(&filled_in(cure), &mut run, 40, |run, output| {
+            let step = current_step(cure, output);
+            let is_by_hand = step.tool() == Tool::Manual
+                || step.is_for_operator()
+                || matches!(step, PlannedCommand::RepairOffline { .. });
+            if is_by_hand && !matches!(step, PlannedCommand::MayFail(_)) {
+                type_lines(run, by_hand.next().unwrap_or_default());
+            }
+            !output.contains("TiUP has failed")
+        });
+        if ended.status != 0 || !ended.output.contains("All steps are done") {
+            return Err(ended.output);
+        }
+        type_lines(&mut run, self.value("then"));
+        if !self.value("leaves").is_empty() {
+            return Ok(());
+        }
+        let mut faults = Vec::new();
+        for pause in ["wait 70s", "wait 3m", "wait 12m"] {
+            type_line(&mut run, pause);
+            faults = truth::faults(cluster(&run));
+            if faults.is_empty() {
+                break;
+            }
+        }
+        // TiUP's later commands fail at a lost node that it still knows.
+        if cure.steps.iter().any(|it| kind(it) == "Remove" && !it.is_for_operator()) {
+            let (cluster, members) = (cluster(&run), cluster(&run).pd().members());
+            let runs = |id: StoreId| cluster.store(id).is_some_and(|store| store.is_running());
+            if !cluster.tiup_nodes(&Nodes::All).iter().all(|node| runs(node.id))
+                || members.deployed().filter(|it| members.is_running(*it)).count() != 3
+                || members.deployed().count() != 3
+            {
+                faults.push("TiUP's topology is not clean".to_owned());
+            }
+        }
+        if faults.is_empty() { Ok(()) } else { Err(format!("{}\nleaves {faults:?}", ended.output)) }
+    }
+
+    /// Spoils the cure, and checks that the script stops and says why.
+    fn stops(&self, cure: &Cure, mut run: Run) -> Result<(), String> {
+        type_lines(&mut run, self.value("spoiled"));
+        let reason = self.value("says");
+        let Ended { status, output, .. } =
+            run_script(&filled_in(cure), &mut run, 14, |_, _| !reason.contains("not yes"));
+        let last_step = output.rsplit("\n\n").take(2).collect::<String>();
+        let has_reason = !reason.is_empty() && last_step.contains(reason);
+        if status == 1 && has_reason && last_step.contains("Stopped in step") {
+            return Ok(());
+        }
+        Err(format!("it has to stop with {reason:?}:\n{output}"))
+    }
+}
+
+/// Types lines that have `; ` between them.
+fn type_lines(run: &mut Run, lines: &str) {
+    for line in lines.split("; ").filter(|line| !line.is_empty()) {
+        scenario::parse(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+        type_line(run, line);
+    }
+}
+
+fn filled_in(cure: &Cure) -> String {
+    REPLACEMENTS.iter().fold(script(cure, Lang::En), |text, (from, to)| text.replace(from, to))
+}
+
+/// The step whose number the script has printed last.
+fn current_step<'a>(cure: &'a Cure, output: &str) -> &'a PlannedCommand {
+    let number = output.lines().rev().find_map(|line| line.split_once(". ")?.0.parse().ok());
+    let number: usize = number.expect("a question belongs to a step");
+    &cure.numbered(Lang::En)[number - 1][0]
+}
+
+/// The name of a step's variant, or of its task's or its wait's.
+fn kind(step: &PlannedCommand) -> String {
+    let debug = match (step, step.task()) {
+        (PlannedCommand::Await(wait), _) => format!("{wait:?}"),
+        (_, Some(task)) => format!("{task:?}"),
+        (_, None) => format!("{step:?}"),
+    };
+    debug.chars().take_while(char::is_ascii_alphabetic).collect()
+}
+
+/// `CURES=NAME` runs the cases that have this in their names.
+#[test]
+fn every_script_cures_its_cluster_and_stops_at_a_failure() {
+    let chosen = std::env::var("CURES").unwrap_or_default();
+    let (mut steps, mut wrong) = (Vec::new(), Vec::new());
+    for case in Case::all().iter().filter(|case| case.value("case").contains(&chosen)) {
+        for release in case.releases() {
+            let mut run = case.broken(release);
+            let tried = case.cure(&mut run).and_then(|cure| {
+                steps.extend(cure.steps.clone());
+                case.cures(&cure, run)?;
+                case.stops(&cure, case.broken(release))
+            });
+            if let Err(error) = tried {
+                wrong.push(format!("=== {}, {release}: {error}", case.value("case")));
+            }
+        }
+    }
+    let kinds = BTreeSet::from_iter(steps.iter().map(kind));
+    save_for_shellcheck(&cure_of(steps));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let untried = Vec::from_iter(KINDS.split(' ').filter(|it| !kinds.contains(*it)));
+    let unlisted = Vec::from_iter(kinds.iter().filter(|it| KINDS.split(' ').all(|k| k != *it)));
+    assert!(untried.is_empty() || !chosen.is_empty(), "no case has {untried:?}");
+    assert!(unlisted.is_empty(), "KINDS lacks {unlisted:?}");
+}
+
+/// `cargo xtask test shell` checks these files.
+fn save_for_shellcheck(all: &Cure) {
+    for lang in Lang::ALL {
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("cures-{}.sh", lang.tag()));
+        fs::write(path, script(all, lang)).expect("Cargo has made the folder");
+    }
+}
+
+fn cure_of(steps: Vec<PlannedCommand>) -> Cure {
+    Cure { gives_up: Vec::new(), is_repeat: false, steps }
+}
+
+#[test]
+fn no_placeholder_reaches_a_cluster() {
+    let set = |table: &str, label: &str| PlannedCommand::SetTiflashReplica {
+        table: table.to_owned(),
+        count: 1,
+        before: 1,
+        labels: vec![label.to_owned()],
+    };
+    let start = Task::Start(vec![StoreId(4)]).on(&Default::default());
+    let mut run = Run::of_releases(cluster_of("cure", "store 1 tikv"), &[Release::V8_5_8], None)
+        .expect("it can run");
+    for (step, left) in [
+        (start, "ADDRESS_OF_STORE_4"),
+        (PlannedCommand::RecoverPd(None), "CLUSTER_ID"),
+        (set("db.table_106", "zone"), "db.table_106"),
+        (set("shop.orders", "a\"b"), "LABEL"),
+    ] {
+        // The operator has replaced the others, and overlooked this one.
+        let script = filled_in(&cure_of(vec![PlannedCommand::ShowOperators, step]));
+        let Ended { status, output, calls } = run_script(&script, &mut run, 1, |_, _| true);
+        assert_eq!((status, calls, output.lines().last()), (64, 0, Some(left)), "{output}");
+    }
+    for label in ["$region", "机房", "data center"] {
+        let script = script(&cure_of(vec![set("tpcc.NEW_ORDER", label)]), Lang::En);
+        assert!(script.contains(&format!("LABELS \"{label}\";'")) && !script.contains("exit 64"));
+    }
+}
