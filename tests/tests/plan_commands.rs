@@ -368,7 +368,7 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     };
     for text in printed(&mut run) {
         let (before, _) = text.rsplit_once("remove-failed-stores 1,2").expect("it is offered");
-        assert!(before.contains("is ahead: 4. Then upgrade to 7.5.8"), "{text}");
+        assert!(before.contains("is ahead: 4 (tikv#18197). Then upgrade to 7.5.8"), "{text}");
     }
 
     type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");

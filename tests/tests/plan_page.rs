@@ -210,7 +210,7 @@ fn store_that_would_help_comes_with_the_command_that_starts_it() {
 #[test]
 fn long_list_can_be_unfolded() {
     let text = html(&cluster("06-8.5.7"), Some(&BTreeSet::from([StoreId(1)])));
-    let (_, text) = text.split_once("IF MORE FAILS").expect("no majority is lost");
+    let (_, text) = text.split_once("If more fails").expect("no majority is lost");
     let (_, rest) = text.split_once("<summary>… and ").expect("more stores could fail");
     let (count, rest) = rest.split_once(" more</summary>").expect("it says how many");
     let (rest, _) = rest.split_once("</details>").expect("they follow");

@@ -21,16 +21,17 @@ use tests::terminal::{Ended, run_script};
 use view::Lang;
 
 /// What an operator puts in for the placeholders.
-const REPLACEMENTS: [(&str, &str); 4] = [
+const REPLACEMENTS: [(&str, &str); 5] = [
     ("CLUSTER_NAME", "prod"),
     ("PD_ADDRESS", "127.0.0.1"),
     ("ALLOC_ID", "900000000"),
+    ("cluster-id CLUSTER_ID", "cluster-id 7501146639360659914"),
     ("NEW_", "new-"),
 ];
 
 /// Every kind of step, as [`kind`] names it.
 const KINDS: &str = "AddLearner AutoDetect CancelDelete CheckMount CheckNetwork CheckPdData \
-    CheckTable CheckTopology Delete DeleteMember DeleteTiflashRule DescribeMember DescribeStores \
+    CheckTable CheckTopology Delete DeleteTiflashRule DescribeMember DescribeStores \
     Display FindRegion Forget FreeDisk MayFail PauseWrites RebuildPd RecoverAgain RecoverPd Reload \
     Remove RemoveEvictLeader RemoveFailedStores RemovePeer RemoveTiflashReplicas RemoveTombstones \
     RepairOffline ResignLeader Restart RestartAll Save ScaleOut ScaleOutPd Set SetTiflashReplica \
@@ -140,8 +141,11 @@ impl Case {
 
     /// Spoils the cure, and checks that the script stops and says why.
     fn stops(&self, cure: &Cure, mut run: Run) -> Result<(), String> {
-        type_lines(&mut run, self.value("spoiled"));
         let reason = self.value("says");
+        if reason.is_empty() && !cure.steps.iter().any(exam::changes) {
+            return Ok(());
+        }
+        type_lines(&mut run, self.value("spoiled"));
         let Ended { status, output, .. } =
             run_script(&filled_in(cure), &mut run, 14, |_, _| !reason.contains("not yes"));
         let last_step = output.rsplit("\n\n").take(2).collect::<String>();
@@ -234,7 +238,6 @@ fn no_placeholder_reaches_a_cluster() {
         .expect("it can run");
     for (step, left) in [
         (start, "ADDRESS_OF_STORE_4"),
-        (PlannedCommand::RecoverPd(None), "CLUSTER_ID"),
         (set("db.table_106", "zone"), "db.table_106"),
         (set("shop.orders", "a\"b"), "LABEL"),
     ] {

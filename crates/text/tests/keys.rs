@@ -96,13 +96,14 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 39] = [
+const NOT_OURS: [&str; 40] = [
     // What the real tools print and log.
     "view/src/console/answer/",
     "view/src/console/log",
     "commands/src/error.rs",
     "commands/src/pd.rs",
     "commands/src/pd_config.rs",
+    "commands/src/pd_members.rs",
     "commands/src/queries.rs",
     "commands/src/recovery.rs",
     "commands/src/rules.rs",

@@ -196,9 +196,9 @@ fn notices(lines: Vec<String>, lang: Lang) -> Html {
     }
 }
 
-/// A text with the full stop that a line of a terminal does without. A command gets none.
+/// A text with the full stop that a line of a terminal does without. A bare query gets none.
 fn sentence(text: &str, lang: Lang) -> Html {
-    if text.ends_with(['.', '。', ':', '：', '`', ';']) || text.contains("SELECT ") {
+    if text.ends_with(['.', '。', ':', '：', ';']) || text.contains("SELECT ") {
         return terms::with_code(text);
     }
     terms::with_code(&text!(lang, "plan-page-sentence", text))

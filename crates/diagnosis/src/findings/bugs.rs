@@ -103,6 +103,10 @@ impl Bug {
         snapshot.release().is_some_and(|release| (self.is_in)(&release.knobs())).then_some(self)
     }
 
+    pub(crate) fn is_in_release(&self, release: Release) -> bool {
+        (self.is_in)(&release.knobs())
+    }
+
     /// The first later release of the cluster's line without the bug.
     pub(crate) fn fixed_in_line(&self, snapshot: &Snapshot) -> Option<Release> {
         self.later_in_line(snapshot).next()

@@ -2,6 +2,7 @@
 
 use cluster_files::Snapshot;
 use sim::health::Code;
+use sim::health::log::Message;
 
 use super::{Context, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
@@ -56,6 +57,12 @@ pub(super) fn add(input: &Snapshot, count: usize) -> Vec<PlannedCommand> {
         [PlannedCommand::DescribeMember(number), Task::ScaleOutPd.on(input), joined]
     };
     (1..=count).flat_map(one).collect()
+}
+
+/// Whether PD refuses stores for their cluster ID, and shows no store of its own.
+pub(super) fn may_have_lost_data(context: Context<'_>) -> bool {
+    let mut messages = context.input.sightings.iter().map(|sighting| sighting.message);
+    context.input.stores.is_empty() && messages.any(|it| it == Message::ClusterIdMismatch)
 }
 
 /// A PD with empty disks has formed a new cluster. It gets the ID that the stores hold, and they

@@ -223,6 +223,9 @@ impl<'a> Context<'a> {
                 Explanation::new(Prognosis::Stays).cured_by([Task::Display.on(self.input)])
             }
             Code::PdNoMajority | Code::PdMemberDown => members::down(self),
+            Code::StartRefused if members::may_have_lost_data(self) => {
+                members::data_lost(self, None)
+            }
             Code::StartRefused => starts::refused(self, found),
             Code::RecoveryDamage => outages::recovery_damage(self, found),
             Code::DeadLearner => replicas::dead_learner(self, found),

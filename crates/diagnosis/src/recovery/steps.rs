@@ -97,7 +97,7 @@ impl PlannedCommand {
 }
 
 /// The release to upgrade to, if a bug has made the `earlier` recovery fail.
-fn upgrade(snapshot: &Snapshot, earlier: Option<&RecoveryFacts>) -> Option<Release> {
+pub(super) fn upgrade(snapshot: &Snapshot, earlier: Option<&RecoveryFacts>) -> Option<Release> {
     if bugs::auto_detect_fails(snapshot) {
         return Some(Release::V6_5_11);
     }

@@ -6,9 +6,11 @@ use sim::TableId;
 use sim::region::{Peer, PeerRole};
 use sim::store::Engine;
 
+use crate::findings::bugs;
 use crate::recovery::rehearsal::TiflashRepair;
+use crate::recovery::steps;
 use crate::recovery::tables::TableIds;
-use crate::{Forecast, Plan};
+use crate::{Forecast, Plan, Progress};
 use cluster_files::Snapshot;
 
 /// The tables to reset after the planned recovery.
@@ -40,6 +42,15 @@ impl Resets {
                 Some(TiflashRepair::Nothing | TiflashRepair::Unknown) if is_whole => {}
                 Some(_) | None => resets.assumed.extend((0 < table.hit).then_some(table.id)),
             }
+        }
+        // No forecast knows of the learners that a failed recovery has destroyed already.
+        if let Some(earlier) = Progress::facts(snapshot)
+            && let Some(release) = steps::upgrade(snapshot, Some(&earlier)).or(snapshot.release())
+            && bugs::DEAD_LEARNERS.is_in_release(release)
+        {
+            let ids = TableIds::of(snapshot);
+            let hit = snapshot.with_ranges().iter().filter(|it| earlier.destroyed.contains(&it.id));
+            resets.assumed.extend(hit.flat_map(|region| ids.of_region(region)));
         }
         // An unnamed ID may be a partition of any table that has no learners under its own ID. A
         // Region without keys may belong to any table.

@@ -136,9 +136,7 @@ fn expected(step: &PlannedCommand) -> Option<&'static str> {
     } else if matches!(step, Step::Delete(_)) {
         // TiUP's scale-in may have drained the store already.
         Some("Success!|has been removed")
-    } else if *step == Step::ShowOperators {
-        Some(r"\[|null")
-    } else if step.command().starts_with("pd-ctl") {
+    } else if step.command().starts_with("pd-ctl") && *step != Step::ShowOperators {
         Some("Success!")
     } else {
         None
