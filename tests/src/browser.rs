@@ -49,6 +49,10 @@ const AT_REST: &str =
         return busy() ? rest() : true;
     })();";
 
+/// Resolves when the browser has laid out and painted once more. A hidden tab does neither.
+const NEXT_FRAME: &str = "return document.hidden
+    || new Promise(done => requestAnimationFrame(() => setTimeout(done)));";
+
 /// The Chromium processes that earlier tests have left for the next ones.
 static IDLE: Mutex<Vec<Running>> = Mutex::new(Vec::new());
 
@@ -363,6 +367,8 @@ impl Browser {
                 self.session().post("window/rect", &rect)?;
             }
         }
+        // The page learns its new size with the next frame, also when nobody waits for its rest.
+        self.execute(NEXT_FRAME, &[])?;
         self.rest_after_action()
     }
 

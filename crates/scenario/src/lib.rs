@@ -22,7 +22,8 @@ mod link;
 
 pub use commands::{
     Bound, Candidate, Completion, Condition, DEFAULT_LIMIT_MS, LineFilter, Measure, Names,
-    ParseError, Problem, Query, Request, Wait, complete, help_first, is_real, parse, pasted,
+    ParseError, Problem, Query, Request, Wait, complete, help_first, is_commented_command, is_real,
+    parse, pasted,
 };
 pub use divergence::{Comparison, Divergence};
 pub mod story {

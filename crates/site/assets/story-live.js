@@ -49,7 +49,7 @@ addEventListener("DOMContentLoaded", () => {
     const top = own.top - whole.top - story.clientTop;
     const below = Math.round(story.clientHeight - top - own.height);
     frame.style.top = `${top}px`;
-    frame.style.height = `${story.clientHeight - top}px`;
+    frame.style.height = `calc(100% - ${top}px)`;
     frame.style.setProperty("--below", `${below}px`);
     tell(`size ${scene.dataset.size} ${below}`);
   };

@@ -216,6 +216,19 @@ fn a_masked_file_keeps_what_logs_and_members_show() {
 }
 
 #[test]
+fn a_member_that_never_started_counts_against_replacing_another() {
+    let mut input = case("tidb-17186");
+    *input.pd_members.values_mut().next().expect("PD has members") = false;
+    let report = exam::report(&input);
+    let cures = &report.findings[0].cures;
+    let commands = Vec::from_iter(cures[0].steps.iter().map(|step| step.command()));
+    assert!(commands[0].contains("cluster start") && commands[2].contains("member delete id"));
+    // Two of four members cannot remove a third.
+    let mut steps = cures.iter().flat_map(|cure| &cure.steps);
+    assert!(steps.all(|step| !step.command().contains("scale-in")), "{cures:#?}");
+}
+
+#[test]
 fn a_cure_adds_room_before_it_removes_a_store() {
     let input = case("no-room");
     let report = exam::report(&input);

@@ -56,7 +56,7 @@ pub(super) fn of(context: Context<'_>, found: &Observation) -> Vec<String> {
             let line = |member| text!(lang, "evidence-member-down", member);
             let unstarted = input.unstarted_pd_members.iter();
             let unstarted = unstarted.map(|id| text!(lang, "evidence-member-unstarted", id));
-            members::silent(context).map(line).chain(unstarted).collect()
+            members::silent(input).into_iter().map(line).chain(unstarted).collect()
         }
         Code::PdLeaderNew => new_leader(input, lang),
         Code::MixedReleases => vec![releases(input, lang)],

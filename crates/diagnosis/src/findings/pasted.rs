@@ -40,7 +40,7 @@ pub(super) fn not_bootstrapped(context: Context<'_>, found: &Observation) -> Exp
     let Some(id) = old_cluster_id(context) else {
         return Explanation { prognosis: Prognosis::Stays, ..errors(context, found) };
     };
-    Explanation::new(Prognosis::Stays).because([text!(context.lang, "cause-pd-lost-data", id)])
+    super::members::data_lost(context, id).because([text!(context.lang, "cause-pd-lost-data", id)])
 }
 
 /// The ID of the cluster that refused stores belong to, if their logs agree on it.

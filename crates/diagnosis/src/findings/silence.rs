@@ -9,7 +9,7 @@ use sim::ids::HOUR;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{list, text};
 
-use super::{Context, Cure, Explanation, Prognosis, members};
+use super::{Context, Cure, Explanation, Prognosis};
 use crate::cure::commands::PlannedCommand;
 use crate::cure::deploy::Task;
 use crate::cure::waits::Wait;
@@ -123,16 +123,6 @@ fn obstacle(context: Context<'_>, id: StoreId) -> Option<Obstacle<'_>> {
     let lasted_ms = facts.now_ms?.saturating_sub(start.last_ms?);
     let has_failed = context.has(Code::StorePanic) || context.has(Code::StartRefused);
     (start.count == 1 && lasted_ms < HOUR && !has_failed).then_some(Obstacle::Starting)
-}
-
-/// A member of PD that has never started has no node to start. PD: `join.go:PrepareJoinCluster`.
-pub(super) fn of_members(context: Context<'_>) -> Explanation {
-    let explanation = match members::silent(context).next() {
-        Some(_) => members::down(context),
-        None => Explanation::new(Prognosis::Stays),
-    };
-    let unstarted = context.input.unstarted_pd_members.iter();
-    explanation.because(unstarted.map(|id| text!(context.lang, "cause-unstarted", id)))
 }
 
 /// A crash for a damaged file is cured by replacing the store, which PD's answers have to name.
