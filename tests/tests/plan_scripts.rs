@@ -86,7 +86,9 @@ impl Case {
             files.push((name.to_owned(), text.replace("\\n", "\n").replace("\\t", "\t")));
         }
         for edit in self.values("edit") {
-            let (from, to) = edit.split_once(" => ").expect("an edit has two sides");
+            let (from, to) = edit.split_once(" =>").expect("an edit has two sides");
+            assert!(files.iter().any(|(_, text)| text.contains(from)), "no file has {from}");
+            let to = to.trim_start();
             files.iter_mut().for_each(|(_, text)| *text = text.replace(from, to));
         }
         let findings = exam::report(&operator::read(&files)).findings;

@@ -72,9 +72,11 @@ impl PlannedCommand {
         if !plan.assumed_to_return.is_empty() {
             steps.extend(PlannedCommand::start(snapshot, &plan.assumed_to_return));
         }
+        let mut show = PlannedCommand::show(snapshot);
         if let Some(release) = upgrade(snapshot, earlier) {
             steps.extend(lost::before_upgrade(snapshot, &plan.given_up()));
             steps.push(Task::Upgrade(release).on(snapshot));
+            show = PlannedCommand::Show(release.knobs().show_words);
         }
         for step in &plan.recovery.steps {
             let command = match step {
@@ -90,7 +92,7 @@ impl PlannedCommand {
             if !steps.contains(&PlannedCommand::ShowOperators) {
                 steps.push(PlannedCommand::ShowOperators);
             }
-            steps.extend([command, PlannedCommand::show(snapshot)]);
+            steps.extend([command, show.clone()]);
         }
         steps
     }
