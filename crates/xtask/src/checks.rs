@@ -77,8 +77,12 @@ const REMAINING: [&str; 10] =
 
 /// The checks that run side by side, because each leaves a core idle for long: it waits for a
 /// download, for the last test of a program, or for one large crate.
-const TOGETHER: [&[&str]; 3] =
-    [&["js", "licences", "lint"], &["chromium", "compile"], &["unit", "page"]];
+const TOGETHER: [&[&str]; 4] = [
+    &["js", "licences", "lint"],
+    &["chromium", "compile"],
+    &["unit", "page"],
+    &["random", "shell", "page"],
+];
 
 /// One run of checks.
 struct Checks<'a> {
