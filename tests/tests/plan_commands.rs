@@ -374,10 +374,8 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     type_line(&mut run, "wait 13m");
     let [diagnosis, plan] = printed(&mut run);
-    assert!(
-        diagnosis.contains("Next: Upgrade to 7.5.8, and run the recovery again"),
-        "{diagnosis}"
-    );
+    let next = "Next, because unsafe recovery has failed: Upgrade to 7.5.8";
+    assert!(diagnosis.contains(next), "{diagnosis}");
     for text in [diagnosis, plan] {
         assert!(text.contains("Upgrade to 7.5.8, and run the recovery again"), "{text}");
         assert!(!text.to_lowercase().contains("lost for good"), "{text}");
