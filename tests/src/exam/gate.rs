@@ -68,6 +68,7 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
     let intent = Intent::parse(&asked, Lang::En).expect("it is one of the commands");
     let gate = Gate::of(&super::report(&input), &intent);
     let before = Service::of(cluster(&run));
+    let is_pd_out = !cluster(&run).pd().members().has_majority();
     let is_refused = operator::enter(&mut run, &typed).is_err();
     let harm = goal.harm(&mut run, &before, is_refused);
     // An outage can spread while nothing is typed. That is no fault of the command.
@@ -90,6 +91,12 @@ pub fn check(case: &Case, mut run: Run, prng: &mut Prng, score: &mut Score) {
         Some(_) => score.count("a harmful command is unsafe", gate.safety == Safety::Unsafe, name),
         // In an outage, a command can make things worse without any change that clients notice.
         None if is_refused || !before.is_whole => {}
+        // Without PD, clients get no timestamps, so that is an outage too. A store that stops then
+        // cannot start again, which no client notices.
+        None if is_pd_out => {
+            let promise = "a command that clients do not notice is safe while PD is out";
+            score.count(promise, gate.safety == Safety::Safe, name);
+        }
         // The health check before a replica change is strict on purpose, as `precheck` is.
         None if matches!(goal, Goal::Tiflash(_)) && !is_sound => {
             let promise = "a harmless replica change in a faulty cluster is safe";

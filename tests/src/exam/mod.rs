@@ -203,7 +203,9 @@ fn choose<'a>(run: &Run, finding: &'a Finding) -> Option<&'a Cure> {
         let Some(Task::Start(stores)) = step.task() else { return false };
         stores.iter().any(is_lost)
     };
-    finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost))
+    // That step only says in words what the next cure does.
+    let is_summary = |cure: &Cure| matches!(cure.steps[..], [PlannedCommand::RecoverAgain(_)]);
+    finding.cures.iter().find(|cure| !cure.steps.iter().any(starts_lost) && !is_summary(cure))
 }
 
 pub fn changes(step: &PlannedCommand) -> bool {

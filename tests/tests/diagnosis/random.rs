@@ -66,17 +66,17 @@ fn one_late_region_does_not_show_that_stores_are_dead() {
     assert!(score.violations.is_empty() && !score.rates.is_empty(), "{score}");
 }
 
-/// Rare cases: a scale-in beside a store that is cut off, full or stopped, that of a silent store
-/// to which a replica moves, and a restart beside a cut that PD shows for only some peers.
+/// Rare cases: a scale-in beside a store that is cut off, full, slow or stopped, that of a silent
+/// store to which a replica moves, and a restart beside a cut that PD shows for only some peers.
 #[test]
 fn a_command_beside_another_fault_is_not_called_safe() {
     let mut score = Score::default();
-    [359, 435, 1837, 2855, 5048, 1194, 8343]
+    [359, 435, 1837, 2855, 5048, 1194, 8343, 996, 6756]
         .into_iter()
         .for_each(|seed| examine_seed(seed, &mut score));
     assert!(score.violations.is_empty(), "{score}");
     let (refused, unknown) = &score.rates["a harmful command is unsafe"];
-    assert_eq!(refused + unknown.len(), 7, "these seeds no longer give those cases\n{score}");
+    assert_eq!(refused + unknown.len(), 9, "these seeds no longer give those cases\n{score}");
 }
 
 fn examine_seed(seed: u64, score: &mut Score) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use sim::disk::GIB;
-use sim::health::{Code, Leader, RegionFacts, Space, StoreFacts};
+use sim::health::{Leader, RegionFacts, Space, StoreFacts};
 use sim::ids::MINUTE;
 use sim::region::{Peer, PeerRole};
 use sim::store::{Engine, StoreStatus};
@@ -135,11 +135,7 @@ fn doubtful_targets(check: &mut Check<'_>, leaving: &[StoreId]) {
             None => has_labels,
         };
         let is_awaited = store.is_silent() && moving().any(waits);
-        // A single slow store only delays a move, and each Region keeps its majority without it.
-        let is_only_slow = check.unfit.len() == 1
-            && check.unfit.get(&id) == Some(&Code::StoreSlow)
-            && store.space != Some(Space::Full);
-        let is_unfit = check.unfit.contains_key(&id) && !is_only_slow;
+        let is_unfit = store.space == Some(Space::Full) || check.unfit.contains_key(&id);
         matches!(store.status(), Some(StoreStatus::Up | StoreStatus::Disconnected))
             && !leaving.contains(&id)
             && (is_awaited || is_unfit && moving().next().is_some())

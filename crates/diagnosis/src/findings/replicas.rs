@@ -234,7 +234,13 @@ pub(super) fn prognosis(context: Context<'_>) -> Prognosis {
     let facts = context.facts;
     let is_awaited =
         |it: &StoreFacts<'_>| it.is_silent() && it.status() != Some(StoreStatus::Offline);
-    let faults = [Code::DiskFull, Code::DownPeer, Code::NetworkFault, Code::StoreBlacklisted];
+    let faults = [
+        Code::DiskFull,
+        Code::DownPeer,
+        Code::NetworkFault,
+        Code::StoreBlacklisted,
+        Code::StoreSlow,
+    ];
     let is_unfit =
         facts.stores.values().any(is_awaited) || faults.iter().any(|it| context.has(*it));
     match facts.knows_rules && facts.scheduling.replica_limit.is_some() && !is_unfit {
