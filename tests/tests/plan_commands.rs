@@ -356,6 +356,19 @@ fn each_pod_is_named_with_its_namespace_and_no_command_changes_one() {
 }
 
 #[test]
+fn sql_after_a_recovery_waits_for_all_regions_and_says_when_tiflash_is_gone() {
+    for (lost, words) in [("1,2", "Compare the rows"), ("1,2,4", "Raise the number again")] {
+        let mut run = after(SMALL, Release::V8_5_8, &[&format!("stop store {lost}"), "wait 40s"]);
+        let input = operator::read(&operator::files(&mut run));
+        let report = Report::of(&input, &Options::default());
+        let steps = &report.findings[0].cures[1].steps;
+        let waited = steps.iter().position(|step| *step == Wait::AllRegions.into());
+        let next = steps[waited.expect("the cure waits") + 1].note(Lang::En);
+        assert!(next.contains(words), "{next}");
+    }
+}
+
+#[test]
 fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     let ahead = ["load all 1/s", "wait 15s", "delay 1,2 3 3s", "wait 5s", "stop store 1,2"];
     let lines = [&ahead[..], &["load off", "heal", "wait 40s"]].concat();

@@ -62,6 +62,7 @@ impl Snapshot {
         self.cluster_name = None;
         self.mask_recovery();
         self.mask_nodes();
+        self.tombstone_nodes.clear();
         self.mask_stores();
         self.mask_keys();
         self.mask_tables();

@@ -34,6 +34,8 @@ pub struct Snapshot {
     pub shows_pd_leader: bool,
     /// The nodes that TiUP does not show as Up, by their IDs, unless PD's list of stores was given.
     pub nodes: BTreeMap<String, StoreStatus>,
+    /// The nodes that TiUP lists as Tombstone. Its commands still connect to their machines.
+    pub tombstone_nodes: BTreeSet<String>,
     /// The name that TiUP knows the cluster by.
     pub cluster_name: Option<String>,
     /// The latest heartbeat of a store, in Unix milliseconds, if its time zone is known.

@@ -7,6 +7,7 @@ cure-if-lost = { $count ->
    *[other] Only if the data of all these stores ({ $stores }) is lost for good. If one still has its data, start it and diagnose again
 }
 cure-if-machines-lost = Only if these stores ({ $stores }) and the members of PD that are down are lost for good. If one still has its data, start it and diagnose again
+cure-if-pd-empty = Only if PD’s old data is lost for good
 cure-if-pd-lost = Only if these members of PD have lost their data for good
 cure-again = The way on. The earlier recovery has given up these stores already
 wait-up = Wait until PD shows the stores as Up
@@ -28,7 +29,7 @@ step-show = Wait for the recovery. If it fails, stop here and diagnose again
 step-upgrade-and-recover = Upgrade to { $release }, and run the recovery again
 step-recover-again = Run the recovery again, and name every failed store
 step-set-tiflash-replica = Ask for as many TiFlash replicas as before
-step-fewer-tiflash-replicas = Ask for { $count } in place of { $before }: there are no TiFlash stores for more
+step-fewer-tiflash-replicas = Ask for { $count } in place of { $before }: there are no TiFlash stores for more. Raise the number again when you have added some
 step-remove-tiflash-replicas = Remove the TiFlash replicas. Queries on TiFlash fail until new ones are complete
 step-check-table = Compare the rows with the indexes
 step-and-until = { $note }. { $until }
@@ -39,7 +40,7 @@ step-restart-all = Restart the whole cluster. This starts every node of the topo
 step-reload = Restart the TiKV stores one by one
 step-reload-tiflash = Only if a TiFlash store logs the same, restart it, too. Queries that need its replicas fail meanwhile
 step-upgrade = Upgrade. TiUP has to reach every machine of its topology. A Region without a spare voter is unavailable while its store restarts
-step-delete = Take the store offline, so that PD replaces its replicas now. Never start it again with its old data
+step-delete = Take the store offline, so that PD replaces its replicas now. PD may answer that it has been removed already. Never start it again with its old data
 step-topology = Describe the new stores. Put in their hosts, and the directories that your cluster uses
 step-scale-out = Add them. This ends with an error if a dead machine is still in TiUP’s topology
 step-remove-nodes = Remove the lost nodes from TiUP’s topology, or its later commands fail at their machines. Add any other node of those machines, such as TiDB, and leave out one that TiUP no longer has. This deletes their data wherever TiUP can still reach it

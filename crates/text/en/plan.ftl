@@ -195,8 +195,8 @@ plan-unreadable = { $place }: { $count ->
    *[other] { $count } entries in the list of { $list } are cut or damaged, the first of them here. They are not used
 }
 plan-gaps = { $count ->
-    [one] One range of keys belongs to none of the Regions. More Regions exist than were given
-   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than were given
+    [one] One range of keys belongs to none of the Regions. More Regions exist than were given. If you gave all that PD prints, a leader has yet to report, so save them again in a few minutes
+   *[other] { $count } ranges of keys belong to none of the Regions. More Regions exist than were given. If you gave all that PD prints, a leader has yet to report, so save them again in a few minutes
 }
 plan-no-ranges = { $count ->
     [one] One Region was given without its keys. Its table is not known, nor whether more Regions are missing

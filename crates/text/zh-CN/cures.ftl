@@ -7,6 +7,7 @@ cure-if-lost = { $count ->
    *[other] 仅当所有这些 store（{ $stores }）的数据都永久丢失时。如果其中某个仍有数据，请启动它并重新诊断
 }
 cure-if-machines-lost = 仅当这些 store（{ $stores }）和已宕机的 PD 成员都永久丢失时。如果其中某个仍有数据，请启动它并重新诊断
+cure-if-pd-empty = 仅当 PD 的旧数据永久丢失时
 cure-if-pd-lost = 仅当这些 PD 成员的数据永久丢失时
 cure-again = 后续步骤。之前的恢复已经放弃了这些 store
 wait-up = 等待 PD 显示这些 store 为 Up
@@ -28,7 +29,7 @@ step-show = 等待恢复结束。如果恢复失败，请在此停下并重新�
 step-upgrade-and-recover = 升级到 { $release }，然后重新执行恢复
 step-recover-again = 重新执行恢复，并指定所有故障 store
 step-set-tiflash-replica = 设置为原来的 TiFlash 副本数
-step-fewer-tiflash-replicas = 把 TiFlash 副本数从 { $before } 改为 { $count }：没有更多的 TiFlash store
+step-fewer-tiflash-replicas = 把 TiFlash 副本数从 { $before } 改为 { $count }：没有更多的 TiFlash store。扩容 TiFlash 之后再调回去
 step-remove-tiflash-replicas = 移除 TiFlash 副本。在新副本同步完成之前，TiFlash 查询会失败
 step-check-table = 检查行数据与索引是否一致
 step-and-until = { $note }。{ $until }
@@ -39,7 +40,7 @@ step-restart-all = 重启整个集群。这会启动拓扑中的所有节点，�
 step-reload = 逐个重启 TiKV store
 step-reload-tiflash = 仅当 TiFlash store 也有相同的日志时才重启它。在此期间，需要其副本的查询会失败
 step-upgrade = 升级集群。TiUP 必须能连接拓扑中的每台机器。没有多余 voter 的 Region 在其 store 重启期间不可用
-step-delete = 下线该 store，让 PD 立即替换其副本。之后不要再用旧数据启动它
+step-delete = 下线该 store，让 PD 立即替换其副本。PD 可能回复该 store 已被移除。之后不要再用旧数据启动它
 step-topology = 描述新的 store。请填入主机地址，以及集群所用的目录
 step-scale-out = 添加这些 store。如果 TiUP 的拓扑中仍有宕机的机器，该命令最终会报错
 step-remove-nodes = 把丢失的节点从 TiUP 的拓扑中移除，否则后续命令会因连不上这些机器而失败。请加上这些机器上的其他节点（如 TiDB），并去掉拓扑中已不存在的节点。只要 TiUP 还能连接，该命令就会删除它们的数据

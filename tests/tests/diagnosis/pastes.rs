@@ -62,8 +62,13 @@ fn a_failed_export_allows_no_all_clear_and_an_unrelated_file_does() {
     let at = cluster.files.iter().position(|(name, _)| name == "health.json").expect("it is saved");
     let (_, whole) = cluster.files.remove(at);
     let cut = &whole[..whole.find("pd-3").expect("PD has three members")];
+    let rounded = r#"[{"name": "", "member_id": 7.699e+18, "client_urls": [], "health": false}]"#;
+    let head = "ID  Role  Host  Ports  Status\n";
+    let rows = format!("{head}pd-1:2379  pd  pd-1  2379/2380  Up|L\npd-2:");
     for (name, text, health) in [
         ("health.json", "", Health::Unknown),
+        ("health.json", rounded, Health::Unknown),
+        ("display.txt", &rows, Health::Unknown),
         ("health.json", cut, Health::Unknown),
         ("config-2.json", r#"{"schedule": {"leader-sch"#, Health::Unknown),
         ("out", "Failed to get health: context deadline exceeded", Health::Unknown),
@@ -76,6 +81,8 @@ fn a_failed_export_allows_no_all_clear_and_an_unrelated_file_does() {
         assert_eq!(cluster.health(), health, "{name}: {text}");
         if health == Health::Unknown {
             cluster.answers("stop store 1", Safety::Unknown, "is empty or cut");
+        }
+        if health == Health::Unknown && name != "display.txt" {
             cluster.answers("restart host pd-1", Safety::Unknown, "pd-ctl health");
         }
         cluster = cluster.without(name);
@@ -98,6 +105,26 @@ fn the_rows_of_tiup_name_the_nodes_that_are_not_up() {
     assert_eq!(alone(&with_leader).0, Health::Degraded);
     let (health, text) = alone(&(with_leader.replace("Up|L", "Down") + tikv));
     assert!(health == Health::Unavailable && !text.contains("[store-down]"), "{text}");
+}
+
+#[test]
+fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
+    let row = "tikv-9:20160  tikv  tikv-9  20160/20180  Tombstone  /data  /tikv\n";
+    let cluster = Situation::after(FIVE, "wait 1s").with("display.txt", row);
+    cluster.answers("tiup cluster reload prod -R tikv", Safety::Safe, "Tombstone: tikv-9:20160");
+    let cluster = Situation::after(FIVE, "stop pd 3; wait 20s").with("display.txt", row);
+    let causes = cluster.finding(Code::PdMemberDown).causes;
+    assert!(causes.iter().any(|cause| cause.contains("Tombstone: tikv-9:20160")), "{causes:?}");
+}
+
+#[test]
+fn an_empty_pd_is_not_asked_for_files_that_were_given_or_have_failed() {
+    let error = r#"Failed to get store: [500] "[PD:cluster:ErrNotBootstrapped]TiKV cluster""#;
+    let row = "tikv-1:20160  tikv  tikv-1  20160/20180  Down  /data  /tikv";
+    let start = log("INFO", "lib.rs", r#"["Welcome to TiKV"]"#);
+    let (_, text) = alone(&format!("{error}\n{row}\n{start}"));
+    assert!(text.contains("needs the old cluster ID") && text.contains("`data_dir`"), "{text}");
+    assert!(!text.contains("> store.json") && !text.contains("> tikv-tail.log"), "{text}");
 }
 
 #[test]

@@ -11,6 +11,7 @@ use tests::exam::{self, truth};
 use tests::{operator, script};
 
 use super::archives::{self, gate};
+use super::situation::{FIVE, Situation};
 
 fn case(name: &str) -> Snapshot {
     archives::read(Reader::default(), &format!("reported/{name}"))
@@ -226,6 +227,13 @@ fn a_member_that_never_started_counts_against_replacing_another() {
     // Two of four members cannot remove a third.
     let mut steps = cures.iter().flat_map(|cure| &cure.steps);
     assert!(steps.all(|step| !step.command().contains("scale-in")), "{cures:#?}");
+}
+
+#[test]
+fn a_slow_store_without_leaders_is_not_evicted_again() {
+    let lines = "slow disk of 1 by 600ms; wait 30s; pd-ctl scheduler add evict-leader-scheduler 1";
+    let cluster = Situation::after(FIVE, &format!("{lines}; wait 1m"));
+    assert_eq!(cluster.without("evict-leader.json").finding(Code::StoreSlow).cures, []);
 }
 
 #[test]

@@ -29,6 +29,8 @@ pub(super) struct File<'a> {
     pub(super) is_used: bool,
     /// Whether an answer is cut that is none of the lists.
     pub(super) is_cut: bool,
+    /// Whether TiUP's table of nodes has begun and not ended.
+    is_in_nodes: bool,
     /// Whether a line is a tool's error.
     has_error: bool,
     /// How many lines or values are of each kind that cannot be used.
@@ -71,6 +73,7 @@ pub(super) fn read(
         all,
         is_used: false,
         is_cut: false,
+        is_in_nodes: false,
         has_error: false,
         others: BTreeMap::new(),
         cut: BTreeMap::new(),
@@ -194,6 +197,9 @@ impl File<'_> {
     /// A line that is neither JSON, nor a row, nor from a log.
     fn other(&mut self, kind: Kind, text: &str, table: &mut Table, line: u64) {
         let text = &line::without_colours(text);
+        if tiup::is_head(text) || tiup::is_total(text) {
+            self.is_in_nodes = tiup::is_head(text);
+        }
         if let Some(count) = table::row_count(text) {
             let is_of_replicas = count == 0
                 && self.origin.says("tiflash")
@@ -258,7 +264,7 @@ impl File<'_> {
 
     /// Why the file lacks the answer that it was meant to have. Other files are only unrelated.
     fn export_fault(&self) -> Option<ExportFault> {
-        if self.is_cut {
+        if self.is_cut || self.is_in_nodes {
             Some(ExportFault::Cut)
         } else if self.is_used || !self.causes.is_empty() {
             None

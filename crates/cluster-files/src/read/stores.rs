@@ -53,6 +53,8 @@ impl FoundStores {
         }
         let conflicting = self.add_nodes(&mut snapshot.stores, &mut differing);
         self.add_other_nodes(snapshot);
+        let removed = self.nodes.iter().filter(|it| it.status == Some(StoreStatus::Tombstone));
+        snapshot.tombstone_nodes.extend(removed.map(|node| node.id.clone()));
         if !conflicting.is_empty() {
             let stores = conflicting.into_iter().collect();
             snapshot.problems.push(Problem::StatesConflict { stores });

@@ -19,6 +19,16 @@ pub(super) fn cluster_name(line: &str) -> Option<String> {
     Some(super::printable(line.trim().strip_prefix("Cluster name:")?.trim()))
 }
 
+/// Whether it is the head of the table of nodes.
+pub(super) fn is_head(line: &str) -> bool {
+    line.split_whitespace().take(3).eq(["ID", "Role", "Host"])
+}
+
+/// Whether it is the line below that table, without which rows may be missing.
+pub(super) fn is_total(line: &str) -> bool {
+    line.trim_start().starts_with("Total nodes:")
+}
+
 /// Reads the row of a member of PD: its node ID, and its status if that begins with `Up`.
 pub(super) fn pd_member(line: &str) -> Option<(&str, &str)> {
     let mut words = line.split_whitespace();

@@ -257,7 +257,11 @@ impl File<'_> {
     }
 
     fn pd_member(&mut self, value: Value<'_>) -> bool {
-        let Some(member) = Member::read(value) else { return false };
+        let Some(member) = Member::read(value) else {
+            // Without this member, the others could seem to be a majority.
+            self.is_cut |= value.get("member_id").is_some();
+            return false;
+        };
         self.current.members.push(member);
         true
     }

@@ -21,6 +21,7 @@ pub use self::intent::Intent;
 use self::intent::{Action, Selection};
 pub(crate) use self::room::rooms;
 pub(crate) use self::stop::{has_healthy_majority, is_rolling_restart_safe};
+use crate::cure::deploy::tombstone_warning;
 use crate::findings::{bugs, settings};
 use crate::recovery::plan::TABLE_NAMES;
 use crate::{Majorities, Report};
@@ -118,7 +119,13 @@ impl Gate {
                     check.say(Safety::Unknown, text!(lang, "before-tidb"));
                 }
             }
-            Action::Roll(nodes) => check.on_nodes(nodes, stop::one_by_one, pd::one_by_one),
+            Action::Roll(nodes) => {
+                check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
+                // TiUP then fails before it restarts anything.
+                if let Some(warning) = tombstone_warning(input, lang) {
+                    check.say(Safety::Safe, warning);
+                }
+            }
             Action::ForceRoll(nodes) => {
                 check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
                 check.say(Safety::Unsafe, text!(lang, "before-forced-roll"));

@@ -204,9 +204,12 @@ impl PlannedCommand {
         tables: &[NamedTable],
         stores: u64,
     ) -> Vec<PlannedCommand> {
+        if stores == 0 {
+            return tables.iter().map(|table| table.set_tiflash(snapshot, 0)).collect();
+        }
         let remove = |table: &NamedTable| PlannedCommand::RemoveTiflashReplicas(table.name.clone());
         let mut steps: Vec<PlannedCommand> = tables.iter().map(remove).collect();
-        if stores > 0 && !tables.is_empty() {
+        if !tables.is_empty() {
             let ids = tables.iter().flat_map(|table| &table.ids).copied().collect();
             steps.push(Wait::no_learners(snapshot, ids).into());
             steps.extend(tables.iter().map(|table| table.set_tiflash(snapshot, stores)));

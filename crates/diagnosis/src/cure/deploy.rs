@@ -80,7 +80,22 @@ pub fn is_kubernetes(input: &Snapshot) -> bool {
     Pod::all(input).next().is_some()
 }
 
+/// Warns of nodes that PD has given up and TiUP still knows. The files do not show whether their
+/// machines answer.
+pub(crate) fn tombstone_warning(input: &Snapshot, lang: Lang) -> Option<String> {
+    if input.tombstone_nodes.is_empty() {
+        return None;
+    }
+    let nodes = text::list(lang, &Vec::from_iter(&input.tombstone_nodes));
+    Some(text!(lang, "cause-tombstone-nodes", nodes))
+}
+
 impl Task {
+    /// Whether TiUP connects to every machine of its topology for it.
+    pub(crate) fn reaches_all_machines(&self) -> bool {
+        matches!(self, Task::Reload(..) | Task::Upgrade(_) | Task::ScaleOut(..) | Task::ScaleOutPd)
+    }
+
     /// The step for the tool that has deployed this cluster.
     pub fn on(self, input: &Snapshot) -> PlannedCommand {
         PlannedCommand::Deploy(match Pod::all(input).next() {

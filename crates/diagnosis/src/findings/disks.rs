@@ -2,8 +2,8 @@
 
 use sim::StoreId;
 use sim::disk::DiskSpace;
-use sim::health::Observation;
 use sim::health::placement::crowded_stores;
+use sim::health::{Leader, Observation};
 use sim::store::Engine;
 use text::text;
 
@@ -36,9 +36,13 @@ pub(super) fn slow(context: Context<'_>, found: &Observation) -> Explanation {
     if is_needed {
         return explanation.because([text!(lang, "cause-slow-needed")]);
     }
-    let may_lead = |store: &StoreId| {
-        facts.engine(*store) == Some(Engine::TiKv) && !facts.scheduling.evicted.contains(store)
+    // `scheduler show` does not name the evicted stores, but such a store leads nothing.
+    let is_evicted = |store: &StoreId| {
+        let leads = facts.regions.iter().any(|it| it.leader == Leader::Reported(*store));
+        facts.scheduling.evicted.contains(store) || facts.scheduling.evicts == Some(true) && !leads
     };
+    let may_lead =
+        |store: &StoreId| facts.engine(*store) == Some(Engine::TiKv) && !is_evicted(store);
     let stores = found.stores.iter().copied().filter(may_lead);
     explanation.cured_by(stores.map(PlannedCommand::EvictLeader))
 }

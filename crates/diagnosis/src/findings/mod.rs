@@ -23,7 +23,7 @@ use self::bugs::Bug;
 pub(crate) use self::order::by_cause;
 use crate::Plan;
 use crate::cure::commands::PlannedCommand;
-use crate::cure::deploy::Task;
+use crate::cure::deploy::{Task, tombstone_warning};
 use cluster_files::Snapshot;
 
 /// A finding with everything that there is to say about it.
@@ -116,12 +116,13 @@ impl Cure {
     /// The heading of the cure at this place among those of its finding.
     pub fn heading(&self, place: usize, lang: Lang) -> String {
         let has_members = self.steps.iter().any(|step| {
-            matches!(step.task(), Some(Task::ScaleOutPd))
-                || matches!(step, PlannedCommand::RecoverPd(_) | PlannedCommand::RebuildPd)
+            matches!(step.task(), Some(Task::ScaleOutPd)) || *step == PlannedCommand::RebuildPd
         });
         let (count, stores) = (self.gives_up.len(), list(lang, &self.gives_up));
         if self.is_repeat {
             text!(lang, "cure-again")
+        } else if matches!(self.steps[0], PlannedCommand::RecoverPd(_)) {
+            text!(lang, "cure-if-pd-empty")
         } else if count > 0 && has_members {
             text!(lang, "cure-if-machines-lost", stores)
         } else if count > 0 {
@@ -196,12 +197,16 @@ impl<'a> Context<'a> {
     pub(crate) fn without_evidence(self, found: &Observation) -> Finding {
         let mut explanation = self.explanation(found);
         silence::fit_start(self, &mut explanation);
-        let Explanation { causes, prognosis, mut cures, bug } = explanation;
+        let Explanation { mut causes, prognosis, mut cures, bug } = explanation;
         // A recovery takes minutes and changes every Region, so other cures would be out of date.
         let is_of_recovery = [Code::RecoveryHangs, Code::RecoveryRunning, Code::OfflineAtRisk];
         let is_held = self.facts.is_recovering() && !is_of_recovery.contains(&found.code);
         if is_held {
             cures.clear();
+        }
+        let mut tasks = cures.iter().flat_map(|cure| &cure.steps).filter_map(PlannedCommand::task);
+        if tasks.any(Task::reaches_all_machines) {
+            causes.extend(tombstone_warning(self.input, self.lang));
         }
         let mut regions = found.regions.clone();
         regions.sort_unstable();

@@ -38,7 +38,12 @@ pub(super) fn errors(context: Context<'_>, found: &Observation) -> Explanation {
 /// The log of a refused store tells a PD that has lost its data from a cluster that never started.
 pub(super) fn not_bootstrapped(context: Context<'_>, found: &Observation) -> Explanation {
     let Some(id) = old_cluster_id(context) else {
-        return Explanation { prognosis: Prognosis::Stays, ..errors(context, found) };
+        if context.input.logs_read == 0 {
+            return Explanation { prognosis: Prognosis::Stays, ..errors(context, found) };
+        }
+        return Explanation::new(Prognosis::Stays)
+            .because([text!(context.lang, "cause-no-cluster-id")])
+            .cured_by([PlannedCommand::CheckPdData]);
     };
     super::members::data_lost(context, id).because([text!(context.lang, "cause-pd-lost-data", id)])
 }

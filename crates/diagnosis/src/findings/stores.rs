@@ -252,6 +252,10 @@ impl<'a> Context<'a> {
 
     /// Saves the lists without which nothing can be said of the cluster.
     pub(super) fn missing_answers(self) -> Vec<PlannedCommand> {
+        // Such a PD has neither list.
+        if self.has(Code::PdNotBootstrapped) {
+            return Vec::new();
+        }
         let stores = (!self.facts.knows_stores).then_some("pd-ctl store > store.json");
         let regions = (!self.facts.knows_regions).then_some("pd-ctl region > region.json");
         stores

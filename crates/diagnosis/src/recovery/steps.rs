@@ -52,12 +52,14 @@ impl PlannedCommand {
             lost::replace(snapshot, &plan.given_up(), new)
         };
         steps.extend(new);
-        let tiflash = tiflash(snapshot, plan, forecast);
-        if !tiflash.is_empty() {
+
+        // A recovery empties PD's cache, and SQL fails for a Region until its leader has reported.
+        let mut sql = tiflash(snapshot, plan, forecast);
+        sql.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        if !sql.is_empty() {
             steps.push(Wait::AllRegions.into());
         }
-        steps.extend(tiflash);
-        steps.extend(checks(snapshot, plan.tables.iter().filter(|it| it.hit > 0).map(|it| it.id)));
+        steps.extend(sql);
         steps.extend(removal);
         steps
     }
