@@ -106,7 +106,8 @@ fn stores_without_a_record_are_detected() {
         [
             PlannedCommand::ShowOperators,
             PlannedCommand::AutoDetect,
-            PlannedCommand::Show(ShowWords::Capitals)
+            PlannedCommand::Show(ShowWords::Capitals),
+            Task::CheckTopology.on(&Snapshot::default()),
         ]
     );
 }
@@ -127,6 +128,7 @@ fn stores_with_a_record_are_given_up_before_others_are_detected() {
             PlannedCommand::AutoDetect,
             PlannedCommand::Show(ShowWords::Capitals),
             Task::Remove { stores: [4, 5].map(StoreId).into(), members: Vec::new() }.on(&before),
+            Task::CheckTopology.on(&before),
             PlannedCommand::DescribeStores(vec![tikv()]),
             Task::ScaleOut(Engine::TiKv, 1).on(&Snapshot::default()),
             Wait::UpCount(4).into(),

@@ -235,6 +235,7 @@ before-unread = A file could not be read, is empty or cut, or has a tool’s err
 before-unfit = { $store } is not counted on, because of the finding “{ $finding }”
 before-other-cluster = These files are of the cluster { $name }, which the command does not name
 before-downgrade = The cluster runs { $own }. TiUP refuses an older release
+before-dead-machines = These stores do not report to PD: { $stores }. If TiUP cannot reach the machine of one, the command fails there
 before-tidb = TiDB servers are not checked. Clients lose their connections to each one that stops
 before-all-of-pd = The command stops every member of PD, so no transaction can begin
 before-pauses-tiflash = Queries on TiFlash fail for these tables while { $stores } restarts, since it has their only replica. Reads from TiKV and writes go on. Give the tables a second TiFlash replica, or accept the pause with `--accept-tiflash-pause`

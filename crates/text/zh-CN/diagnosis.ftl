@@ -223,6 +223,7 @@ before-unread = 有文件无法读取、内容为空、被截断或包含工具�
 before-unfit = 由于存在诊断项“{ $finding }”，{ $store } 不计为健康的 store
 before-other-cluster = 这些文件属于集群 { $name }，而该命令指定的不是这个集群
 before-downgrade = 集群当前的版本是 { $own }，TiUP 会拒绝更低的版本
+before-dead-machines = 这些 store 没有向 PD 上报：{ $stores }。如果 TiUP 连不上其中某台机器，该命令会在那里失败
 before-tidb = TiDB server 不在检查范围内。每停止一个 TiDB server，连接到它的客户端都会断开
 before-all-of-pd = 该命令会停止 PD 的所有成员，届时无法开始任何事务
 before-pauses-tiflash = { $stores } 上有这些表唯一的 TiFlash 副本，它重启期间这些表的 TiFlash 查询会失败，TiKV 上的读写不受影响。请为这些表增加第二个 TiFlash 副本，或用 `--accept-tiflash-pause` 接受这次中断

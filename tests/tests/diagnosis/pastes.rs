@@ -4,6 +4,7 @@ use diagnosis::before::Safety;
 use diagnosis::findings::Prognosis;
 use diagnosis::report::lines;
 use sim::health::{Code, Health};
+use tests::console::type_line;
 use tests::{exam, operator};
 
 use super::situation::{FIVE, Situation};
@@ -115,6 +116,25 @@ fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
     let cluster = Situation::after(FIVE, "stop pd 3; wait 20s").with("display.txt", row);
     let causes = cluster.finding(Code::PdMemberDown).causes;
     assert!(causes.iter().any(|cause| cause.contains("Tombstone: tikv-9:20160")), "{causes:?}");
+}
+
+#[test]
+fn a_silent_store_is_named_before_tiup_connects_to_it() {
+    let cluster = Situation::after(FIVE, "stop store 5; wait 50m");
+    cluster.answers("tiup cluster reload prod -R tikv", Safety::Safe, "the command fails there");
+}
+
+#[test]
+fn a_store_that_tiup_shows_as_tombstone_is_not_started() {
+    let lines = "stop store 1,2,3; wait 40s; pd-ctl unsafe remove-failed-stores 1,2; wait 1m; \
+        pd-ctl member leader resign; wait 7m";
+    let mut cluster = Situation::after(FIVE, lines).without("store.json");
+    for (name, line) in [("store.json", "pd-ctl store"), ("display.txt", "tiup cluster display")] {
+        let text = type_line(&mut cluster.run, line);
+        cluster = cluster.with(name, &text);
+    }
+    let start = cluster.finding(Code::NoMajority).cures[0].steps[0].command();
+    assert!(start.ends_with("-N tikv-3:20160"), "{start}");
 }
 
 #[test]

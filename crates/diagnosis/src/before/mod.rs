@@ -121,10 +121,7 @@ impl Gate {
             }
             Action::Roll(nodes) => {
                 check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
-                // TiUP then fails before it restarts anything.
-                if let Some(warning) = tombstone_warning(input, lang) {
-                    check.say(Safety::Safe, warning);
-                }
+                check.mention_dead_machines();
             }
             Action::ForceRoll(nodes) => {
                 check.on_nodes(nodes, stop::one_by_one, pd::one_by_one);
@@ -233,6 +230,19 @@ impl Check<'_> {
         for (id, code) in self.unfit.clone().into_iter().filter(|(id, _)| !away.contains(id)) {
             let (store, finding) = (self.described(&[id]), name(code, self.lang));
             self.say_of(safety, text!(self.lang, "before-unfit", store, finding), &[id], &[]);
+        }
+    }
+
+    /// TiUP fails at a machine that it cannot reach, which stops the command and does no harm.
+    fn mention_dead_machines(&mut self) {
+        let silent = self.facts.stores.values().filter(|store| store.is_silent());
+        let silent = Vec::from_iter(silent.map(|store| store.meta.id));
+        if !silent.is_empty() {
+            let text = text!(self.lang, "before-dead-machines", stores = self.described(&silent));
+            self.say_of(Safety::Safe, text, &silent, &[]);
+        }
+        if let Some(warning) = tombstone_warning(self.input, self.lang) {
+            self.say(Safety::Safe, warning);
         }
     }
 

@@ -41,8 +41,13 @@ pub(crate) fn replace(
     if new.is_empty() { (new, removal) } else { ([removal, new].concat(), Vec::new()) }
 }
 
-/// Takes lost nodes out of the deployment, as far as the files name them.
-fn remove(input: &Snapshot, lost: &[StoreId], members: Vec<String>) -> Vec<PlannedCommand> {
+/// Takes lost nodes out of the deployment. The operator has to look for those that the files do not
+/// name.
+pub(super) fn remove(
+    input: &Snapshot,
+    lost: &[StoreId],
+    members: Vec<String>,
+) -> Vec<PlannedCommand> {
     // If `tiup cluster display` was given, a store that it lacks has left the topology already.
     let has_left = |store: &Store| {
         let is_listed =
@@ -51,10 +56,14 @@ fn remove(input: &Snapshot, lost: &[StoreId], members: Vec<String>) -> Vec<Plann
     };
     let is_deployed = |id: &StoreId| input.stores.get(id).is_some_and(|store| !has_left(store));
     let stores = Vec::from_iter(lost.iter().copied().filter(is_deployed));
-    if stores.is_empty() && members.is_empty() {
-        return Vec::new();
+    let mut steps = Vec::new();
+    if !stores.is_empty() || !members.is_empty() {
+        steps.push(Task::Remove { stores, members }.on(input));
     }
-    vec![Task::Remove { stores, members }.on(input)]
+    if !is_kubernetes(input) && lost.iter().any(|id| !input.stores.contains_key(id)) {
+        steps.push(Task::CheckTopology.on(input));
+    }
+    steps
 }
 
 /// The steps before an upgrade, for which TiUP has to reach every machine.
@@ -64,9 +73,5 @@ pub(crate) fn before_upgrade(input: &Snapshot, lost: &[StoreId]) -> Vec<PlannedC
     }
     let down = members::replaceable(input);
     let new = members::add(input, down.len());
-    let mut steps = remove(input, lost, down);
-    if lost.iter().any(|id| !input.stores.contains_key(id)) {
-        steps.push(Task::CheckTopology.on(input));
-    }
-    [steps, new].concat()
+    [remove(input, lost, down), new].concat()
 }

@@ -25,7 +25,9 @@ pub(super) fn no_majority(context: Context<'_>, found: &Observation) -> Explanat
     let Context { input, plan, lang, .. } = context;
     let can_return = |store: &&StoreId| {
         let is_destroyed = input.stores.get(store).is_some_and(|store| store.is_destroyed);
-        plan.failed.contains(store) && !is_destroyed || plan.may_return.contains(store)
+        // TiUP's rows have no IDs, so any store that PD does not list may be one of its Tombstones.
+        let may_return = plan.may_return.contains(store) && input.tombstone_nodes.is_empty();
+        plan.failed.contains(store) && !is_destroyed || may_return
     };
     let returning: Vec<StoreId> = found.stores.iter().filter(can_return).copied().collect();
     let mut explanation = Explanation::new(Prognosis::Stays);
@@ -206,6 +208,8 @@ pub(super) fn recovery_hangs(context: Context<'_>, found: &Observation) -> Expla
             again.extend(end);
             again.push(PlannedCommand::RemoveFailedStores(plan.recovery.named.clone()));
             again.push(PlannedCommand::show(input));
+            again.push(Wait::AllRegions.into());
+            again.extend(lost::remove(input, &plan.recovery.named, Vec::new()));
         }
         let mut start = PlannedCommand::start(input, &dead);
         start.push(PlannedCommand::show(input));
