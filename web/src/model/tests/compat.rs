@@ -29,6 +29,7 @@ fn the_seven_runs_of_c5760fc_survive_the_migration() {
     let mut tab = Tab::new(&shared);
     tab.go_back();
     assert_eq!(tab.model.run().scenario().title.en, "Zone \"z1\" <lost> & found");
+    assert_eq!(tab.model.run().now(), sim::Millis(1_629_872));
     assert_eq!(shared.get("regionscope.run"), None);
 
     let mut tab = Tab::new(&shared);
