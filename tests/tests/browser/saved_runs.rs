@@ -176,7 +176,8 @@ fn old_storage_opens_beside_damaged_values() -> Result<()> {
     browser.find("html[lang=en][data-theme=dark]")?;
     Axe::load()?.look(&browser, "an unreadable run")?;
     let file = download(&browser, "[data-testid=download-unreadable]")?;
-    ensure!(file.contains("damaged text") && file.matches("\nrun\n").count() == 7);
+    // The file has the seven old runs, and the one that is shown.
+    ensure!(file.contains("damaged text") && file.matches("\nrun\n").count() == 8);
     // The run lasts 27 minutes. A test of the model replays it to its end.
     browser.without_waiting(|| browser.test_id("go-back")?.click())?;
     browser.wait_until("the replay", || Ok(60_000 < elapsed(&browser)?.parse::<u64>()?))
