@@ -8,8 +8,11 @@ use tests::exam::cases::Case;
 use tests::exam::{self, Score, busy, gate, truth};
 use tests::operator::{self, cluster};
 
-/// A rate is checked only among at least so many seeds.
-const SEEDS: u64 = 200;
+/// A rate is checked only among at least so many seeds. They give about 400 harmless commands.
+const SEEDS: u64 = 1_000;
+
+/// The same for the busy clusters.
+const BUSY_SEEDS: u64 = 200;
 
 /// The promises whose rates are checked.
 const PROMISES: [&str; 7] = [
@@ -49,13 +52,13 @@ fn the_simulation_examines_the_diagnosis() {
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run is there to print its figures")]
 fn the_diagnosis_holds_at_any_moment_of_a_busy_cluster() {
-    let seeds = seeds::range(40, SEEDS);
+    let seeds = seeds::range(40, BUSY_SEEDS);
     let count = seeds.end - seeds.start;
     let mut score = Score::default();
     seeds.for_each(|seed| busy::examine(seed, &mut score));
     println!("{score}");
     assert!(score.violations.is_empty(), "{score}");
-    assert!(count < SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
+    assert!(count < BUSY_SEEDS || score.percent(busy::HEALTHY) >= 99, "{score}");
 }
 
 /// Rare cases: the only Region with a majority on Up stores has not reported to a new leader.
