@@ -201,7 +201,7 @@ pub enum Cause {
     Garbled,
 }
 
-/// What a file has in place of an answer.
+/// The way in which an export has failed: the file has this in place of an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ExportFault {

@@ -57,14 +57,14 @@ pub struct Deployed {
     pub operator: Option<Operator>,
 }
 
-/// What a task means in a cluster of TiDB Operator.
+/// The Pods, guide and wait that stand in for a command in a cluster of TiDB Operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operator {
     /// The Pods that it concerns, each as `NAMESPACE/NAME`.
     pods: Vec<String>,
     /// The page of Operator's documentation that says how.
     link: Option<String>,
-    /// What shows in PD that Operator is done, unless a step of its own waits for that.
+    /// The wait by which PD shows that Operator is done, unless that is a step of its own.
     pub(super) result: Option<Wait>,
 }
 

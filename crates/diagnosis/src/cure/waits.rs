@@ -162,7 +162,7 @@ impl Wait {
     }
 
     /// After how many minutes a script gives up, and how many seconds it leaves between two looks.
-    /// What copies data can take hours. A look at all Regions is costly for PD.
+    /// A wait for data to be copied can take hours. A look at all Regions is costly for PD.
     pub(super) fn patience(&self) -> (u64, u64) {
         match self {
             Wait::Up(_)

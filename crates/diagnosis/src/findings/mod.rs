@@ -82,7 +82,7 @@ pub struct Cure {
 }
 
 impl Finding {
-    /// What is wrong, as a clause without a full stop: the name of its code, or a closer one.
+    /// The fault as a clause without a full stop: the name of its code, or a closer one.
     pub fn summary(&self, lang: Lang) -> &str {
         let is_stuck = matches!(self.prognosis, Prognosis::Stays | Prognosis::WithOthers);
         if self.code == Code::StoreOffline && is_stuck {

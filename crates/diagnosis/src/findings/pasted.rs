@@ -1,4 +1,4 @@
-//! What to do about the errors that tools have printed.
+//! The next steps for the errors that tools have printed.
 
 use cluster_files::errors::{Known, Next};
 use sim::health::Observation;

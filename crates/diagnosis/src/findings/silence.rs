@@ -1,4 +1,4 @@
-//! What the files show about why nodes are silent. A start is advised only where it can help.
+//! The causes of silent nodes, as the files show them. A start is advised only where it can help.
 
 use std::collections::BTreeMap;
 

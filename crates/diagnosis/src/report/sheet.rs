@@ -153,7 +153,7 @@ pub fn tolerance(report: &Report<'_>) -> Vec<String> {
     plan.tolerance(snapshot).iter().map(worst).collect()
 }
 
-/// What to know beside the losses of a recovery: about its TiFlash replicas. Where no Region has
+/// The remarks on TiFlash replicas that stand beside a recovery's losses. Where no Region has
 /// lost its majority, the cost of further failures.
 pub fn remarks(report: &Report<'_>) -> Vec<Section> {
     let Report { input: snapshot, plan, forecasts, lang, .. } = report;
@@ -166,7 +166,7 @@ pub fn remarks(report: &Report<'_>) -> Vec<Section> {
     what_if(report).into_iter().chain(rest).collect()
 }
 
-/// What to know after the recovery that is planned, or that PD shows as finished.
+/// The advice for after the recovery that is planned, or that PD shows as finished.
 pub fn afterwards(report: &Report<'_>) -> Option<Section> {
     let Report { input: snapshot, plan, forecasts, lang, .. } = report;
     let page = Page { snapshot, plan, forecasts, lang: *lang };
@@ -177,7 +177,7 @@ pub fn afterwards(report: &Report<'_>) -> Option<Section> {
     is_due.then(|| page.afterwards())
 }
 
-/// What to know about a step that starts stores instead of a recovery.
+/// The note on a step that starts stores instead of a recovery.
 pub fn how_to_start(step: &PlannedCommand, lang: Lang) -> String {
     if step.is_for_operator() { step.note(lang) } else { text!(lang, "plan-start-again") }
 }
@@ -547,7 +547,9 @@ impl Page<'_> {
             _ => Vec::new(),
         };
         let mut sections = vec![self.section(heading, lines)];
-        sections.extend(is_afterwards.then(|| self.afterwards().in_capitals()));
+        if is_afterwards {
+            sections.push(self.afterwards().in_capitals());
+        }
         sections.extend(self.tiflash(Vec::new()).map(Section::in_capitals));
         sections.extend(self.risks().into_iter().map(Section::in_capitals));
         sections
