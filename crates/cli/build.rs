@@ -15,14 +15,13 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const WASM: &str = "wasm32-unknown-unknown";
 
 /// The sources of the site, relative to the workspace's root.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 9] = [
     "Cargo.toml",
     "Cargo.lock",
     "crates",
     "public",
     "web",
     "docs",
-    "README.md",
     "FIDELITY.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",

@@ -10,7 +10,7 @@ use tests::project;
 
 use crate::site::{assert_links_lead_somewhere, bundle};
 
-/// The pages outside `docs/`, as in `crates/xtask/src/manual.rs`.
+/// The README, and the pages outside `docs/` that `crates/xtask/src/manual.rs` names.
 const TOP_PAGES: [&str; 4] = ["README.md", "FIDELITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md"];
 
 /// The Markdown files and SVG pictures of the manual, by their paths.
@@ -21,8 +21,11 @@ static SOURCES: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
 });
 
 static SITE: LazyLock<Files> = LazyLock::new(|| {
+    // The README is for the repository: the site has a first page of its own.
+    let mut sources = SOURCES.clone();
+    sources.remove("README.md");
     let mut bundle = bundle();
-    bundle.0.insert(manual::FILE.to_owned(), serde_json::to_vec(&*SOURCES).expect("it is text"));
+    bundle.0.insert(manual::FILE.to_owned(), serde_json::to_vec(&sources).expect("it is text"));
     site::build(&bundle, &[], None).expect("it is complete")
 });
 
@@ -83,7 +86,7 @@ fn every_page_is_in_the_table_of_contents() {
     let mut faults = Vec::new();
     for path in SITE.keys().filter(|path| path.contains("docs/")) {
         if !on_site(path).contains("aria-current=\"page\"") {
-            faults.push(format!("{path} needs a row under Manual in the README of its language"));
+            faults.push(format!("{path} needs a row in the index.md of its language"));
         }
     }
     assert_none(&faults);

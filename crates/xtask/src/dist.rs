@@ -64,7 +64,7 @@ fn pack(workspace: &Workspace, program: &Path, out: &Path) -> Result<PathBuf> {
     folder::remove(&content)?;
     folder::copy(&workspace.root().join("docs"), &content.join("docs"))?;
     fs::copy(program, program_in(&content))?;
-    for file in crate::manual::TOP_PAGES.into_iter().chain(["LICENSE"]) {
+    for file in crate::manual::TOP_PAGES.into_iter().chain(["README.md", "LICENSE"]) {
         fs::copy(workspace.root().join(file), content.join(file))?;
     }
     fs::write(content.join("THIRD-PARTY-LICENSES.txt"), licences::notices(workspace)?)?;

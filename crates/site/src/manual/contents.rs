@@ -1,10 +1,10 @@
-//! The table of contents. It is read from the README, so that there is only one to maintain.
+//! The table of contents. It is read from the first page, so that there is only one to maintain.
 
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use text::Lang;
 
 use super::headings::words_until;
-use super::sources::{README, Sources, locate, page_name, parse};
+use super::sources::{Sources, locate, page_name, parse};
 
 /// The pages under one heading, such as "Guides".
 pub(super) struct Group {
@@ -18,12 +18,12 @@ pub(super) struct Entry {
     pub(super) name: String,
 }
 
-/// Each `###` heading of the README begins a group, and each link in a table below it is an entry.
+/// Each `###` heading begins a group, and each link in a table below it is an entry.
 pub(super) fn groups(sources: &Sources, lang: Lang) -> Vec<Group> {
-    let (path, readme) = sources.in_language(README, lang);
+    let (path, text) = sources.in_language(sources.first_page(), lang);
     let mut groups = Vec::new();
     let mut is_in_table = false;
-    let mut events = parse(readme);
+    let mut events = parse(text);
     while let Some(event) = events.next() {
         if let Event::Start(Tag::Heading { level: level @ HeadingLevel::H3, .. }) = event {
             let name = words_until(TagEnd::Heading(level), &mut events);

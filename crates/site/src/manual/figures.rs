@@ -21,7 +21,7 @@ pub const SCENES: [(&str, &str, usize); 4] = [
     ("lookups.svg", "tour-lookups", 1),
 ];
 
-/// The README's animation is too large to keep offline. The tour's last step stands in for it.
+/// The animation of the tour is too large to keep offline. Its last step stands in for it.
 const ANIMATION: (&str, &str, usize) = ("playground.gif", "tour-replica", 3);
 
 /// The sizes of a scene in the manual's column and on a phone. `manual.css` shows one of them.

@@ -11,7 +11,7 @@ use super::contents::{Entry, Group};
 use super::figures::Figures;
 use super::headings::{Heading, headings, words_until};
 use super::markdown::Article;
-use super::sources::{README, Sources, page_name, parse};
+use super::sources::{Sources, page_name, parse};
 use crate::pages::{self, Place};
 use crate::{glossary, layout};
 
@@ -49,7 +49,7 @@ pub(super) fn whole(
         </main>
     };
     let title = match headings.first() {
-        Some(heading) if original != README => heading.text.as_str(),
+        Some(heading) if name != INDEX => heading.text.as_str(),
         Some(_) | None => Section::Manual.name(lang),
     };
     document(main, [title, &first_paragraph(text)], &name, place)

@@ -13,7 +13,10 @@ use crate::Bundle;
 pub const FILE: &str = "manual.json";
 
 /// The source of the manual's first page, and of its table of contents.
-pub(super) const README: &str = "README.md";
+const FIRST_PAGE: &str = "docs/index.md";
+
+/// The first page of a bundle that `--site` has recovered from an earlier version's site.
+const README: &str = "README.md";
 
 const TRANSLATIONS: &str = "docs/zh/";
 
@@ -25,8 +28,12 @@ impl Sources {
     pub(super) fn of(bundle: &Bundle) -> Result<Option<Sources>> {
         let Some(json) = bundle.0.get(FILE) else { return Ok(None) };
         let sources = Sources(serde_json::from_slice(json)?);
-        ensure!(sources.get(README).is_some(), "{FILE} has no {README}");
+        ensure!(sources.get(sources.first_page()).is_some(), "{FILE} has no {FIRST_PAGE}");
         Ok(Some(sources))
+    }
+
+    pub(super) fn first_page(&self) -> &'static str {
+        if self.0.contains_key(FIRST_PAGE) { FIRST_PAGE } else { README }
     }
 
     pub(super) fn get(&self, path: &str) -> Option<&str> {
