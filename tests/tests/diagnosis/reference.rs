@@ -1,6 +1,6 @@
 //! `docs/finding-codes.md` is written from the codes and their texts.
 
-use diagnosis::words::{meaning, name};
+use diagnosis::words::name;
 use expect_test::expect_file;
 use sim::health::Code;
 use view::Lang;
@@ -10,17 +10,16 @@ const INTRODUCTION: &str = "\
 
 Each finding of [`diagnose`](diagnose.md) has one of these codes. A code never changes its meaning,
 and later releases may add codes. The most severe finding gives the verdict; a note leaves the
-cluster healthy. The cure depends on the cause and the release, so only the report has it.
+cluster healthy. The report explains each finding, and gives the cure for its cause and release.
 
-| Code | Severity | Finding | Meaning |
-|---|---|---|---|
+| Code | Severity | Finding |
+|---|---|---|
 ";
 
 #[test]
 fn the_reference_has_every_code() {
     let row = |code: &Code| {
-        let (name, meaning) = (name(*code, Lang::En), meaning(*code, Lang::En));
-        format!("| `{}` | {} | {name} | {meaning} |\n", code.name(), code.severity().name())
+        format!("| `{}` | {} | {} |\n", code.name(), code.severity().name(), name(*code, Lang::En))
     };
     let page: String = Code::ALL.iter().map(row).collect();
     let path = tests::project::root().join("docs/finding-codes.md");
