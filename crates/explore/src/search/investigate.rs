@@ -1,4 +1,7 @@
 //! From a hit to a finding: other seeds confirm it, it shrinks, and its story is played once more.
+//!
+//! A hit has to hold with most seeds, before and after it shrinks. Shrinking removes every step and
+//! every store that the harm does not need. The harm then has to outlast the longest settling time.
 
 use sim::Command;
 use sim::ids::{MINUTE, SECOND};
