@@ -1,4 +1,4 @@
-//! The manual keeps up with the program. `UPDATE_EXPECT=1` writes the tables of docs/console.md.
+//! The manual keeps up with the program. `UPDATE_EXPECT=1` writes the lists of docs/console.md.
 
 use clap::CommandFactory;
 use commands::Tool;
@@ -15,19 +15,21 @@ fn the_console_page_lists_the_grammar() {
     let recorded = file.data();
     let (introduction, _) = recorded.split_once(GENERATED).expect("the place is marked");
     let mut page = format!("{introduction}{GENERATED}");
+    let of_tool = |tool: Tool| commands::syntaxes().filter(move |syntax| syntax.tool() == tool);
+    // Real commands do what their own documentation says, so their usage is enough.
     for (tool, heading) in [
         (Tool::PdCtl, "pd-ctl"),
         (Tool::Sql, "SQL"),
         (Tool::Tiup, "tiup cluster"),
         (Tool::Shell, "Other real tools"),
-        (Tool::Simulator, "Only in the simulator"),
     ] {
-        // Only test builds have the `tikv-test` commands.
-        let released = commands::syntaxes().filter(|syntax| !syntax.words.starts_with("tikv-test"));
-        let of_tool = released.filter(|syntax| syntax.tool() == tool);
-        page +=
-            &table(heading, of_tool.map(|syntax| row(&syntax.usage(), Lang::En.text(syntax.help))));
+        let usages: String = of_tool(tool).map(|syntax| syntax.usage() + "\n").collect();
+        page += &format!("\n### {heading}\n\n```text\n{usages}```\n");
     }
+    // docs/scenario-format.md has the conditions of `wait until`.
+    let own = of_tool(Tool::Simulator).filter(|syntax| !syntax.arguments.starts_with("until"));
+    let rows = own.map(|syntax| row(&syntax.usage(), Lang::En.text(syntax.help)));
+    page += &table("Only in the simulator", rows);
     page +=
         &table("Only in `regionscope console`", console::OWN.map(|(usage, help)| row(usage, help)));
     file.assert_eq(&page);
@@ -50,7 +52,8 @@ fn the_command_line_page_has_every_command_and_flag() {
         let section = section.unwrap_or_else(|| panic!("`{name}` has no section"));
         let shown = command.get_arguments().filter(|argument| !argument.is_hide_set());
         for flag in shown.filter_map(|argument| argument.get_long()) {
-            let is_named = section.split(['`', ' ']).any(|word| word == format!("--{flag}"));
+            let mut words = section.split(['`', ' ', '[', ']']);
+            let is_named = words.any(|word| word == format!("--{flag}"));
             assert!(is_named, "`{name} --{flag}` is not described");
         }
     }

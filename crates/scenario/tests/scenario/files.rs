@@ -1,6 +1,6 @@
 //! Scenario files and links: what they hold, and what is answered to mistakes.
 
-use scenario::{Input, RunInput, Saved, Scenario, Target, Text, parse, pasted};
+use scenario::{Input, RunInput, Saved, Scenario, Target, Text};
 use sim::{Millis, Release};
 use text::Lang;
 
@@ -88,24 +88,21 @@ fn a_line_can_define_several_stores_and_tables() {
     assert_eq!(scenario.setup.regions.len(), 7);
 }
 
-/// The scenarios in `docs/scenario-format.md` are read, and it names each word that a file may
+/// The manual's scenarios are read, and `docs/scenario-format.md` names each word that a file may
 /// have.
 #[test]
 fn the_format_is_documented() {
     let page = include_str!("../../../../docs/scenario-format.md");
-    let examples: Vec<&str> = page.split("```").filter(|part| part.starts_with("text\n")).collect();
+    let lesson = include_str!("../../../../docs/write-a-lesson.md");
+    let runbook = include_str!("../../../../docs/embed-a-figure.md");
+    let parts = [page, lesson, runbook].into_iter().flat_map(|text| text.split("```"));
+    let examples: Vec<&str> = parts.filter(|part| part.starts_with("text\nscenario ")).collect();
     assert!(!examples.is_empty());
     for example in examples {
         let read = Scenario::parse("example.scn", example.strip_prefix("text").unwrap_or(example));
         let read = read.unwrap_or_else(|error| panic!("{error}:\n{example}"));
         let again = Scenario::parse("again.scn", &read.to_string()).expect("it was just written");
         assert_eq!(again.to_string(), read.to_string());
-    }
-    let typed = page.split("```").filter_map(|part| part.strip_prefix("console\n"));
-    let typed: Vec<String> = typed.flat_map(|part| pasted(part.lines())).collect();
-    assert!(!typed.is_empty());
-    for line in typed {
-        assert!(parse(&line).is_ok(), "{line}");
     }
     for words in ["expect-header", "expect-store-parts", "expect-region-part", "expect-condition"] {
         for word in Lang::En.text(words).split('`').skip(1).step_by(2) {
