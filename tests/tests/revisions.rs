@@ -28,7 +28,7 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
         assert!(
             checksum_line(id, number).as_deref() == Some(line),
             "revision {number} of {id} has changed, and links depend on it. Keep the previous file \
-             as crates/scenario/revisions/{id}.{number}.scn: see docs/compatibility.md"
+             as crates/scenario/revisions/{id}.{number}.scn: see CONTRIBUTING.md"
         );
     }
     let mut missing = Vec::new();

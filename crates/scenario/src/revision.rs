@@ -2,7 +2,7 @@
 //!
 //! A link names a library scenario by its ID and refers to steps by number, so it needs the cluster
 //! and commands that it was made with. Earlier revisions are kept in `revisions/`.
-//! `docs/compatibility.md` describes how to add one.
+//! `CONTRIBUTING.md` describes how to add one.
 
 use text::text;
 
