@@ -44,7 +44,8 @@ export function startExploring(task, run, report) {
     worker = new Worker(new URL("./explore-worker.js", import.meta.url), { type: "module" });
     worker.onmessage = ({ data }) => receive(data);
     worker.onerror = () => receive("failed");
-    worker.postMessage({ wasm: new URL("./regionscope_bg.wasm", import.meta.url).href, task, run });
+    const wasm = new URL("./regionscope_bg.wasm", import.meta.url).href;
+    worker.postMessage({ wasm, library: new URL("./library.txt", import.meta.url).href, task, run });
   } catch {
     receive("failed");
   }

@@ -30,8 +30,40 @@ if (window.name === "stage") {
   addEventListener("keydown", leave, true);
 }
 
+/** @type {Promise<string> | undefined} */
+let library;
+
+/**
+ * Downloads the Chinese texts and the scenarios beyond the tour: once, or again after a failure.
+ * @returns {Promise<string>}
+ */
+const fetchLibrary = () =>
+  (library ??= fetch(new URL("./library.txt", import.meta.url))
+    .then((response) => (response.ok ? response.text() : Promise.reject(new Error(`${response.url}: ${response.status}`))))
+    .catch((error) => {
+      library = undefined;
+      throw error;
+    }));
+
+/** @returns {Promise<void>} */
+const loadLibrary = async () => page.provideLibrary(await fetchLibrary());
+
+/**
+ * Whether the app opens on the tour, in English. An address or a stored run may name any scenario.
+ * @returns {boolean}
+ */
+const isFirstVisit = () => {
+  const isPlain = dataset.mode === "playground" && document.documentElement.lang === "en";
+  try {
+    const keys = [...Object.keys(localStorage), ...Object.keys(sessionStorage)];
+    return isPlain && !location.search && !location.hash && !keys.some((key) => key.startsWith("regionscope"));
+  } catch {
+    return false;
+  }
+};
+
 // The module calls these.
-Object.assign(window, { crashGuard, filterJson, startExploring, stopExploring });
+Object.assign(window, { crashGuard, filterJson, loadLibrary, startExploring, stopExploring });
 
 // An embed loads the simulation at the first touch, and the playground after its first picture.
 if ("waits" in dataset || "leaving" in dataset) {
@@ -44,7 +76,10 @@ if (dataset.mode === "playground" && !document.hidden) {
 }
 
 // loading.js reports any error up to the event, and crash.js those after it.
-await init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
+const loading = init({ module_or_path: new URL("./regionscope_bg.wasm", import.meta.url) });
+await Promise.all(isFirstVisit() ? [loading] : [loading, fetchLibrary()]);
+// Another tab may have stored a run meanwhile.
+if (!isFirstVisit()) await loadLibrary();
 dispatchEvent(new Event("regionscope-loaded"));
 page.start(document.documentElement.lang);
 delete dataset.busy;

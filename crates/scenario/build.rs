@@ -1,4 +1,4 @@
-//! Lists the files of `course/` and `revisions/`, so that adding one changes no Rust.
+//! Lists the files of `incidents/`, `course/` and `revisions/`, so that adding one changes no Rust.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -7,19 +7,19 @@ use std::{env, fs, io};
 fn main() -> io::Result<()> {
     let folder = |name| PathBuf::from(env::var_os(name).expect("Cargo sets it"));
     let (root, out) = (folder("CARGO_MANIFEST_DIR"), folder("OUT_DIR"));
-    println!("cargo::rerun-if-changed=course");
-    println!("cargo::rerun-if-changed=revisions");
-    for (name, path) in
-        [("lessons", "course/lessons"), ("drills", "course/drills"), ("revisions", "revisions")]
-    {
-        let mut list = String::new();
-        for stem in stems(&root.join(path))? {
+    let mut files = String::new();
+    for path in ["incidents", "course/lessons", "course/drills", "revisions"] {
+        println!("cargo::rerun-if-changed={path}");
+        let stems = stems(&root.join(path))?;
+        for stem in &stems {
             let file = format!("/{path}/{stem}.scn");
             let text = format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {file:?}))");
-            writeln!(list, "({stem:?}, {text}),").expect("a string can be written to");
+            writeln!(files, "({stem:?}, {text}),").expect("a string can be written to");
         }
-        fs::write(out.join(name).with_extension("rs"), format!("&[{list}]"))?;
+        let name = path.trim_start_matches("course/");
+        fs::write(out.join(name).with_extension("rs"), format!("&{stems:?}"))?;
     }
+    fs::write(out.join("files.rs"), format!("&[{files}]"))?;
     Ok(())
 }
 

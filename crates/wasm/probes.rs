@@ -3,6 +3,12 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// Builds in the scenarios, which the page's module fetches.
+#[wasm_bindgen(start)]
+pub fn start() {
+    scenario::library::provide(scenario::library::FILES.to_vec());
+}
+
 /// The fingerprint after the ten minutes that measurements have in common, in hexadecimal.
 #[wasm_bindgen]
 pub fn bench_workload_fingerprint() -> String {

@@ -18,7 +18,10 @@ const MAY_KNOW: [(&str, &[&str]); 21] = [
     ("scenario", &["commands", "sim", "text"]),
     ("view", &["commands", "diagnosis", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
-    ("explore", &["cluster-files", "commands", "diagnosis", "scenario", "sim", "text", "view"]),
+    (
+        "explore",
+        &["cluster-files", "commands", "diagnosis", "scenario", "seeds", "sim", "text", "view"],
+    ),
     ("site", &["explore", "figure", "scenario", "sim", "text", "view"]),
     ("figure", &["explore", "scenario", "sim", "text", "view"]),
     ("cluster-files", &["sim", "text"]),

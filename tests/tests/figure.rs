@@ -51,7 +51,7 @@ fn each_story_fits_its_run() {
 #[test]
 fn each_step_of_the_lessons_and_the_tour_has_its_scene() {
     let mut faults = Vec::new();
-    let ids = library::LESSONS.iter().map(|(id, _)| *id).chain(library::tour());
+    let ids = library::LESSONS.iter().copied().chain(library::tour());
     for scenario in ids.filter_map(library::load) {
         let mut story = Story::tell(&Scenario { exercise: None, ..scenario });
         let steps = story.scenario.steps.iter().filter(|step| !step.optional);

@@ -20,7 +20,7 @@ fn a_lesson_opens_with_the_leaders_and_the_verdict_of_a_second_later() -> Result
         let leaders = Vec::from_iter(view.matrix.rows.iter().map(|row| row.leader));
         (leaders, Vec::from_iter(view.findings.faults.iter().map(|finding| finding.code)))
     };
-    for id in library::LESSONS.iter().map(|(id, _)| *id).chain(["tikv-18440"]) {
+    for id in library::LESSONS.iter().copied().chain(["tikv-18440"]) {
         let mut run = begun(library::load(id).context("it is in the library")?)?;
         let mut projector = Projector::default();
         let mut seen = Vec::new();

@@ -28,6 +28,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance][aria-pressed=false]";
 fn main() -> Result<()> {
     let browser = Browser::with_own_process()?;
     playground::open(&browser)?;
+    idle(&browser)?;
     show_both(&browser)?;
     println!("frame\t{}", frames(&browser, MESSAGES_FLY)?);
     println!("movement\t{}", movements(&browser)?);
@@ -47,6 +48,27 @@ fn main() -> Result<()> {
     memory(&browser)?;
     large(&browser)?;
     figures(&browser)
+}
+
+/// The share of ten seconds in which the main thread is busy, once the page has settled.
+fn idle(browser: &Browser) -> Result<()> {
+    let wait = |ms: u32| {
+        browser.execute("return new Promise(done => setTimeout(done, arguments[0]))", &[json!(ms)])
+    };
+    let seconds = || -> Result<[f64; 2]> {
+        let ask = json!({ "cmd": "Performance.getMetrics", "params": {} });
+        let answer = browser.session().post("goog/cdp/execute", &ask)?;
+        let metrics = answer["metrics"].as_array().context("there are no metrics")?;
+        let named = |name| metrics.iter().find(|it| it["name"] == name).context("one is missing");
+        Ok([number(&named("TaskDuration")?["value"])?, number(&named("Timestamp")?["value"])?])
+    };
+    browser.devtools("Performance.enable", &json!({}))?;
+    wait(5_000)?;
+    let [busy_before, begin] = seconds()?;
+    wait(10_000)?;
+    let [busy, end] = seconds()?;
+    println!("idle\t{:.1}%", 100.0 * (busy - busy_before) / (end - begin));
+    Ok(())
 }
 
 fn show_both(browser: &Browser) -> Result<()> {
@@ -111,15 +133,19 @@ fn frames(browser: &Browser, layer: &str) -> Result<String> {
                 hasChanged = false;
             });
         });
-        return new Promise(done => setTimeout(() => {
-            window.requestAnimationFrame = ask;
+        // A page that dozes works in timers. Each gets a frame, so that its paint is counted.
+        const later = window.setTimeout.bind(window);
+        window.setTimeout = (callback, ms) =>
+            later(ms > 0 ? () => requestAnimationFrame(callback) : callback, ms);
+        return new Promise(done => later(() => {
+            [window.requestAnimationFrame, window.setTimeout] = [ask, later];
             changes.disconnect();
             const ms = performance.now() - begun;
             done([percentile(work, 0.95), frames * 1000 / ms, (clock() - before) / ms]);
         }, 10000));";
     let script = format!("const layer = document.querySelector('.screen {layer}'); {script}");
     let [work, rate, speed] = measure(browser, &script).context("nothing moves")?;
-    Ok(format!("{work:.1} ms, {rate:.0} fps, at {speed:.1} x real time"))
+    Ok(format!("{work:.1} ms, {rate:.0} frames of its own a second, at {speed:.1} x real time"))
 }
 
 /// The time from the release of the mouse button until its effect is painted, in two running

@@ -32,7 +32,7 @@ fn no_revision_changes_and_each_has_a_checksum() -> Result<()> {
         );
     }
     let mut missing = Vec::new();
-    let course = library::LESSONS.iter().chain(library::DRILLS).map(|(id, _)| *id);
+    let course = library::LESSONS.iter().chain(library::DRILLS).copied();
     let clusters = library::clusters().map(|(id, _)| id);
     for id in library::ids().chain(clusters).chain(course).chain(library::tour()) {
         let numbers = revision::UNMARKED..=revision::current(id);

@@ -15,8 +15,36 @@ pub(crate) fn bundle() -> Bundle {
     let mut bundle = Bundle::read(&project::root().join("public")).expect("it is in the project");
     let modules = ["regionscope", "planner", "jq"].into_iter();
     let names = modules.flat_map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
-    bundle.0.extend(names.chain(["style.css".to_owned()]).map(|name| (name, Vec::new())));
+    bundle.0.extend(
+        names.chain(["style.css", "library.txt"].map(String::from)).map(|name| (name, Vec::new())),
+    );
     bundle
+}
+
+#[test]
+fn a_file_that_is_made_on_demand_is_that_of_the_whole_site() -> anyhow::Result<()> {
+    let served = site::OnDemand::of(bundle())?;
+    let paths = [
+        "index.html",
+        "zh/playground.html",
+        "lab/index.html",
+        "lab/icon.svg",
+        "icon.svg",
+        "incidents/index.html",
+        "zh/embed/pd-5044.html",
+        "pictures/pd-5044-2.svg",
+        "pictures/tour-replica-card.svg",
+        "zh/docs/index.html",
+        "404.html",
+    ];
+    let early = paths.map(|path| served.file(path));
+    assert_eq!(served.file("incidents/pd-5044"), None);
+    // From here on, the files are those of `site::build`.
+    assert!(served.file(site::MANIFEST).is_some());
+    for (path, content) in paths.into_iter().zip(early) {
+        assert!(content.is_some() && content == served.file(path), "{path}");
+    }
+    Ok(())
 }
 
 static SITE: LazyLock<Files> = LazyLock::new(|| {
@@ -200,7 +228,9 @@ fn the_table_of_sides_is_complete_and_agrees_with_the_simulation() {
         let scenario = library::load(id).expect("it is in the library");
         let simulated = explore::Rerun::of(scenario::Saved::opening(scenario)).outcome(sample);
         let group = recorded.group(sample).expect(STALE);
-        let certain = |outcome: &explore::Outcome| outcome.facts().map(|it| it - &group.by_luck);
+        let certain = |outcome: &explore::Outcome| {
+            Some(Vec::from_iter(outcome.facts()?.difference(&group.by_luck).cloned()))
+        };
         assert_eq!(certain(&group.outcome), certain(&simulated), "{id} in {sample}: {STALE}");
     }
 }

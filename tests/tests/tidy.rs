@@ -19,13 +19,29 @@ const FOLDERS: [&str; 3] = ["crates", "web", "tests"];
 const MARKERS: [&str; 2] = [concat!("FIX", "ME"), concat!("XX", "X")];
 
 /// Names that code of ours must not use, why, and in which folders.
-const BANNED: [(&str, &str, &[&str]); 6] = [
+const BANNED: [(&str, &str, &[&str]); 9] = [
     ("todo", "finish it or leave it out", &FOLDERS),
     ("unimplemented", "finish it or leave it out", &FOLDERS),
     ("ignore", "assert what holds today instead of leaving a test out", &["tests", "crates"]),
     ("HashMap", "iteration order differs between runs; use BTreeMap", &SIMULATED),
     ("HashSet", "iteration order differs between runs; use BTreeSet", &SIMULATED),
     ("thread_rng", "draw from the seeded generator", &SIMULATED),
+    ("sort_by", ONE_SORT, &DOWNLOADED),
+    ("sort_by_key", ONE_SORT, &DOWNLOADED),
+    ("sort_unstable", ONE_SORT, &DOWNLOADED),
+];
+
+const ONE_SORT: &str = "each standard sort adds kilobytes to the page; use sim::sorted::Order";
+
+/// The folders that are part of the lab's module and have no sort in a hot loop.
+const DOWNLOADED: [&str; 7] = [
+    "crates/commands/src",
+    "crates/course/src",
+    "crates/diagnosis/src",
+    "crates/explore/src",
+    "crates/figure/src",
+    "crates/view/src",
+    "web/src",
 ];
 
 /// Names that once stood here, and the terms of the field that took their place.

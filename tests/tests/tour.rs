@@ -2,7 +2,7 @@
 //! its frames move from one scene to the next.
 
 use figure::Story;
-use figure::drawing::{Color, Drawing, Shape, svg_file};
+use figure::drawing::{Color, Drawing, Movement, Shape, svg_file};
 use scenario::{Outcome, Run, RunInput, Saved, library};
 use sim::health::Scope;
 use sim::ids::{MINUTE, SECOND};
@@ -157,7 +157,7 @@ fn around_the_recovery() -> [Drawing; 2] {
 #[test]
 fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
     let [before, after] = around_the_recovery();
-    assert_eq!(Drawing::between(&before, &after, 1.0), after);
+    assert_eq!(Movement::between(&before, &after).frame(1.0), after);
     assert!(before.moves_to(&after) && !after.moves_to(&after));
     let visible = |drawing: &Drawing| {
         let shapes = drawing.items.iter().filter(|item| item.opacity > 0.0);
@@ -169,11 +169,11 @@ fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
         boxes.sort();
         boxes
     };
-    assert_eq!(visible(&Drawing::between(&before, &after, 0.0)), visible(&before));
+    assert_eq!(visible(&Movement::between(&before, &after).frame(0.0)), visible(&before));
 
     // The learner breaks into four pieces, and the two writes that only it had fall.
-    let middle = Drawing::between(&before, &after, 0.5);
-    assert_eq!(middle, Drawing::between(&before, &after, 0.5));
+    let middle = Movement::between(&before, &after).frame(0.5);
+    assert_eq!(middle, Movement::between(&before, &after).frame(0.5));
     let pieces = middle.items.iter().filter(|item| format!("{:?}", item.shape).contains("Shard"));
     assert_eq!(pieces.count(), 4);
     let lost_tops = |drawing: &Drawing| {
@@ -188,9 +188,35 @@ fn frames_lead_from_one_scene_to_the_next_without_a_jump() {
 }
 
 #[test]
+fn tracks_show_what_the_frames_show_unless_a_shape_changes_its_form() {
+    let [before, recovered] = around_the_recovery();
+    assert_eq!(Movement::between(&before, &recovered).tracks(), None);
+
+    // One box goes, and the last one sinks by 8 pixels.
+    let mut after = before.clone();
+    let is_box = |item: &figure::drawing::Item| matches!(item.shape, Shape::Box(..));
+    after.items.remove(before.items.iter().position(is_box).expect("it has cards"));
+    let last = after.items.iter().rposition(is_box).expect("it has more");
+    if let Shape::Box(area, _) = &mut after.items[last].shape {
+        area.band.top += 8.0;
+    }
+    let movement = Movement::between(&before, &after);
+    let (mut played, tracks) =
+        (movement.frame(0.0), movement.tracks().expect("all keep their form"));
+    assert_eq!(tracks.len(), 2);
+    for track in tracks {
+        let (item, middle) = (&mut played.items[track.item], track.poses[track.poses.len() / 2]);
+        let Shape::Box(area, _) = &mut item.shape else { panic!("{item:?} has a track") };
+        area.band.top += middle.offset.1;
+        item.opacity = middle.opacity;
+    }
+    assert_eq!(svg_file("", "", &played), svg_file("", "", &movement.frame(0.5)));
+}
+
+#[test]
 fn a_frame_is_a_file_that_needs_nothing_else() {
     let [before, after] = around_the_recovery();
-    let file = svg_file("<b>", "a & b", &Drawing::between(&before, &after, 0.5));
+    let file = svg_file("<b>", "a & b", &Movement::between(&before, &after).frame(0.5));
     assert!(file.contains("&lt;b&gt;") && file.contains("a &amp; b") && file.contains("opacity="));
     for outside in ["href", "url(", "var(", "<script", "<image", "NaN"] {
         assert!(!file.contains(outside), "{outside}");

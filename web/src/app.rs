@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
+use gloo::timers::callback::Timeout;
 use yew::{Callback, Component, Context, Html, Properties};
 
 use crate::components::live_picture::SceneFeed;
@@ -17,6 +18,7 @@ use crate::model::clock::LONGEST_FRAME_MS;
 use crate::model::exploring::Task;
 use crate::model::hunt::HuntMsg;
 use crate::model::keys::key_msg;
+use crate::model::library::LibraryMsg;
 use crate::model::menu::MenuMsg;
 use crate::model::palette::PaletteMsg;
 use crate::model::storage::RunStorage;
@@ -60,6 +62,8 @@ pub(crate) struct App {
     /// Whether the first run has been drawn.
     is_ready: bool,
     frame: Option<AnimationFrame>,
+    /// Takes the place of the next frame while only the browser has something to move.
+    doze: Option<Timeout>,
     /// Held while the next frames finish something that has begun.
     busy: Option<Busy>,
     /// Held until a change is drawn, which Yew may do in several turns.
@@ -106,6 +110,7 @@ impl Component for App {
             model,
             storage,
             frame: None,
+            doze: None,
             busy: None,
             drawing: None,
             focus: None,
@@ -125,6 +130,7 @@ impl Component for App {
             is_ready: false,
         };
         app.perform(ctx, Update { redraw: true, effects });
+        app.feed.publish(app.model.draw_scene(0.0, false));
         app
     }
 
@@ -139,8 +145,8 @@ impl Component for App {
         let is_tick = matches!(msg, Msg::Frame(_)) && self.model.playback.clock.is_playing();
         let mut passed = 0.0;
         let update = if let Msg::Frame(at) = msg {
-            passed = at - self.last_frame.replace(at).unwrap_or(at);
-            self.frame = None;
+            passed = (at - self.last_frame.replace(at).unwrap_or(at)).max(0.0);
+            (self.frame, self.doze) = (None, None);
             if self.model.has_work() { self.frame(passed) } else { Update::default() }
         } else {
             self.model.update(msg)
@@ -253,12 +259,28 @@ impl App {
             self.busy = Some(Busy::begin());
         }
         if !self.model.wants_frames() || self.model.is_suspended() {
-            self.frame = None;
-            self.last_frame = None;
-        } else if self.frame.is_none() {
-            let link = ctx.link().clone();
-            let frame = effects::next_frame(move |at| link.send_message(Msg::Frame(at)));
-            self.frame = Some(frame);
+            (self.frame, self.doze, self.last_frame) = (None, None, None);
+            return;
+        }
+        if self.frame.is_some() {
+            return;
+        }
+        let link = ctx.link().clone();
+        let wake = move |at| link.send_message(Msg::Frame(at));
+        // A hidden page gets no frames, so there its clock stands still.
+        match (self.model.doze_ms(), self.last_frame) {
+            (Some(_), Some(_)) if self.doze.is_some() => {}
+            (Some(ms), Some(last)) if !effects::is_hidden() => {
+                let left = (last + ms - effects::now_ms()).max(0.0) as u32;
+                self.doze = Some(Timeout::new(left, move || wake(effects::now_ms())));
+            }
+            (_, _) => {
+                // The time of the doze must not count for a movement that has just begun.
+                if self.doze.take().is_some() {
+                    self.last_frame = Some(effects::now_ms());
+                }
+                self.frame = Some(effects::next_frame(wake));
+            }
         }
     }
 
@@ -293,13 +315,22 @@ impl App {
                     editor::pack(&run, &title, move |html| packed.emit(html));
                 }
                 Effect::Explore(task, run) => {
+                    let begun = effects::now_ms();
                     let reported = self.send.reform(move |batch| match task {
-                        Task::Releases => StripMsg::Reports(batch).into(),
+                        Task::Releases => {
+                            StripMsg::Reports(batch, (effects::now_ms() - begun) as u64).into()
+                        }
                         Task::Search => HuntMsg::Reports(batch).into(),
                     });
                     effects::exploring::start(task, &run, move |batch| reported.emit(batch));
                 }
                 Effect::StopExploring(task) => effects::exploring::stop(task),
+                Effect::FetchLibrary => {
+                    let send = self.send.reform(Msg::Library);
+                    effects::library::fetch(move |is_there| {
+                        send.emit(if is_there { LibraryMsg::Arrived } else { LibraryMsg::Failed });
+                    });
+                }
                 Effect::FocusPicture => effects::defer(0, screen::focus_picture),
                 Effect::ScrollToPicture => screen::scroll_to_top(),
                 Effect::ScrollTo(id) => screen::scroll_to(id),

@@ -24,6 +24,7 @@ mod lab_history;
 pub(crate) mod live_picture;
 mod log;
 mod menu;
+mod messages;
 mod monitoring;
 mod notices;
 pub(crate) mod page;

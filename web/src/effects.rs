@@ -10,10 +10,12 @@ use web_sys::{
     Element, Event, HtmlDialogElement, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
 };
 
+pub(crate) mod animation;
 pub(crate) mod crash;
 pub(crate) mod editor;
 pub(crate) mod exploring;
 pub(crate) mod history;
+pub(crate) mod library;
 mod overlays;
 pub(crate) mod rest;
 pub(crate) mod share;
@@ -118,6 +120,11 @@ pub(crate) fn now_ms() -> f64 {
 /// Calls back at the next frame with the time; dropped, it does not.
 pub(crate) fn next_frame(callback: impl FnOnce(f64) + 'static) -> AnimationFrame {
     request_animation_frame(callback)
+}
+
+/// Whether the page is in a tab or window that is not shown.
+pub(crate) fn is_hidden() -> bool {
+    gloo_document().is_some_and(|document| document.hidden())
 }
 
 /// Calls back after so many milliseconds. The page is not at rest until then.

@@ -19,6 +19,12 @@ pub fn start(tag: &str) {
     opening::begin(Lang::from_tag(tag));
 }
 
+/// Takes the content of `library.txt`: the Chinese texts, and the scenarios beyond the tour.
+#[wasm_bindgen(js_name = provideLibrary)]
+pub fn provide_library(packed: String) {
+    effects::library::provide(packed);
+}
+
 /// Does a task of `explore-worker.js` on a run file, and posts its reports to the page.
 #[wasm_bindgen]
 pub fn explore(task: &str, run: &str) {

@@ -18,6 +18,7 @@ pub(crate) mod history;
 pub(crate) mod inspect;
 pub(crate) mod overlays;
 pub(crate) mod journal;
+pub(crate) mod library;
 pub(crate) mod menu;
 pub(crate) mod palette;
 mod palette_match;
@@ -42,11 +43,12 @@ mod worlds;
 use sim::sorted::SortedSet;
 use std::rc::Rc;
 
-use scenario::{Query, Request, RunInput, RunLimit, Text, library};
+use scenario::{Query, Request, RunInput, RunLimit, Text};
 use sim::{Millis, RegionId, Release};
 use view::EntityRef;
 use view::Lang;
 use view::guide::Allowed;
+use view::inspect::Tab;
 use view::state::cluster_view::{ClusterView, differing_rows};
 use view::state::timeline::Frame;
 use view::words::knob::Knob;
@@ -74,7 +76,7 @@ pub(crate) use screen::{Mode, ScreenMsg};
 use session::OnReady;
 use session::{Session, WorldKnobs};
 pub(crate) use settings::Remembered;
-use settings::Settings;
+pub(crate) use settings::Settings;
 pub(crate) use share::{AddressMsg, Share, ShareMsg};
 pub(crate) use sheet::Sheet;
 use side_texts::SideTexts;
@@ -128,6 +130,7 @@ pub(crate) enum Msg {
     Saving(SavingMsg),
     Guide(GuideMsg),
     Classroom(ClassroomMsg),
+    Library(library::LibraryMsg),
     CloseNotice,
 }
 
@@ -272,6 +275,7 @@ pub(crate) enum Effect {
     /// Give a run file to workers, in place of those that have this task now.
     Explore(exploring::Task, String),
     StopExploring(exploring::Task),
+    FetchLibrary,
     FocusPicture,
     /// Scroll to the picture, which is at the top of a lesson's page.
     ScrollToPicture,
@@ -332,6 +336,8 @@ impl Update {
 pub(crate) struct Model {
     /// The incidents that can be opened: their ids and titles.
     pub(crate) incidents: Rc<[(&'static str, Text)]>,
+    /// The messages that wait for the library; `None` once it is there.
+    pub(crate) awaiting_library: Option<Vec<Msg>>,
     pub(crate) runs: Runs,
     past: Past,
     pub(crate) guide: Guide,
@@ -394,6 +400,7 @@ pub(crate) enum Notice {
     /// The exercise is suspended, because the first cluster no longer has this release.
     ExerciseNeeds(Release),
     JqMissing,
+    LibraryMissing,
 }
 
 /// Why there is a run to be restored.
@@ -420,7 +427,8 @@ impl Model {
         let runs = Runs::new(session);
         let frame = runs.shown.timeline().newest().expect("its beginning is recorded").clone();
         let mut model = Model {
-            incidents: library::titles().chain(library::clusters()).collect(),
+            incidents: scenario::library::titles().chain(scenario::library::clusters()).collect(),
+            awaiting_library: None,
             runs,
             past: Past::default(),
             playback: Playback::default(),
@@ -511,10 +519,9 @@ impl Model {
             None => self.runs.shown.timeline().newest(),
         };
         let frame = frame.expect("a run has recorded its beginning").clone();
-        let timeline = self.runs.shown.timeline();
-        let marks = timeline.marks().len();
-        if frame == self.frame && self.side_texts.is_ready() && self.side_texts.marks.len() == marks
-        {
+        let marks = Some(self.runs.shown.timeline().marks().len());
+        let has_same_marks = std::mem::replace(&mut self.side_texts.seen_marks, marks) == marks;
+        if frame == self.frame && has_same_marks {
             self.inspect();
             return;
         }
@@ -533,16 +540,29 @@ impl Model {
         self.tell();
     }
 
-    /// Tells again what changed with the moment, the language or the filter.
+    /// Tells again what changed with the moment or the language.
     fn tell(&mut self) {
-        self.side_texts.update(
-            self.runs.on_screen(),
-            &self.frame,
-            self.lang,
-            self.settings.log_filter,
-        );
         self.inspect();
         self.refresh_guide();
+    }
+
+    /// Works out the texts of the panels that are about to be drawn. While a hand moves over the
+    /// time line, the panels stay as they are.
+    fn fill_panels(&mut self) {
+        if self.playback.is_scrubbing() {
+            return;
+        }
+        let (is_lab, has_console) = (self.mode == Mode::Lab, self.has_console());
+        let (session, frame, lang) = (self.runs.on_screen(), &*self.frame, self.lang);
+        if is_lab && self.side.shows_tools {
+            self.side_texts.update_marks(session, frame, lang);
+        }
+        if is_lab && self.side.tab == Tab::Story {
+            self.side_texts.update_events(session, frame, lang);
+        }
+        if is_lab && self.side.tab == Tab::Log || !is_lab && has_console {
+            self.side_texts.update_logs(session, frame, lang, self.settings.log_filter);
+        }
     }
 }
 

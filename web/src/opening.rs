@@ -7,7 +7,8 @@ use sim::RegionId;
 use view::Lang;
 use view::guide::Allowed;
 
-use crate::effects::screen::setting;
+use crate::app;
+use crate::effects::screen::{self, setting};
 use crate::effects::storage::{self, BrowserArea};
 use crate::effects::{self, crash, share};
 use crate::model::classroom::answers::Answers;
@@ -61,13 +62,27 @@ fn replay(mut opened: Opened, deadline: f64) {
     next_turn(move || {
         let (model, start) = (&mut opened.model, effects::now_ms());
         if !model.is_replaying() || deadline < start {
-            return crate::app::show(opened);
+            return show(opened);
         }
         while model.work() && effects::now_ms() < start + TURN_MS {}
         next_turn(move || {
             opened.effects.extend(opened.model.end_frame().effects);
             replay(opened, deadline);
         });
+    });
+}
+
+/// Gives the largest parts of the front page's first redraw turns of their own.
+fn show(mut opened: Opened) {
+    if opened.model.mode != Mode::Playground {
+        return app::show(opened);
+    }
+    opened.model.tour.parts();
+    next_turn(move || {
+        // The static picture has the room that the live one will get.
+        opened.model.screen.room = screen::room();
+        opened.model.draw_scene(0.0, false);
+        next_turn(move || app::show(opened));
     });
 }
 
@@ -97,6 +112,9 @@ fn open(mut model: Model, mode: Mode, lang: Lang) -> Opened {
     model.screen.open_in_host = setting("data-open").and_then(|id| id.parse().ok()).map(RegionId);
     if let Some(region) = model.screen.open_in_host {
         model.open_region(region);
+    }
+    if !effects::library::is_there() {
+        model.awaiting_library = Some(Vec::new());
     }
     opened
 }

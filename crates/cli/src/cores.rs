@@ -6,13 +6,13 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 
 use explore::Host;
-use sim::Release;
+use view::Lang;
 
 use crate::progress::Progress;
 
 pub(crate) struct Cores {
     line: Mutex<Progress>,
-    /// The releases that were played, or the sequences that were tried.
+    /// The sequences that were tried.
     done: AtomicUsize,
     /// The milliseconds after which a search stops.
     pub(crate) limit_ms: Option<u64>,
@@ -60,8 +60,8 @@ impl Host for Cores {
     fn show(&self, progress: explore::Progress<'_>) {
         let count = || self.done.fetch_add(1, Ordering::Relaxed) + 1;
         let text = match progress {
-            explore::Progress::Played => {
-                format!("{} of {} releases", count(), Release::ALL.len())
+            explore::Progress::Played(played) => {
+                return self.line().tell(|waited_ms| played.text(waited_ms as u64, Lang::En));
             }
             explore::Progress::Tried { .. } => format!("try {}", count()),
             explore::Progress::Shrinking(actions) => {

@@ -82,7 +82,7 @@ impl Options {
             selected.extend(seeds);
         } else if selected.is_empty() {
             let lessons = course::parts().into_iter().flat_map(|part| part.lessons);
-            let drills = library::DRILLS.iter().map(|(id, _)| (*id).to_owned());
+            let drills = library::DRILLS.iter().map(|id| (*id).to_owned());
             selected.extend(lessons.map(|it| it.id).chain(drills).map(|id| (id, variants.clone())));
         }
         let mut opened = Vec::new();

@@ -36,10 +36,9 @@ pub(crate) fn serve(options: &Options) -> Result<Ending> {
     let listener = server::listen(options.host.trim_matches(['[', ']']), ports.clone())
         .with_context(|| format!("cannot listen on {}, port {}", options.host, ports.start()))?;
     let address = listener.local_addr()?;
-    terminal::print_note("Simulating the incidents and building the pages…");
-    let files = site::build(&bundle, &site::stories(), None)?;
+    let site = site::OnDemand::of(bundle)?;
     let server = Server::start(listener, move |request| {
-        let response = server::respond(request, |path| files.get(path).cloned());
+        let response = server::respond(request, |path| site.file(path));
         // Compression pays only on a network.
         if address.ip().is_loopback() { response } else { response.compressed_for(request) }
     })?;

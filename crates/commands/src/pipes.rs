@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use sim::sorted::Order;
+
 use crate::error::Problem;
 use crate::grep::Grep;
 use crate::request::{Query, Request};
@@ -57,7 +59,7 @@ impl LineFilter {
             LineFilter::Count => return vec![lines.len().to_string()],
             LineFilter::Head(count) => lines.truncate(*count),
             LineFilter::Tail(count) => drop(lines.drain(..lines.len().saturating_sub(*count))),
-            LineFilter::Sort => lines.sort(),
+            LineFilter::Sort => lines.order(),
             LineFilter::Uniq { counts: false } => lines.dedup(),
             LineFilter::Uniq { counts: true } => {
                 let runs = lines.chunk_by(|a, b| a == b);

@@ -1,13 +1,12 @@
 //! Whether what a script waits for holds in a cluster. Asking changes nothing.
 
-use std::collections::BTreeSet;
-
 use sim::clients::{ReadFrom, RequestKind};
 use sim::event::RecoveryStage;
 use sim::fault::Fault;
 use sim::pd::stores::StoreRecord;
 use sim::raftstore::Store;
 use sim::region::{Key, PeerRole, Region};
+use sim::sorted::SortedSet;
 use sim::{Cluster, DeadReason, Millis, RegionId, StoreId, TableId};
 use sim::{Event, EventKind};
 
@@ -158,7 +157,7 @@ fn fewest<K: Ord>(
             let store = cluster.store(voter.store).filter(|store| store.is_running())?;
             store.peer(region.id).filter(|peer| peer.id() == voter.id).and(Some(store))
         });
-        stores.filter_map(&key).collect::<BTreeSet<K>>().len() as u64
+        stores.filter_map(&key).collect::<SortedSet<K>>().len() as u64
     });
     Some(counts.min().unwrap_or(0))
 }

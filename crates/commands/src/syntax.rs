@@ -1,6 +1,8 @@
 //! How commands are typed: one [`Syntax`] a command, in the module of its family. Reading,
 //! completion, `help` and "did you mean" all follow from it.
 
+use sim::sorted::Order;
+
 use crate::error::{Expected, ParseError, Problem};
 use crate::pd_config::wrong_option;
 use crate::request::Request;
@@ -225,7 +227,7 @@ fn wrong_word(group: &str, next: Vec<String>, inside: &[&Syntax], words: &Words<
             };
             let likely: Vec<&Syntax> = inside.iter().copied().filter(is_likely).collect();
             let mut next = next_words(&likely, 0);
-            next.sort();
+            next.order();
             unknown_command(word, "pd-ctl", &next)
         }
         // pd-ctl sends any option; it is PD that knows none of this name.

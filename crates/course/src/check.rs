@@ -4,6 +4,7 @@ use scenario::story::Exercise;
 use scenario::{Request, Run, RunInput, Scenario, Step, Target, Text};
 use sim::health::{HealthIssue, Scope};
 use sim::ids::{MINUTE, SECOND};
+use sim::sorted::Order;
 use text::{Lang, text};
 use view::words::glossary;
 
@@ -36,7 +37,7 @@ pub fn check(lesson: &Lesson, variants: &[u32]) -> Vec<Flaw> {
         checker.findings.retain(|new| findings.iter().all(|known| known.line != new.line));
         findings.append(&mut checker.findings);
     }
-    findings.sort_by_key(|finding| finding.line);
+    findings.order_by_key(|finding| finding.line);
     findings
 }
 

@@ -10,10 +10,10 @@
 //!
 //! Version 1 had neither tickets nor the results `shown` and `assisted`, and reads the same way.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use scenario::{Text, learner_name};
+use sim::sorted::SortedMap;
 use text::text;
 
 use crate::drill::Number;
@@ -27,8 +27,8 @@ const VERSION: u64 = 2;
 pub struct Progress {
     /// The learner's name; may be empty.
     pub learner: String,
-    lessons: BTreeMap<String, LessonProgress>,
-    drills: BTreeMap<Number, Status>,
+    lessons: SortedMap<String, LessonProgress>,
+    drills: SortedMap<Number, Status>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

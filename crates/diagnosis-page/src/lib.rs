@@ -32,6 +32,7 @@ impl Planner {
     /// Creates a planner without files, in the language of this tag.
     #[cfg_attr(target_arch = "wasm32", wasm_bindgen(constructor))]
     pub fn new(lang: &str) -> Planner {
+        text::provide_chinese(text::CHINESE);
         let lang = Lang::from_tag(lang);
         Planner { lang, ..Planner::default() }
     }

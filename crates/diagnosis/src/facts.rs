@@ -11,7 +11,7 @@ use sim::pd::RuleSet;
 use sim::pd::store_load::is_low_space;
 use sim::placement::Rule;
 use sim::region::{Peer, PeerRole, Region};
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{Order, SortedMap, SortedSet};
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use sim::{PeerId, Release, ScheduleConfig, TableId};
@@ -201,7 +201,7 @@ fn has_just_split(input: &Snapshot, region: &Region) -> bool {
 fn table_facts(input: &Snapshot) -> Vec<TableFacts> {
     let mut ids = TableIds::of(input).into_ids();
     ids.extend(input.tiflash_replicas.keys());
-    ids.sort_unstable();
+    ids.order();
     ids.dedup();
     // TiDB shows the progress of a partitioned table under an ID that has no keys.
     let progress = input.tiflash_progress.iter();
@@ -221,7 +221,7 @@ fn table_facts(input: &Snapshot) -> Vec<TableFacts> {
     };
     let mut tables: Vec<TableFacts> = ids.into_iter().map(table).collect();
     tables.retain(|table| table.start < table.end);
-    tables.sort_by(|a, b| a.start.cmp(&b.start));
+    tables.order_by(|a, b| a.start.cmp(&b.start));
     tables
 }
 

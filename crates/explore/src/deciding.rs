@@ -1,75 +1,49 @@
 //! Tells a difference from luck, and finds the behaviors that decide it.
 
-use std::collections::BTreeMap;
-
+use sim::Release;
 use sim::release::Knob;
-use sim::{Knobs, Release};
 use text::{Lang, text};
 use view::words::knob;
 
+use crate::plays::Plays;
 use crate::rerun::Playable;
-use crate::{Fact, Host, Outcome};
+use crate::{Fact, Host};
 
 /// The seeds with which a difference is checked, the run's own among them.
-const SEEDS: usize = 5;
+pub(crate) const SEEDS: usize = 5;
 
-/// The outcomes of a run so far, so that none is played twice.
-pub(crate) struct Plays<'a, P, H> {
-    run: &'a P,
-    host: &'a H,
-    /// By the value of each knob, and the turn of the seed.
-    known: BTreeMap<(Vec<usize>, u64), Outcome>,
-}
-
-fn key((knobs, turn): (Knobs, u64)) -> (Vec<usize>, u64) {
-    (Knob::ALL.iter().map(|knob| knob.get(&knobs)).collect(), turn)
-}
-
-impl<'a, P: Playable, H: Host> Plays<'a, P, H> {
-    pub(crate) fn new(run: &'a P, host: &'a H) -> Self {
-        Plays { run, host, known: BTreeMap::new() }
-    }
-
-    /// Keeps an outcome of the run's own seed.
-    pub(crate) fn note(&mut self, knobs: Knobs, outcome: Outcome) {
-        self.known.insert(key((knobs, 0)), outcome);
-    }
-
-    /// Whether each of these plays ends with a fact. Those that are new run side by side.
-    fn have(&mut self, fact: &Fact, plays: &[(Knobs, u64)]) -> Vec<bool> {
-        let mut new = plays.to_vec();
-        new.retain(|play| !self.known.contains_key(&key(*play)));
-        let run = self.run;
-        let outcomes = self.host.map(&new, |(knobs, turn)| run.play(*knobs, *turn));
-        self.known.extend(new.into_iter().map(key).zip(outcomes));
-        plays.iter().map(|play| self.known[&key(*play)].has(fact)).collect()
-    }
-
+impl<P: Playable> Plays<'_, P> {
     /// The number of seeds with which a release ends with a fact.
-    pub(crate) fn count(&mut self, fact: &Fact, release: Release) -> Count {
-        let plays = Vec::from_iter((0..SEEDS as u64).map(|turn| (release.knobs(), turn)));
-        Count(self.have(fact, &plays).into_iter().filter(|has| *has).count())
+    pub(crate) fn count(&self, fact: &Fact, release: Release, host: &impl Host) -> Count {
+        let turns = Vec::from_iter(0..SEEDS as u64);
+        let have = host.map(&turns, |turn| self.outcome(release.knobs(), *turn).has(fact));
+        Count(have.into_iter().filter(|has| *has).count())
     }
 
     /// The behaviors of `to` that change a fact of `from`. The releases must differ in that fact.
-    pub(crate) fn deciding(&mut self, fact: &Fact, from: Release, to: Release) -> Behaviors {
+    pub(crate) fn deciding(
+        &self,
+        fact: &Fact,
+        [from, to]: [Release; 2],
+        host: &impl Host,
+    ) -> Behaviors {
         let (own, other) = (from.knobs(), to.knobs());
         let switched = |knobs: &[Knob]| {
             knobs.iter().fold(own, |switched, knob| knob.set(switched, knob.get(&other)))
         };
         let mut knobs = Knob::ALL.to_vec();
         knobs.retain(|knob| knob.get(&own) != knob.get(&other));
-        let wanted = self.have(fact, &[(other, 0)])[0];
-        let before = self.have(fact, &[(own, 1)])[0];
+        let has = |knobs, turn| self.outcome(knobs, turn).has(fact);
+        let (wanted, before) = (has(other, 0), has(own, 1));
 
         // One at a time. A behavior that only shifts the timing changes one seed, and not another.
-        let alone = Vec::from_iter(knobs.iter().map(|knob| (switched(&[*knob]), 0)));
+        let is_enough = |knob: &Knob| {
+            let alone = switched(&[*knob]);
+            has(alone, 0) == wanted && (before == wanted || has(alone, 1) == wanted)
+        };
         let mut each = Vec::new();
-        for (knob, has) in knobs.iter().zip(self.have(fact, &alone)) {
-            let is_luck = |plays: &mut Self| {
-                before != wanted && plays.have(fact, &[(switched(&[*knob]), 1)])[0] != wanted
-            };
-            if has == wanted && !is_luck(self) {
+        for (knob, is_enough) in knobs.iter().zip(host.map(&knobs, is_enough)) {
+            if is_enough {
                 each.push(*knob);
             }
         }
@@ -80,7 +54,7 @@ impl<'a, P: Playable, H: Host> Plays<'a, P, H> {
         // None is enough, so switch them all, and take back each that is not needed.
         for knob in knobs.clone() {
             let rest = Vec::from_iter(knobs.iter().copied().filter(|other| *other != knob));
-            if self.have(fact, &[(switched(&rest), 0)])[0] == wanted {
+            if has(switched(&rest), 0) == wanted {
                 knobs = rest;
             }
         }

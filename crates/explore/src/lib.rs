@@ -11,6 +11,7 @@ mod comparison;
 mod deciding;
 mod host;
 mod outcome;
+mod plays;
 pub mod real_cluster;
 mod reduce;
 pub mod script;
@@ -20,7 +21,7 @@ mod rerun;
 
 pub use comparison::{Answer, Bar, Boundary, Comparison, Group, Question, Row, is_lts};
 pub use deciding::Behaviors;
-pub use host::{Host, OneCore, Progress};
+pub use host::{Host, OneCore, Played, Progress, Stage};
 pub use outcome::{Aspect, Fact, Outcome};
 pub use rerun::Rerun;
 pub use search::{Finding, Goal, Search, step_title};

@@ -1,10 +1,9 @@
 //! How a run ends, in the terms that an operator cares about. IDs and times are no part of it.
 
-use std::collections::BTreeSet;
-
 use commands::{Condition, has_rows, holds};
 use sim::ids::{MINUTE, SECOND};
 use sim::region::Peer;
+use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreState};
 use sim::tidb::Table;
 use sim::{Cluster, DeadReason, Millis};
@@ -163,7 +162,7 @@ impl Fact {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The run was played, and these facts last.
-    Ends(BTreeSet<Fact>),
+    Ends(SortedSet<Fact>),
     /// The release lacks this command of the run, or RegionScope does not simulate it there.
     NotApplicable(String),
 }
@@ -174,7 +173,7 @@ impl Outcome {
     }
 
     /// `None` if the run does not apply.
-    pub fn facts(&self) -> Option<&BTreeSet<Fact>> {
+    pub fn facts(&self) -> Option<&SortedSet<Fact>> {
         match self {
             Outcome::Ends(facts) => Some(facts),
             Outcome::NotApplicable(_) => None,
@@ -203,9 +202,9 @@ pub(crate) struct Settling {
     began: Millis,
     deadline: Millis,
     failed_resolves: u64,
-    last: BTreeSet<Fact>,
+    last: SortedSet<Fact>,
     /// The facts that both of the last two looks have found.
-    lasting: BTreeSet<Fact>,
+    lasting: SortedSet<Fact>,
     steady_looks: usize,
 }
 
@@ -243,7 +242,7 @@ impl Settling {
         }
     }
 
-    pub(crate) fn finish(self) -> BTreeSet<Fact> {
+    pub(crate) fn finish(self) -> SortedSet<Fact> {
         self.lasting
     }
 }
@@ -253,8 +252,8 @@ fn is_recovering(cluster: &Cluster) -> bool {
 }
 
 /// The harms of the present moment, by the conditions that scenario files have for them.
-fn facts(cluster: &Cluster, have_lookups_failed: bool) -> BTreeSet<Fact> {
-    let mut facts = BTreeSet::new();
+fn facts(cluster: &Cluster, have_lookups_failed: bool) -> SortedSet<Fact> {
+    let mut facts = SortedSet::new();
     let mut note = |aspect, subject: &str, is_so| {
         if is_so {
             facts.insert(Fact { aspect, subject: subject.to_owned() });

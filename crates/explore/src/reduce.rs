@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::region::{Key, PeerRole};
 use sim::setup::RegionSetup;
+use sim::sorted::Order;
 use sim::store::{Engine, StoreState};
 use sim::{PeerId, RegionId, Setup, TableId};
 
@@ -36,7 +37,7 @@ pub(crate) fn reduce(setup: &Setup) -> (Setup, usize) {
             let store = store.map(|it| (it.meta.engine, it.state, it.meta.labels.get("zone")));
             (peer.role, setup.tombstones.contains_key(&peer.store), store)
         }));
-        members.sort();
+        members.order();
         (rows_of(setup).map_or(0, |table| table.tiflash_replicas), members)
     };
 

@@ -2,7 +2,7 @@
 
 use scenario::{Record, Replay, Request, Run, Saved, Scenario, Wait};
 use sim::config_fault::ConfigFault;
-use sim::{Cluster, Knobs, Millis, Refusal, Setup};
+use sim::{AlikeKnobs, Cluster, Knobs, Millis, Refusal, Setup};
 
 use crate::outcome::Settling;
 use crate::script::Action;
@@ -10,8 +10,28 @@ use crate::{Aspect, Fact, Outcome};
 
 /// Something that happens to a cluster, whatever its release.
 pub(crate) trait Playable: Sync {
-    /// The outcome with these behaviors. `turn` 0 has the run's own seed, and each other another.
-    fn play(&self, knobs: Knobs, turn: u64) -> Outcome;
+    /// Plays it from the start. `turn` 0 has the run's own seed, and each other another.
+    fn play(&self, knobs: Knobs, turn: u64) -> Play;
+}
+
+/// How a run has ended with some knobs.
+pub(crate) struct Play {
+    pub(crate) outcome: Outcome,
+    /// All knobs with which it ends in this very state.
+    pub(crate) alike: AlikeKnobs,
+    #[cfg(test)]
+    pub(crate) fingerprint: u64,
+}
+
+impl Play {
+    pub(crate) fn of(cluster: &Cluster, outcome: Outcome) -> Play {
+        Play {
+            outcome,
+            alike: cluster.alike_knobs(),
+            #[cfg(test)]
+            fingerprint: cluster.fingerprint(),
+        }
+    }
 }
 
 /// A scenario or a saved run, for a [`Comparison`](crate::Comparison).
@@ -55,12 +75,12 @@ impl Rerun {
 
     /// The outcome in one release, with the run's own seed.
     pub fn outcome(&self, release: sim::Release) -> Outcome {
-        self.play(release.knobs(), 0)
+        self.play(release.knobs(), 0).outcome
     }
 }
 
 impl Playable for Rerun {
-    fn play(&self, knobs: Knobs, turn: u64) -> Outcome {
+    fn play(&self, knobs: Knobs, turn: u64) -> Play {
         let seed = self.record.seed.wrapping_add(turn);
         let record = Record { seed, worlds: vec![(None, knobs)], ..self.record.clone() };
         let begun = Replay::begin(self.scenario.clone(), record);
@@ -69,7 +89,7 @@ impl Playable for Rerun {
             // A release that lacks a command need not wait for what cannot come of it.
             run.advance(until.min(run.now().after(sim::ids::MINUTE)));
             if let Some(command) = lacked_command(&run) {
-                return Outcome::NotApplicable(command);
+                return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
             }
         }
         if self.awaits_script {
@@ -85,7 +105,7 @@ impl Playable for Rerun {
             }
         }
         if let Some(command) = lacked_command(&run) {
-            return Outcome::NotApplicable(command);
+            return Play::of(&run.worlds()[0].cluster, Outcome::NotApplicable(command));
         }
         let mut facts = settling.finish();
         for (request, _) in refusals(&run) {
@@ -99,7 +119,7 @@ impl Playable for Rerun {
                 facts.insert(Fact { aspect: Aspect::LostWrites, subject: table.name.clone() });
             }
         }
-        Outcome::Ends(facts)
+        Play::of(cluster, Outcome::Ends(facts))
     }
 }
 
@@ -137,12 +157,12 @@ pub(crate) struct Sequence<'a> {
 
 impl Playable for Sequence<'_> {
     /// Refusals count by their effects only, since a random command is often refused.
-    fn play(&self, knobs: Knobs, turn: u64) -> Outcome {
+    fn play(&self, knobs: Knobs, turn: u64) -> Play {
         let cluster = Cluster::new(self.setup, knobs, self.seed.wrapping_add(turn));
         let mut cluster = cluster.expect("the search has checked its cluster");
         for action in self.prelude.iter().chain(self.actions) {
             if action.apply(&mut cluster).is_err_and(|refusal| is_lacking(&refusal)) {
-                return Outcome::NotApplicable(action.to_string());
+                return Play::of(&cluster, Outcome::NotApplicable(action.to_string()));
             }
         }
         let mut settling = Settling::begin(&cluster);
@@ -150,6 +170,6 @@ impl Playable for Sequence<'_> {
             cluster.advance(until);
             settling.look(&cluster);
         }
-        Outcome::Ends(settling.finish())
+        Play::of(&cluster, Outcome::Ends(settling.finish()))
     }
 }

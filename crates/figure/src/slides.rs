@@ -3,7 +3,7 @@
 use text::Lang;
 
 use crate::Story;
-use crate::drawing::{Drawing, MOVEMENT_MS, slide_file, slide_scene};
+use crate::drawing::{Drawing, MOVEMENT_MS, Movement, slide_file, slide_scene};
 use crate::story::Moment;
 
 /// The time between two frames of a movement, in milliseconds. GIF needs a multiple of 10.
@@ -59,8 +59,9 @@ pub fn animation(story: &Story, lang: Lang) -> Vec<Frame> {
         let commands = commands(story, moment, lang);
         let drawing = moment.drawing(slide_scene(commands.len()), lang);
         if let Some(before) = before.as_ref().filter(|before| before.moves_to(&drawing)) {
+            let movement = Movement::between(before, &drawing);
             for ms in (FRAME_MS..MOVEMENT_MS as u32).step_by(FRAME_MS as usize) {
-                let between = Drawing::between(before, &drawing, f64::from(ms) / MOVEMENT_MS);
+                let between = movement.frame(f64::from(ms) / MOVEMENT_MS);
                 let svg = slide_file(title, &sentence, &commands, &between);
                 frames.push(Frame { svg, ms: FRAME_MS, is_still: false });
             }

@@ -3,10 +3,9 @@
 //! All questions are in the HTML, and `strip.css` shows the one that the menu has selected. So the
 //! menu needs no script, and is the same in static and live pages.
 
-use std::collections::BTreeMap;
-
 use explore::{Answer, Question, Row};
 use sim::Release;
+use sim::sorted::SortedMap;
 use text::{Lang, text};
 use yew::{Callback, Html, classes, html};
 
@@ -15,7 +14,7 @@ use crate::header::folder;
 /// The effect of a click on a release.
 pub enum Choice {
     /// It follows the release's address, if there is one.
-    Link(BTreeMap<Release, String>),
+    Link(SortedMap<Release, String>),
     /// It is reported.
     Button(Callback<Release>),
 }

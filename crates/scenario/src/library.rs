@@ -1,5 +1,10 @@
 //! The scenarios that come with the program: incidents, clusters in which nothing has happened,
 //! lessons and drills. Their files are in `incidents/`, `clusters/` and `course/`.
+//!
+//! WebAssembly has only the tour and the clusters built in, which the front page begins with. It
+//! gets the other files through [`provide`].
+
+use std::sync::OnceLock;
 
 use commands::{Request, Wait};
 use sim::Millis;
@@ -10,21 +15,34 @@ use crate::file::{Scenario, Text};
 /// The ID of the cluster on the front page.
 pub const PLAYGROUND: &str = "playground";
 
-/// A scenario that comes with the program.
-struct Incident {
-    id: &'static str,
-    text: &'static str,
+/// A scenario's file: its name without `.scn`, and its text.
+pub type File = (&'static str, &'static str);
+
+/// The incidents, lessons, drills and earlier revisions. A wasm module that does not name this is
+/// linked without them.
+pub const FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
+
+static PROVIDED: OnceLock<Vec<File>> = OnceLock::new();
+
+/// Gives a wasm module the content of [`FILES`].
+pub fn provide(files: Vec<File>) {
+    PROVIDED.get_or_init(|| files);
+}
+
+/// The text of one of [`FILES`].
+pub(crate) fn file(name: &str) -> Option<&'static str> {
+    let files = if cfg!(target_arch = "wasm32") { PROVIDED.get()? } else { FILES };
+    files.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
 }
 
 /// The scenarios of these ids, each in the file of its name in a folder.
 macro_rules! scenarios {
     ($folder:literal, $($id:literal),* $(,)?) => {
-        &[$(Incident { id: $id, text: include_str!(concat!("../", $folder, "/", $id, ".scn")) }),*]
+        &[$(($id, include_str!(concat!("../", $folder, "/", $id, ".scn")))),*]
     };
 }
 
-const INCIDENTS: &[Incident] = scenarios![
-    "incidents",
+const INCIDENTS: &[&str] = &[
     "tikv-18440",
     "pd-5044",
     "pd-9624",
@@ -44,18 +62,18 @@ const INCIDENTS: &[Incident] = scenarios![
 ];
 
 /// Clusters to begin with: nothing is done in them but what somebody does.
-const CLUSTERS: &[Incident] = scenarios!["clusters", "own-cluster", "playground"];
+const CLUSTERS: &[File] = scenarios!["clusters", "own-cluster", "playground"];
 
 /// The front page's tour, in order. A file with a `cause` begins an act, and one without continues
 /// the act before it.
-const TOUR: &[Incident] =
+const TOUR: &[File] =
     scenarios!["tour", "tour-replica", "tour-lookups", "tour-lookups-cure", "tour-check"];
 
-/// The ID and file of each lesson, sorted by ID.
-pub const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+/// The IDs of the lessons, sorted.
+pub const LESSONS: &[&str] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// The ID and file of each kind of drill, sorted by ID.
-pub const DRILLS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
+/// The IDs of the kinds of drill, sorted.
+pub const DRILLS: &[&str] = include!(concat!(env!("OUT_DIR"), "/drills.rs"));
 
 /// The file that lists the parts of the course, and their lessons in order.
 pub const LESSON_ORDER: &str = include_str!("../course/lessons.txt");
@@ -84,12 +102,12 @@ impl Scenario {
 
 /// The ids of all incidents, in the order in which they are listed.
 pub fn ids() -> impl Iterator<Item = &'static str> {
-    INCIDENTS.iter().map(|incident| incident.id)
+    INCIDENTS.iter().copied()
 }
 
 /// The IDs of the tour's files, in order.
 pub fn tour() -> impl DoubleEndedIterator<Item = &'static str> + Clone {
-    TOUR.iter().map(|part| part.id)
+    TOUR.iter().map(|(id, _)| *id)
 }
 
 pub fn load(id: &str) -> Option<Scenario> {
@@ -107,29 +125,28 @@ pub fn has(scenario: &Scenario) -> bool {
 
 /// The id and title of every incident, in the order in which they are listed.
 pub fn titles() -> impl Iterator<Item = (&'static str, Text)> {
-    titles_of(INCIDENTS)
+    ids().filter_map(title)
 }
 
 /// The same of the clusters to begin with.
 pub fn clusters() -> impl Iterator<Item = (&'static str, Text)> {
-    titles_of(CLUSTERS)
+    CLUSTERS.iter().filter_map(|(id, _)| title(id))
 }
 
-fn titles_of(scenarios: &'static [Incident]) -> impl Iterator<Item = (&'static str, Text)> {
+fn title(id: &'static str) -> Option<(&'static str, Text)> {
     // A scenario's title precedes those of its steps. Parsing every file would delay the page.
-    scenarios.iter().map(|Incident { id, text }| {
-        let title = |start| text.lines().find_map(|line| line.strip_prefix(start));
-        let title = |start| title(start).unwrap_or_default().to_owned();
-        (*id, Text { en: title("title en "), zh: title("title zh ") })
-    })
+    let text = text(id)?;
+    let title = |start| text.lines().find_map(|line| line.strip_prefix(start));
+    let title = |start| title(start).unwrap_or_default().to_owned();
+    Some((id, Text { en: title("title en "), zh: title("title zh ") }))
 }
 
 /// The text of the scenario's file, as it can be saved and changed.
 pub fn text(id: &str) -> Option<&'static str> {
-    let incidents =
-        INCIDENTS.iter().chain(CLUSTERS).chain(TOUR).map(|incident| (incident.id, incident.text));
-    let mut all = incidents.chain(LESSONS.iter().chain(DRILLS).copied());
-    all.find(|(known, _)| *known == id).map(|(_, text)| text)
+    if [INCIDENTS, LESSONS, DRILLS].iter().any(|ids| ids.contains(&id)) {
+        return file(id);
+    }
+    CLUSTERS.iter().chain(TOUR).find(|(known, _)| *known == id).map(|(_, text)| *text)
 }
 
 #[cfg(test)]

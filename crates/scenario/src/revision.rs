@@ -14,17 +14,18 @@ use crate::library;
 /// new scenario starts at this number too.
 pub const UNMARKED: u64 = 2;
 
-/// The files of `revisions/`, each with its name `ID.NUMBER`.
-const EARLIER: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/revisions.rs"));
+/// The names of the files of `revisions/`: `ID.NUMBER`.
+const EARLIER: &[&str] = include!(concat!(env!("OUT_DIR"), "/revisions.rs"));
 
+/// The numbers of a scenario's earlier revisions, each with the name of its file.
 fn earlier(id: &str) -> impl Iterator<Item = (u64, &'static str)> {
-    EARLIER.iter().filter_map(move |(name, file)| {
-        Some((name.strip_prefix(id)?.strip_prefix('.')?.parse().ok()?, *file))
+    EARLIER.iter().filter_map(move |name| {
+        Some((name.strip_prefix(id)?.strip_prefix('.')?.parse().ok()?, *name))
     })
 }
 
-/// The file of a revision that is not the current one. A number without a file of its own, such as
-/// 1 of `own-cluster`, equals the next.
+/// The name of the file of a revision that is not the current one. A number without a file of its
+/// own, such as 1 of `own-cluster`, equals the next.
 fn earlier_file(id: &str, revision: u64) -> Option<&'static str> {
     earlier(id).filter(|(number, _)| revision <= *number).min().map(|(_, file)| file)
 }
@@ -44,7 +45,7 @@ pub fn load_variant(id: &str, revision: u64, variant: u32) -> Option<Scenario> {
         return None;
     }
     let Some(file) = earlier_file(id, revision) else { return library::load_variant(id, variant) };
-    let scenario = Scenario::parse(id, &with_variant(file, variant)).ok()?;
+    let scenario = Scenario::parse(id, &with_variant(library::file(file)?, variant)).ok()?;
     // Scenarios compare by line numbers too, so give it those that it has in a saved run.
     Scenario::parse(id, &scenario.to_string()).ok()
 }

@@ -15,7 +15,7 @@ use explore::{Comparison, Goal, OneCore, Rerun, Search};
 use raft::eraftpb::{ConfState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
-use scenario::{Saved, library};
+use scenario::{Run, Saved, library};
 use sim::ids::{MINUTE, SECOND};
 use sim::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use sim::setup::{RegionSetup, StoreSetup, TableSetup};
@@ -44,11 +44,16 @@ fn main() {
 
 /// Both on one core, so that the figures do not depend on how many a machine has.
 fn exploring() {
-    let mut run = Saved::opening(library::load("tikv-18440").expect("it is an incident"));
-    run.record.begin_all(&run.scenario);
-    run.record.until = Millis(10 * MINUTE);
-    let all = time(|| drop(Comparison::of(&Rerun::of(run), &OneCore)));
-    println!("releases\t{:.1} s", all.as_secs_f64());
+    // One run is what `regionscope run tikv-18440` plays: both releases, to the incident's end.
+    let incident = library::load("tikv-18440").expect("it is an incident");
+    let one_run = || {
+        let run = Run::of_releases(incident.clone(), &incident.releases, None);
+        run.expect("the incident has a cluster").run_to_end();
+    };
+    let one = median((0..RUNS).map(|_| time(one_run)).collect()).as_secs_f64();
+    let rerun = Rerun::of(Saved::opening(incident));
+    let all = time(|| drop(Comparison::of(&rerun, &OneCore))).as_secs_f64();
+    println!("releases\t{:.0} x one run ({all:.1} s against {one:.2} s)", all / one);
 
     const TRIES: u64 = 960;
     let cluster = library::load(library::PLAYGROUND).expect("it is in the library");

@@ -156,6 +156,7 @@ pub use tidb::clients;
 pub use tikv::{raft_client, raftstore};
 
 pub use base::ids::{EventId, Millis, PdMemberId, PeerId, RegionId, StoreId, TableId};
+pub use base::reading::{AlikeKnobs, KnobReader};
 pub use base::release::{Knobs, Release};
 pub use cluster::{Cluster, DeadReason, Host, Replay, Tiup, TiupJob};
 pub use proto::command::{

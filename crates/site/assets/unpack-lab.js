@@ -9,10 +9,10 @@
   document.documentElement.hidden = true;
 
   /** @type {Record<string, string>} */
-  const mediaTypes = { css: "text/css", js: "text/javascript", wasm: "application/wasm" };
+  const mediaTypes = { css: "text/css", js: "text/javascript", txt: "text/plain", wasm: "application/wasm" };
   /** @type {Map<string, string>} */
   const addresses = new Map();
-  // Scripts look up the large wasm modules here. Each script that imports another is encoded once
+  // Scripts look up the large files here. Each script that imports another is encoded once
   // more with all that is in it, which would take many seconds.
   Object.assign(window, { packedAddresses: addresses });
 
@@ -26,7 +26,7 @@
     text.replace(/"(?:\.|\.\.\/assets)\/([\w.-]+)"/g, (reference, name) => {
       const address = addresses.get(`assets/${name}`);
       if (!address) return reference;
-      return name.endsWith(".wasm") ? `packedAddresses.get("assets/${name}")` : `"${address}"`;
+      return /\.(txt|wasm)$/.test(name) ? `packedAddresses.get("assets/${name}")` : `"${address}"`;
     });
   /** @type {(content: Blob) => Promise<string>} */
   const dataAddress = (content) =>

@@ -1,6 +1,7 @@
 //! The list of incidents.
 
 use figure::{Moment, Story};
+use scenario::Scenario;
 use yew::{Html, html};
 
 use crate::pages::Place;
@@ -30,11 +31,12 @@ pub(crate) fn titled_moment(story: &Story) -> Option<&Moment> {
 }
 
 /// The page's `main` element.
-pub(crate) fn list(stories: &[Story], place: Place<'_>) -> Html {
+pub(crate) fn list(stories: &[&Scenario], place: Place<'_>) -> Html {
     let group_of =
-        |story: &Story| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
+        |story: &Scenario| GROUPS.iter().position(|(_, ids)| ids.contains(&story.id.as_str()));
     let group = |(at, key): (Option<usize>, &'static str)| {
-        let own: Vec<&Story> = stories.iter().filter(|story| group_of(story) == at).collect();
+        let own: Vec<&Scenario> =
+            stories.iter().copied().filter(|story| group_of(story) == at).collect();
         html! {
             if !own.is_empty() {
                 <h2>{ place.lang.text(key) }</h2>
@@ -52,7 +54,7 @@ pub(crate) fn list(stories: &[Story], place: Place<'_>) -> Html {
     }
 }
 
-fn card(story: &Story, place: Place<'_>) -> Html {
+fn card(story: &Scenario, place: Place<'_>) -> Html {
     let lang = place.lang;
     let href = place.to(lang, &format!("incidents/{}.html", story.id));
     let name = |release| figure::release(release, lang);

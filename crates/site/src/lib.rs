@@ -14,6 +14,7 @@ mod layout;
 mod live_pages;
 mod manifest;
 pub mod manual;
+mod on_demand;
 pub mod outline;
 mod pages;
 mod plan_page;
@@ -30,10 +31,12 @@ use figure::Story;
 use scenario::{Scenario, library};
 
 use crate::assets::Assets;
+use crate::pages::Pages;
 
 pub use assets::digest;
 pub use bundle::Bundle;
 pub use manifest::FILE as MANIFEST;
+pub use on_demand::OnDemand;
 pub use pages::{live_page, rendered};
 pub use single_file::{is_single_file, single_file};
 
@@ -75,8 +78,14 @@ fn assemble(
 ) -> Result<Files> {
     let assets = Assets::of(bundle)?;
     let mut files: Files = assets.files().collect();
+    let told = Vec::from_iter(stories.iter().map(|story| &story.scenario));
+    let mut pages = Pages::new(None, &told, &assets, address);
+    pages.add_general(own);
+    for story in stories {
+        pages.add_story(story, own.is_some());
+    }
     // The lab's finished page replaces its template.
-    files.extend(pages::all(stories, own, &assets, address));
+    files.extend(pages.files);
     files.extend(manual::pages(bundle, &assets, address)?);
     manifest::add(&mut files, &assets);
     Ok(files)

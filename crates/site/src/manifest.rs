@@ -11,6 +11,9 @@ use crate::{Files, digest};
 /// The name of the list, in the site's root.
 pub const FILE: &str = "build.json";
 
+/// The service worker, which has that list in it.
+pub(crate) const WORKER: &str = "worker.js";
+
 /// The version mark of `build.json`.
 const FORMAT: u32 = 1;
 
@@ -29,7 +32,7 @@ pub(crate) fn add(files: &mut Files, assets: &Assets) {
     let paths: BTreeMap<_, _> = assets.0.iter().map(|(name, asset)| (name, &asset.path)).collect();
     let build = json!({ "format": FORMAT, "id": id, "files": paths, "pages": pages });
     let worker = format!("const BUILD = {build};\n{}", include_str!("../assets/service-worker.js"));
-    files.insert("worker.js".to_owned(), worker.into_bytes());
+    files.insert(WORKER.to_owned(), worker.into_bytes());
     files.insert(FILE.to_owned(), format!("{build:#}\n").into_bytes());
 }
 

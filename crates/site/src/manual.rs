@@ -30,6 +30,11 @@ pub(crate) const FOLDER: &str = "docs/";
 /// The manual's first page.
 pub(crate) const INDEX: &str = "docs/index.html";
 
+/// Fails if [`pages`] would.
+pub(crate) fn check(bundle: &Bundle) -> Result<()> {
+    Sources::of(bundle).map(drop)
+}
+
 /// All pages of the manual, by their paths in the site.
 pub(crate) fn pages(bundle: &Bundle, assets: &Assets, address: Option<&str>) -> Result<Files> {
     let places = [(Lang::En, "../"), (Lang::Zh, "../../")].map(|(lang, root)| Place {

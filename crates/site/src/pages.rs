@@ -1,6 +1,9 @@
 //! The pages of the site and their addresses. All steps of a story are in its HTML, so that it can
 //! be read without a script.
 
+use std::cell::LazyCell;
+use std::ops::Deref;
+
 use figure::header::{Section, folder};
 use figure::terms::Glossary;
 use figure::{Story, moment};
@@ -87,92 +90,136 @@ pub fn live_page(scenario: &Scenario) -> String {
     format!("live/{}.html", scenario.id)
 }
 
-/// All files with a fixed address. An author's `own` scenario gets a live page, and its story is
-/// the front page.
-pub(crate) fn all(
-    stories: &[Story],
-    own: Option<&Scenario>,
-    assets: &Assets,
-    address: Option<&str>,
-) -> Files {
-    let mut files = Files::new();
-    let first_act = library::tour().next().expect("the tour has an act");
-    let [tour, poster] = [first_act, library::PLAYGROUND].map(Poster::simulate);
-    let acts: Vec<Story> =
-        library::tour().filter_map(library::load).map(|it| Story::tell(&it)).collect();
-    let story = stories.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
-    let sides: Vec<_> = stories.iter().map(|story| sides::of(&story.scenario)).collect();
-    let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
-    let has_library = library::ids().all(|id| stories.iter().any(|story| story.id == id));
-    let place = |lang, root| Place {
-        lang,
-        assets,
-        root,
-        address,
-        has_site: true,
-        has_library,
-        is_embedded: false,
-    };
-    for (lang, roots) in [(Lang::En, ["", "../"]), (Lang::Zh, ["../", "../../"])] {
-        let [top, below] = roots.map(|root| place(lang, root));
-        let mut pages = Files::new();
-        add_live_pages(&mut pages, [&tour, &poster], story, top);
-        for story in stories.iter().chain(&acts) {
-            add_thumbnail(&mut pages, story, lang);
+/// The files with a fixed address, while they are made.
+pub(crate) struct Pages<'a> {
+    pub(crate) files: Files,
+    /// The one path that is wanted; `None` for all.
+    only: Option<&'a str>,
+    /// The scenarios that have a story on the site.
+    told: &'a [&'a Scenario],
+    assets: &'a Assets,
+    address: Option<&'a str>,
+}
+
+impl<'a> Pages<'a> {
+    pub(crate) fn new(
+        only: Option<&'a str>,
+        told: &'a [&'a Scenario],
+        assets: &'a Assets,
+        address: Option<&'a str>,
+    ) -> Pages<'a> {
+        Pages { files: Files::new(), only, told, assets, address }
+    }
+
+    /// Makes a file in the folder of a language, if it is wanted.
+    fn put(&mut self, lang: Lang, name: &str, content: impl FnOnce() -> String) {
+        let path = format!("{}{name}", folder(lang));
+        if self.only.is_none_or(|only| only == path) {
+            self.files.insert(path, content().into());
         }
-        let course = LivePage { mode: Mode::Course, name: COURSE, place: below, story };
-        put(&mut pages, COURSE, &course.html(&poster));
-        put(&mut pages, PLAN, &plan(top));
-        put(&mut pages, INCIDENTS, &incidents(stories, below));
-        for (story, sides) in stories.iter().zip(&sides) {
-            let moments = story_page::moments(story, below);
-            add_story(&mut pages, story, &moments, sides, below);
-            if own.is_some() {
-                let moments = story_page::moments(story, top);
-                put(&mut pages, FRONT, &whole_story(story, &moments, sides, FRONT, top));
+    }
+
+    /// The places of a language's pages: in its folder, and one folder below.
+    fn places(&self, lang: Lang) -> [Place<'a>; 2] {
+        let Pages { assets, address, told, .. } = *self;
+        let has_library = library::ids().all(|id| told.iter().any(|story| story.id == id));
+        let roots = if lang == Lang::En { ["", "../"] } else { ["../", "../../"] };
+        let (has_site, is_embedded) = (true, false);
+        roots.map(|root| Place { lang, assets, root, address, has_site, has_library, is_embedded })
+    }
+
+    /// Adds all that needs no incident to be played. An author's `own` scenario gets a live page.
+    pub(crate) fn add_general(&mut self, own: Option<&Scenario>) {
+        let Pages { assets, address, told, .. } = *self;
+        let first_act = library::tour().next().expect("the tour has an act");
+        let [tour, poster] =
+            [first_act, library::PLAYGROUND].map(|id| LazyCell::new(move || Poster::simulate(id)));
+        let story = told.iter().map(|story| story.id.as_str()).find(|id| *id == PLAYGROUND_STORY);
+        let own = own.map(|scenario| (live_page(scenario), Poster::after_set_up(scenario)));
+        for lang in Lang::ALL {
+            let [top, below] = self.places(lang);
+            let mut live = |mode, name: &str, place, poster: &dyn Deref<Target = Poster>| {
+                self.put(lang, name, || LivePage { mode, name, place, story }.html(poster));
+            };
+            live(Mode::Playground, FRONT, top, &tour);
+            live(Mode::Playground, PLAYGROUND, top, &tour);
+            live(Mode::Embed, LIVE, top, &poster);
+            live(Mode::Course, COURSE, below, &poster);
+            if lang == Lang::En {
+                live(Mode::Lab, LAB, below, &poster);
+            }
+            if let Some((name, poster)) = &own {
+                live(Mode::Embed, name, below, &poster);
+            }
+            self.put(lang, "pictures/playground.svg", || poster.svg_file(lang));
+            self.put(lang, PLAN, || plan(top));
+            self.put(lang, INCIDENTS, || incidents(told, below));
+        }
+        for act in library::tour() {
+            if self.may_want(act)
+                && let Some(scenario) = library::load(act)
+            {
+                self.add_thumbnails(&Story::tell(&scenario));
             }
         }
-        if let Some((name, poster)) = &own {
-            let page = LivePage { mode: Mode::Embed, name, place: below, story };
-            put(&mut pages, name, &page.html(poster));
+        self.put(Lang::En, "embed.js", || include_str!("../assets/embed.js").to_owned());
+        self.put(Lang::En, "404.html", || missing(told, assets, address));
+        // Earlier releases had these in the root.
+        for (name, asset) in &assets.0 {
+            let was_there =
+                name == PLAN_EXAMPLE || name.ends_with(".png") || name.ends_with(".svg");
+            if was_there && self.may_want(name) {
+                self.files.insert(name.clone(), asset.content.clone());
+            }
         }
-        files.extend(pages.into_iter().map(|(name, page)| (folder(lang).to_owned() + &name, page)));
-    }
-    let lab = LivePage { mode: Mode::Lab, name: LAB, place: place(Lang::En, "../"), story };
-    put(&mut files, LAB, &lab.html(&poster));
-    put(&mut files, "embed.js", include_str!("../assets/embed.js"));
-    put(&mut files, "404.html", &missing(stories, assets, address));
-    // Earlier releases had these in the root.
-    for (name, asset) in &assets.0 {
-        if name == PLAN_EXAMPLE || name.ends_with(".png") || name.ends_with(".svg") {
-            files.insert(name.clone(), asset.content.clone());
+        if let Some(address) = address.map(|address| address.trim_end_matches('/')) {
+            self.put(Lang::En, "sitemap.xml", || map(told, address));
+            let robots = || format!("User-agent: *\nSitemap: {address}/sitemap.xml\n");
+            self.put(Lang::En, "robots.txt", robots);
         }
     }
-    if let Some(address) = address {
-        add_map(&mut files, stories, address);
-    }
-    files
-}
 
-/// The picture for a card that links to a story.
-fn add_thumbnail(files: &mut Files, story: &Story, lang: Lang) {
-    if let Some(moment) = incidents_page::titled_moment(story) {
-        let file = figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
-        put(files, &format!("pictures/{}-card.svg", story.id), &file);
+    /// Whether a file is wanted that has this in its path, as those of a story have its ID.
+    pub(crate) fn may_want(&self, name: &str) -> bool {
+        self.only.is_none_or(|only| only.contains(name))
     }
-}
 
-fn add_live_pages(
-    files: &mut Files,
-    [tour, poster]: [&Poster; 2],
-    story: Option<&str>,
-    place: Place<'_>,
-) {
-    for name in [FRONT, PLAYGROUND] {
-        put(files, name, &LivePage { mode: Mode::Playground, name, place, story }.html(tour));
+    /// Adds a story's page, its page for frames, and its pictures. An author's story is the front
+    /// page too.
+    pub(crate) fn add_story(&mut self, story: &Story, is_front: bool) {
+        let (id, sides) = (&story.id, sides::of(&story.scenario));
+        self.add_thumbnails(story);
+        for lang in Lang::ALL {
+            let [top, place] = self.places(lang);
+            let moments = LazyCell::new(|| story_page::moments(story, place));
+            let name = format!("incidents/{id}.html");
+            self.put(lang, &name, || whole_story(story, &moments, &sides, &name, place));
+            let name = format!("embed/{id}.html");
+            self.put(lang, &name, || {
+                let embedded = Place { is_embedded: true, ..place };
+                let body = story_page::alone(story, &moments, &sides, embedded);
+                let sides = sides::attribute(&story.scenario, &sides);
+                page(place, about(story, lang), &name, Some(&sides), body)
+            });
+            for (at, moment) in story.moments.iter().enumerate() {
+                let name = format!("pictures/{id}-{}.svg", at + 1);
+                self.put(lang, &name, || moment::svg_file(moment, lang));
+            }
+            if is_front {
+                let moments = story_page::moments(story, top);
+                self.put(lang, FRONT, || whole_story(story, &moments, &sides, FRONT, top));
+            }
+        }
     }
-    put(files, LIVE, &LivePage { mode: Mode::Embed, name: LIVE, place, story }.html(poster));
-    put(files, "pictures/playground.svg", &poster.svg_file(place.lang));
+
+    /// Adds the picture for the cards that link to a story.
+    fn add_thumbnails(&mut self, story: &Story) {
+        let Some(moment) = incidents_page::titled_moment(story) else { return };
+        for lang in Lang::ALL {
+            let file = || figure::drawing::svg_file("", "", &moment::thumbnail(moment, lang));
+            self.put(lang, &format!("pictures/{}-card.svg", story.id), file);
+        }
+    }
 }
 
 fn plan(place: Place<'_>) -> String {
@@ -181,31 +228,10 @@ fn plan(place: Place<'_>) -> String {
     page(place, about, PLAN, None, Html::from_iter(body))
 }
 
-fn incidents(stories: &[Story], place: Place<'_>) -> String {
+fn incidents(stories: &[&Scenario], place: Place<'_>) -> String {
     let about = [Section::Incidents.name(place.lang), place.lang.text("incidents-description")];
     let body = layout::around(incidents_page::list(stories, place), INCIDENTS, None, place);
     page(place, about, INCIDENTS, None, body)
-}
-
-/// A story's page, its page for frames, and its pictures.
-fn add_story(
-    files: &mut Files,
-    story: &Story,
-    moments: &[Html],
-    sides: &Comparison,
-    place: Place<'_>,
-) {
-    let (id, lang) = (&story.id, place.lang);
-    let name = format!("incidents/{id}.html");
-    put(files, &name, &whole_story(story, moments, sides, &name, place));
-    let name = format!("embed/{id}.html");
-    let body = story_page::alone(story, moments, sides, Place { is_embedded: true, ..place });
-    let sides = sides::attribute(&story.scenario, sides);
-    put(files, &name, &page(place, about(story, lang), &name, Some(&sides), body));
-    for (at, moment) in story.moments.iter().enumerate() {
-        let name = format!("pictures/{id}-{}.svg", at + 1);
-        put(files, &name, &moment::svg_file(moment, lang));
-    }
 }
 
 fn whole_story(
@@ -231,8 +257,7 @@ fn about(story: &Story, lang: Lang) -> [&str; 2] {
 }
 
 /// What search engines read first.
-fn add_map(files: &mut Files, stories: &[Story], address: &str) {
-    let address = address.trim_end_matches('/');
+fn map(stories: &[&Scenario], address: &str) -> String {
     let pages = stories.iter().map(|story| format!("incidents/{}.html", story.id));
     let pages: Vec<String> = ["", COURSE, INCIDENTS, crate::manual::INDEX]
         .map(String::from)
@@ -244,13 +269,11 @@ fn add_map(files: &mut Files, stories: &[Story], address: &str) {
             .iter()
             .map(|page| format!("<url><loc>{address}/{}{page}</loc></url>\n", folder(*lang)))
     });
-    let map = format!(
+    format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset \
          xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
         urls.collect::<String>()
-    );
-    put(files, "sitemap.xml", &map);
-    put(files, "robots.txt", &format!("User-agent: *\nSitemap: {address}/sitemap.xml\n"))
+    )
 }
 
 /// The page of a single file, without its styles and scripts.
@@ -269,13 +292,9 @@ pub(crate) fn alone(story: &Story, lang: Lang, assets: &Assets) -> String {
     page(place, about(story, lang), "", Some(&sides::attribute(&story.scenario, &sides)), body)
 }
 
-fn put(files: &mut Files, name: &str, content: &str) {
-    files.insert(name.to_owned(), content.into());
-}
-
 /// The page for an address that there is not. Its links begin at the site's root, wherever a host
 /// shows it.
-fn missing(stories: &[Story], assets: &Assets, address: Option<&str>) -> String {
+fn missing(stories: &[&Scenario], assets: &Assets, address: Option<&str>) -> String {
     let root = address.map_or("/".to_owned(), |address| {
         let path = address.split_once("://").map_or(address, |(_, path)| path);
         path.find('/').map_or("/", |at| &path[at..]).trim_end_matches('/').to_owned() + "/"

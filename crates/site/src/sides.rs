@@ -68,7 +68,7 @@ pub fn is_like_second(
     else {
         return other == second;
     };
-    let mut differing = of_first.symmetric_difference(of_second);
+    let mut differing = of_first.difference(of_second).chain(of_second.difference(of_first));
     other == second
         || of_first != of_second && differing.all(|it| own.contains(it) == of_second.contains(it))
 }

@@ -27,6 +27,45 @@ use std::sync::OnceLock;
 pub use brief::{list, roughly};
 pub use encoding::Encoding;
 
+macro_rules! files_in {
+    ($folder:literal) => {
+        concat!(
+            include_str!(concat!("../", $folder, "/classroom.ftl")),
+            include_str!(concat!("../", $folder, "/cluster.ftl")),
+            include_str!(concat!("../", $folder, "/console.ftl")),
+            include_str!(concat!("../", $folder, "/course.ftl")),
+            include_str!(concat!("../", $folder, "/cures.ftl")),
+            include_str!(concat!("../", $folder, "/diagnosis.ftl")),
+            include_str!(concat!("../", $folder, "/embed.ftl")),
+            include_str!(concat!("../", $folder, "/explore.ftl")),
+            include_str!(concat!("../", $folder, "/findings.ftl")),
+            include_str!(concat!("../", $folder, "/guide.ftl")),
+            include_str!(concat!("../", $folder, "/health.ftl")),
+            include_str!(concat!("../", $folder, "/input.ftl")),
+            include_str!(concat!("../", $folder, "/lab.ftl")),
+            include_str!(concat!("../", $folder, "/links.ftl")),
+            include_str!(concat!("../", $folder, "/monitoring.ftl")),
+            include_str!(concat!("../", $folder, "/picture.ftl")),
+            include_str!(concat!("../", $folder, "/plan.ftl")),
+            include_str!(concat!("../", $folder, "/search.ftl")),
+            include_str!(concat!("../", $folder, "/site.ftl")),
+        )
+    };
+}
+
+const ENGLISH: &str = files_in!("en");
+
+/// A wasm module that does not name this is linked without it; see [`provide_chinese`].
+pub const CHINESE: &str = files_in!("zh-CN");
+
+static EN: OnceLock<Texts> = OnceLock::new();
+static ZH: OnceLock<Texts> = OnceLock::new();
+
+/// Gives a wasm module the content of [`CHINESE`]. Until then, it says everything in English.
+pub fn provide_chinese(source: &'static str) {
+    ZH.get_or_init(|| Texts::read(source));
+}
+
 /// A language of the screen. Terms of TiKV, PD and Raft stay English in all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
@@ -70,34 +109,9 @@ impl Lang {
 
     /// The Fluent source of all texts of the language.
     pub const fn source(self) -> &'static str {
-        macro_rules! files_in {
-            ($folder:literal) => {
-                concat!(
-                    include_str!(concat!("../", $folder, "/classroom.ftl")),
-                    include_str!(concat!("../", $folder, "/cluster.ftl")),
-                    include_str!(concat!("../", $folder, "/console.ftl")),
-                    include_str!(concat!("../", $folder, "/course.ftl")),
-                    include_str!(concat!("../", $folder, "/cures.ftl")),
-                    include_str!(concat!("../", $folder, "/diagnosis.ftl")),
-                    include_str!(concat!("../", $folder, "/embed.ftl")),
-                    include_str!(concat!("../", $folder, "/explore.ftl")),
-                    include_str!(concat!("../", $folder, "/findings.ftl")),
-                    include_str!(concat!("../", $folder, "/guide.ftl")),
-                    include_str!(concat!("../", $folder, "/health.ftl")),
-                    include_str!(concat!("../", $folder, "/input.ftl")),
-                    include_str!(concat!("../", $folder, "/lab.ftl")),
-                    include_str!(concat!("../", $folder, "/links.ftl")),
-                    include_str!(concat!("../", $folder, "/monitoring.ftl")),
-                    include_str!(concat!("../", $folder, "/picture.ftl")),
-                    include_str!(concat!("../", $folder, "/plan.ftl")),
-                    include_str!(concat!("../", $folder, "/search.ftl")),
-                    include_str!(concat!("../", $folder, "/site.ftl")),
-                )
-            };
-        }
         match self {
-            Lang::En => files_in!("en"),
-            Lang::Zh => files_in!("zh-CN"),
+            Lang::En => ENGLISH,
+            Lang::Zh => CHINESE,
         }
     }
 
@@ -112,13 +126,12 @@ impl Lang {
     }
 
     fn texts(self) -> &'static Texts {
-        static EN: OnceLock<Texts> = OnceLock::new();
-        static ZH: OnceLock<Texts> = OnceLock::new();
-        let texts = match self {
-            Lang::En => &EN,
-            Lang::Zh => &ZH,
-        };
-        texts.get_or_init(|| Texts::read(self.source()))
+        let english = || EN.get_or_init(|| Texts::read(ENGLISH));
+        match self {
+            Lang::En => english(),
+            Lang::Zh if cfg!(target_arch = "wasm32") => ZH.get().unwrap_or_else(english),
+            Lang::Zh => ZH.get_or_init(|| Texts::read(CHINESE)),
+        }
     }
 }
 

@@ -1,7 +1,8 @@
 //! `cargo xtask bench`: the budgets beside what this machine measures.
 //!
-//! The example `bench` of `sim-checks` measures the simulation, and `plan_bench` of `diagnosis` the
-//! plan, both in release. They print `ROW<tab>MEASURED` for each `row` below that they know.
+//! The example `bench` of `sim-checks` measures the simulation, `plan_bench` of `diagnosis` the
+//! plan, and `serve_bench` of `site` the server, all in release. They print `ROW<tab>MEASURED` for
+//! each `row` below that they know.
 
 use std::collections::BTreeMap;
 use std::process::{Command, Stdio};
@@ -11,8 +12,9 @@ use anyhow::{Context, Result};
 use crate::{
     browser_tests, browsers,
     bundle::Profile,
+    lighthouse,
     page::{self, Build},
-    sizes,
+    quiet, sizes,
     workspace::Workspace,
 };
 
@@ -24,25 +26,23 @@ struct Budget {
     limit: &'static str,
 }
 
-const BUDGETS: [Budget; 23] = [
+const BUDGETS: [Budget; 25] = [
     Budget { row: sizes::FRONT, what: "until the first picture, brotli", limit: "100 KB" },
-    Budget { row: sizes::LAB, what: "the lab, brotli", limit: "about 1000 KB" },
-    Budget {
-        row: "incident",
-        what: "the incident, 10 min, one cluster, native",
-        limit: "2.5 x bare raft-rs",
-    },
-    Budget { row: "releases", what: "the same in all releases, one core", limit: "about 3 s" },
+    Budget { row: "live", what: "until the cluster is live, brotli", limit: "1300 KB" },
+    Budget { row: "idle", what: "main thread while the front page only runs", limit: "8%" },
+    Budget { row: "serve", what: "serve, until it has the front page", limit: "0.5 s" },
+    Budget { row: "incident", what: "the incident, 10 min, one cluster, native", limit: "" },
+    Budget { row: "releases", what: "releases tikv-18440, one core", limit: "80 x one run" },
     Budget { row: "tries", what: "tries of a search, one core", limit: "" },
-    Budget { row: "wasm", what: "wasm against native, same run", limit: "2.0 x" },
+    Budget { row: "wasm", what: "wasm against native, same run", limit: "" },
     Budget { row: "frame", what: "a frame with messages, two clusters, p95", limit: "16 ms" },
     Budget { row: "frame-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
     Budget { row: "movement", what: "a frame of a movement, two clusters, p95", limit: "16 ms" },
     Budget { row: "movement-lab", what: "the same in the lab, in the incident", limit: "16 ms" },
     Budget { row: "click", what: "from a click to its effect, slowest of 12", limit: "100 ms" },
     Budget { row: "scrub", what: "scrubbing a 10-minute run, p95", limit: "16 ms" },
-    Budget { row: "branch-seen", what: "branching: something to see", limit: "16 ms" },
-    Budget { row: "branch-replayed", what: "branching: replayed", limit: "250 ms" },
+    Budget { row: "branch-seen", what: "branching: something to see", limit: "" },
+    Budget { row: "branch-replayed", what: "branching: replayed", limit: "" },
     Budget { row: "page-memory", what: "memory: the incident in the page", limit: "64 MB" },
     Budget { row: "large-memory", what: "memory: 10,000 regions, native", limit: "600 MB" },
     Budget { row: "large", what: "100 stores, 10,000 regions, native", limit: "100 x real time" },
@@ -61,32 +61,37 @@ const BUDGETS: [Budget; 23] = [
 /// Builds what is measured, measures it and prints the table. Nothing fails by being over.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     page::build(workspace, Build::RELEASE)?;
-    let mut measured =
-        native(workspace, &["-p", "regionscope-sim-checks", "-F", "sweep"], "bench")?;
-    measured.extend(native(workspace, &["-p", "regionscope-diagnosis"], "plan_bench")?);
+    let mut measured = native(workspace)?;
     measured.extend(in_the_page(workspace)?);
     let ms = |row: &str| measured.get(row).and_then(|text| text.parse::<f64>().ok());
     if let (Some(native), Some(wasm)) = (ms("native-ms"), ms("wasm-ms")) {
         measured.insert("wasm".to_string(), format!("{:.1} x", wasm / native));
     }
     measured.insert(sizes::FRONT.to_owned(), sizes::first_picture(workspace)?);
-    measured.insert(sizes::LAB.to_owned(), sizes::download(workspace, sizes::LAB)?);
+    measured.insert("live".to_owned(), sizes::until_live(workspace)?);
     println!("\n{:<44}{:<20}measured", "what", "budget");
     for Budget { row, what, limit } in &BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);
         println!("{what:<44}{limit:<20}{measured}");
     }
-    Ok(())
+    println!();
+    lighthouse::run(workspace)
 }
 
-/// What an example of a crate has measured, by row.
-fn native(
-    workspace: &Workspace,
-    package: &[&str],
-    example: &str,
-) -> Result<BTreeMap<String, String>> {
-    let mut cargo = workspace.cargo(&["run", "--release", "--example", example]);
-    rows(cargo.args(package))
+/// The rows of the examples. They are built in one call, which compiles each crate once.
+fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
+    let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench"), ("site", "serve_bench")];
+    let mut cargo = workspace.cargo(&["build", "--release", "--features", "sweep"]);
+    for (package, example) in examples {
+        cargo.args(["--package", &format!("regionscope-{package}"), "--example", example]);
+    }
+    quiet::run(&mut cargo, "compiling the benches")?;
+    let mut measured = BTreeMap::new();
+    for (_, example) in examples {
+        let program = workspace.target().join("release/examples").join(example);
+        measured.extend(rows(&mut workspace.command(program))?);
+    }
+    Ok(measured)
 }
 
 /// What the test `page_bench` measures in a browser, by row.

@@ -24,6 +24,15 @@ const MODULES: [&str; 3] = ["regionscope", "planner", "jq"];
 /// The module that only tests and benches load.
 pub(crate) const PROBES: &str = "probes";
 
+/// The folders of `library.txt`, below `crates/`.
+const LIBRARY: [&str; 5] = [
+    "text/zh-CN",
+    "scenario/incidents",
+    "scenario/course/lessons",
+    "scenario/course/drills",
+    "scenario/revisions",
+];
+
 /// How the wasm modules are compiled.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
@@ -52,6 +61,7 @@ pub(crate) fn build(workspace: &Workspace, profile: Profile, out: &Path) -> Resu
     modules(workspace, profile, &MODULES, out)?;
     folder::copy(&workspace.root().join("public"), out)?;
     manual::pack(workspace.root(), out)?;
+    pack_library(workspace.root(), &out.join("library.txt"))?;
     join_styles(workspace.root(), &out.join("style.css"))
 }
 
@@ -150,6 +160,21 @@ fn bind(built: &Path, name: &str, wasm_opt: Option<&WasmOpt>) -> Result<PathBuf>
     }
     fs::write(stamp, name)?;
     Ok(bound)
+}
+
+/// Packs what the lab's module fetches: the Chinese texts, and all scenarios but those of the front
+/// page. Each file is a form feed, its name on a line, and its content.
+fn pack_library(root: &Path, packed: &Path) -> Result<()> {
+    let mut text = String::new();
+    for path in LIBRARY {
+        for file in folder::files(&root.join("crates").join(path))? {
+            let name = file.file_name().unwrap_or_default().display();
+            let content =
+                fs::read_to_string(&file).with_context(|| format!("cannot read {name}"))?;
+            text += &format!("\u{c}{name}\n{content}");
+        }
+    }
+    fs::write(packed, text).with_context(|| format!("cannot write {}", packed.display()))
 }
 
 /// Joins the lab's style sheets, in the order of their names: one file is one request. Those that

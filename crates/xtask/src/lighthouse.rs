@@ -5,10 +5,10 @@
 use std::path::PathBuf;
 
 use anyhow::{Context, Result};
+use serde_json::Value;
 
 use crate::{
-    browsers, npm,
-    page::{self, Build},
+    browsers, npm, page,
     workspace::{self, Workspace},
 };
 
@@ -19,17 +19,18 @@ const LIGHTHOUSE: &str = "13.5.0";
 const PRESETS: [(&str, &[&str], u32); 2] =
     [("desktop", &["--preset=desktop"], 98), ("mobile", &[], 95)];
 
+const BLOCKING_MS: u32 = 200;
+
 /// Runs of each preset: the scores of speed vary by several hundredths from one to the next.
 const RUNS: usize = 5;
 
 /// Categories by Lighthouse's names; all but the first shall reach 100.
 const CATEGORIES: [&str; 4] = ["performance", "accessibility", "best-practices", "seo"];
 
-/// Builds and serves the page and prints its scores beside what they should be.
+/// Serves `dist/` and prints its scores beside what they should be.
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     browsers::chromium(workspace)?;
     browsers::npm(workspace)?;
-    page::build(workspace, Build::RELEASE)?;
     let package = npm::package(workspace, "lighthouse", LIGHTHOUSE)?;
     let judge = Judge {
         node: workspace::on_path(&["node"]).context("no node on the PATH")?,
@@ -42,21 +43,22 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     };
     println!("{:<10}{:<18}{:>8}{:>8}  of {RUNS}", "preset", "category", "median", "asked");
     for (preset, flags, speed) in PRESETS {
-        let mut scores = CATEGORIES.map(|_| Vec::new());
-        for _ in 0..RUNS {
-            let report = judge.report(workspace, preset, flags)?;
-            for (category, scores) in CATEGORIES.iter().zip(&mut scores) {
-                let score = score_of(&report, category)
-                    .with_context(|| format!("the report has no score for {category}"))?;
-                scores.push(score);
-            }
-        }
-        for (category, mut scores) in CATEGORIES.into_iter().zip(scores) {
+        let reports = (0..RUNS).map(|_| judge.report(workspace, preset, flags));
+        let reports: Vec<Value> = reports.collect::<Result<_>>()?;
+        let row = |name: &str, pointer: &str, factor: f64, asked: u32| {
+            let figure =
+                |it: &Value| Some((it.pointer(pointer)?.as_f64()? * factor).round() as u32);
+            let figures: Option<Vec<u32>> = reports.iter().map(figure).collect();
+            let mut figures = figures.with_context(|| format!("a report lacks {pointer}"))?;
+            figures.sort_unstable();
+            println!("{preset:<10}{name:<18}{:>8}{asked:>8}  {figures:?}", figures[RUNS / 2]);
+            anyhow::Ok(())
+        };
+        for category in CATEGORIES {
             let asked = if category == "performance" { speed } else { 100 };
-            scores.sort_unstable();
-            let median = scores[RUNS / 2];
-            println!("{preset:<10}{category:<18}{median:>8}{asked:>8}  {scores:?}");
+            row(category, &format!("/categories/{category}/score"), 100.0, asked)?;
         }
+        row("blocking time, ms", "/audits/total-blocking-time/numericValue", 1.0, BLOCKING_MS)?;
     }
     println!(
         "the last reports are target/lighthouse-desktop.json and target/lighthouse-mobile.json"
@@ -74,7 +76,7 @@ struct Judge {
 
 impl Judge {
     /// Lighthouse's report in JSON, from one run.
-    fn report(&self, workspace: &Workspace, preset: &str, flags: &[&str]) -> Result<String> {
+    fn report(&self, workspace: &Workspace, preset: &str, flags: &[&str]) -> Result<Value> {
         let report = workspace.target().join(format!("lighthouse-{preset}.json"));
         let mut command = workspace.command(&self.node);
         command.arg(&self.script).arg(self.server.url()).args(flags);
@@ -84,33 +86,6 @@ impl Judge {
         command.arg(format!("--output-path={}", report.display()));
         workspace::run(command.env("CHROME_PATH", &self.chromium))
             .context("Lighthouse gives no judgement")?;
-        std::fs::read_to_string(&report).context("Lighthouse left no report")
-    }
-}
-
-/// The score of a category in hundredths, from a report in JSON as Lighthouse lays it out: the
-/// categories stand last in it, each with its `id` before its `score`.
-fn score_of(report: &str, category: &str) -> Option<u32> {
-    let (_, categories) = report.rsplit_once("\"categories\":")?;
-    let (_, rest) = categories.split_once(&format!("\"id\": \"{category}\""))?;
-    let (_, score) = rest.split_once("\"score\":")?;
-    let number: String =
-        score.trim_start().chars().take_while(|c| c.is_ascii_digit() || *c == '.').collect();
-    let share: f64 = number.parse().ok()?;
-    Some((share * 100.0).round() as u32)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::score_of;
-
-    #[test]
-    fn score_is_that_of_the_category() {
-        let report = r#"{"audits": {"id": "seo", "score": 0}, "categories": {
-            "performance": {"title": "x", "id": "performance", "score": 0.97},
-            "seo": {"id": "seo", "score": 1}}}"#;
-        assert_eq!(score_of(report, "performance"), Some(97));
-        assert_eq!(score_of(report, "seo"), Some(100));
-        assert_eq!(score_of(report, "best-practices"), None);
+        Ok(std::fs::read_to_string(&report).context("Lighthouse left no report")?.parse()?)
     }
 }

@@ -105,7 +105,10 @@ fn run(arguments: &[String]) -> Result<()> {
         ["try-install"] => dist::try_install(&workspace),
         ["bench"] => bench::run(&workspace),
         ["embed"] => embed::run(&workspace),
-        ["lighthouse"] => lighthouse::run(&workspace),
+        ["lighthouse"] => {
+            page::build(&workspace, Build::RELEASE)?;
+            lighthouse::run(&workspace)
+        }
         ["screenshots"] => pictures::screenshots(&workspace),
         ["animation"] => pictures::animation(&workspace),
         ["fuzz", arguments @ ..] => fuzz::run(&workspace, &fuzz::FUZZ, arguments),

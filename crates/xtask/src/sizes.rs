@@ -9,15 +9,19 @@ use crate::workspace::{self, Workspace};
 
 /// A page, whose download is its HTML and the assets that `build.json` lists for it.
 pub(crate) const FRONT: &str = "index.html";
-pub(crate) const LAB: &str = "lab/index.html";
+const LAB: &str = "lab/index.html";
 const PLAN: &str = "plan.html";
 
 /// The module of `--jq`, which no page waits for.
 const ON_DEMAND: &str = "assets/jq_bg.";
 
+/// The Chinese texts and the scenarios, without which the front page goes live.
+const LIBRARY: &str = "assets/library.";
+
 /// Prints the download size of each kind of page in `dist/`.
 pub(crate) fn report(workspace: &Workspace) -> Result<()> {
     println!("{:<20}{:>10} with brotli", "the first picture", first_picture(workspace)?);
+    println!("{:<20}{:>10} with brotli", "until it is live", until_live(workspace)?);
     for page in [FRONT, LAB, PLAN] {
         println!("{page:<20}{:>10} with brotli", download(workspace, page)?);
     }
@@ -26,11 +30,18 @@ pub(crate) fn report(workspace: &Workspace) -> Result<()> {
 
 /// The download size of the front page without WebAssembly, which it loads after its first picture.
 pub(crate) fn first_picture(workspace: &Workspace) -> Result<String> {
-    compressed(workspace, FRONT, |path| Path::new(path).extension().is_none_or(|it| it != "wasm"))
+    compressed(workspace, FRONT, |path| {
+        Path::new(path).extension().is_none_or(|it| it != "wasm") && !path.starts_with(LIBRARY)
+    })
+}
+
+/// The download size of the front page until its cluster runs, at a first visit in English.
+pub(crate) fn until_live(workspace: &Workspace) -> Result<String> {
+    compressed(workspace, FRONT, |path| !path.starts_with(ON_DEMAND) && !path.starts_with(LIBRARY))
 }
 
 /// The download size of a page until all of it works.
-pub(crate) fn download(workspace: &Workspace, page: &str) -> Result<String> {
+fn download(workspace: &Workspace, page: &str) -> Result<String> {
     compressed(workspace, page, |path| !path.starts_with(ON_DEMAND))
 }
 
@@ -41,6 +52,8 @@ fn compressed(workspace: &Workspace, page: &str, counts: fn(&str) -> bool) -> Re
     let assets = build["pages"][page].as_array().with_context(|| format!("no page {page}"))?;
     let assets = assets.iter().filter_map(Value::as_str).filter(|path| counts(path));
     let mut cargo = workspace.cargo(&["run", "--quiet", "--package", "xtask"]);
+    // brotli's code is generic, so it is compiled as part of this package.
+    cargo.arg("--config=profile.dev.package.xtask.opt-level=2");
     cargo.args(["--features", "brotli", "--bin", "brotli-size"]).stderr(Stdio::inherit());
     cargo.args(assets.chain([page]).map(|path| site.join(path)));
     let bytes: f64 = workspace::answer(&mut cargo).context("cannot compress")?.trim().parse()?;

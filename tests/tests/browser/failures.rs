@@ -15,6 +15,7 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
     let browser = Browser::blank()?;
     let failures = [
         ("/regionscope_bg", Failure::Cut),
+        ("/library", Failure::Status(503)),
         ("/crash", Failure::Cut),
         ("/style", Failure::Status(503)),
     ];
@@ -30,6 +31,21 @@ fn a_failed_download_offers_to_try_again() -> Result<()> {
         browser.find("body:not(:has(dialog[open])) [data-testid=play]")?;
     }
     Ok(())
+}
+
+#[test]
+fn the_tour_runs_without_the_library_and_chinese_waits_for_it() -> Result<()> {
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
+    site.fail("/library", Failure::Status(503));
+    browser.go(&site.address())?;
+    browser.find("[data-testid=live] svg.picture")?;
+    tests::playground::skip_to_contrast(&browser)?;
+    browser.test_id("other-language")?.click()?;
+    let again = browser.test_id("try-again")?;
+    site.mend();
+    again.send_keys(ENTER)?;
+    wait_for_text(&browser, "[data-testid=undo]", view::Lang::Zh.text("pace-undo"))
 }
 
 #[test]

@@ -185,18 +185,28 @@ fn each_store_has_a_switch_with_its_name() -> Result<()> {
     wait_for_switch(&browser, 1, false)
 }
 
-/// Whether the messages are in another place in each of three frames in a row.
-const MESSAGES_MOVE: &str = "return (async () => {
-    const frames = new Set();
+/// Whether a child of this layer is in another place in each of three frames in a row, although the
+/// page does not touch it.
+const BROWSER_MOVES: &str = "return (async () => {
+    const watched = [...document.querySelector(arguments[0]).children]
+        .map(part => ({ part, form: part.outerHTML, places: new Set() }));
     for (let count = 0; count < 3; count++) {
         await new Promise(requestAnimationFrame);
-        frames.add(document.querySelector('.p-messages').innerHTML);
+        for (const { part, form, places } of watched) {
+            const { opacity, transform } = getComputedStyle(part);
+            if (opacity === '1' && part.outerHTML === form) places.add(transform);
+        }
     }
-    return frames.size === 3;
+    return watched.some(({ places }) => places.size === 3);
 })()";
 
 fn wait_for_motion(browser: &Browser) -> Result<()> {
-    browser.wait_until("a moving message", || Ok(browser.execute(MESSAGES_MOVE, &[])? == true))
+    for layer in [".p-messages", ".p-shapes"] {
+        browser.wait_until(format!("motion in {layer}"), || {
+            Ok(browser.execute(BROWSER_MOVES, &[json!(layer)])? == true)
+        })?;
+    }
+    Ok(())
 }
 
 /// Watches for a simulated second, in which the tour's load writes once.

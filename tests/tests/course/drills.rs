@@ -74,7 +74,7 @@ fn neighbors_have_different_tickets_and_reach_every_kind() {
     let tickets = Vec::from_iter((0..60).map(|seed| ticket(Number::Ticket(seed))));
     assert!(tickets.windows(2).all(|pair| pair[0] != pair[1]), "{tickets:?}");
     let kinds = BTreeSet::from_iter((0..60).map(|seed| Number::Ticket(seed).kind()));
-    assert_eq!(kinds, library::DRILLS.iter().map(|(id, _)| *id).collect());
+    assert_eq!(kinds, library::DRILLS.iter().copied().collect());
     assert_eq!(BTreeSet::from(FINAL.map(ticket)).len(), FINAL.len());
     assert_eq!(FINAL[0].next(7), FINAL[1]);
     assert_ne!(ticket(Number::Drill(7).next(40)), ticket(Number::Drill(7)));
@@ -121,8 +121,8 @@ fn answers_select(run: &Run) -> bool {
 fn is_repaired_blindly(scenario: &Scenario, lines: &str, minutes: u64) -> Result<bool> {
     let mut run = Run::at_task(scenario.clone());
     let has_answered = answers_select(&run);
-    let mut others = library::DRILLS.iter().filter(|(id, _)| *id != scenario.id);
-    let (wrong, _) = others.nth(scenario.variant as usize % 13).context("there are 14 kinds")?;
+    let mut others = library::DRILLS.iter().filter(|id| **id != scenario.id);
+    let wrong = others.nth(scenario.variant as usize % 13).context("there are 14 kinds")?;
     run.perform(RunInput::NameCause((*wrong).to_owned()));
     enter(&mut run, lines);
     let is_restarted = lines == RESTART && run.is_repair_begun();
@@ -181,7 +181,7 @@ fn blind_strategies_pass_neither_with_a_wrong_cause_nor_after_an_outage() -> Res
 #[test]
 fn each_kind_accepts_two_repairs() {
     let mut single = Vec::new();
-    for (id, _) in library::DRILLS {
+    for id in library::DRILLS {
         let steps = library::load(id).expect("it is listed").steps;
         let repairs = steps.iter().filter(|step| step.is_solution()).map(|step| {
             let changes = step.lines.iter().filter(|line| is_change(&line.request));

@@ -10,16 +10,19 @@ fn each_lesson_is_listed_once_and_each_id_is_unique() {
         library::LESSON_ORDER.lines().filter(|it| !it.is_empty() && !it.contains([' ', '#']));
     assert_eq!(listed, Vec::from_iter(lines), "each ID of lessons.txt has its file");
     listed.sort_unstable();
-    assert_eq!(listed, Vec::from_iter(library::LESSONS.iter().map(|(id, _)| *id)));
-    for (id, text) in library::LESSONS.iter().chain(library::DRILLS) {
-        assert_eq!(library::text(id), Some(*text), "{id} is the ID of another scenario");
+    assert_eq!(listed, library::LESSONS);
+    for id in library::LESSONS.iter().chain(library::DRILLS) {
+        let clusters = library::clusters().map(|(id, _)| id);
+        let all = library::FILES.iter().map(|(id, _)| *id).chain(clusters).chain(library::tour());
+        assert_eq!(all.filter(|it| it == id).count(), 1, "{id} is the ID of another scenario");
         assert_eq!(library::load(id).expect("it is listed").id, *id);
     }
 }
 
 #[test]
 fn each_lesson_has_all_its_parts_in_both_languages() {
-    for (id, text) in library::LESSONS.iter().chain(library::DRILLS) {
+    for id in library::LESSONS.iter().chain(library::DRILLS) {
+        let text = library::text(id).expect("it is listed");
         let scenario = library::load(id).expect("it is listed");
         let printed = scenario.to_string();
         // A step without a title is named after its command, in no language.

@@ -1,13 +1,13 @@
 //! The site's header with the controls of a live page.
 
 use figure::header::{Section, SiteHeader};
-use yew::{AttrValue, Callback, Html, MouseEvent, html};
+use view::Lang;
+use yew::{AttrValue, Callback, Html, MouseEvent, Properties, component, html};
 
 use super::{settings, when};
 use crate::effects::screen;
 use crate::model::{Mode, Model, Msg, Preference, ScreenMsg};
 
-/// The header. Its links between playground and lab keep the run.
 pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
     let (lang, is_playground) = (model.lang, model.is_playground());
     let current = match model.mode {
@@ -15,6 +15,23 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
         Mode::Course => Section::Course,
         Mode::Playground | Mode::Embed => Section::Playground,
     };
+    let root = model.screen.root.clone().map(AttrValue::from);
+    html! { <Header {lang} {current} {is_playground} {root} send={send.clone()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    lang: Lang,
+    current: Section,
+    is_playground: bool,
+    root: Option<AttrValue>,
+    send: Callback<Msg>,
+}
+
+/// The header. Its links between playground and lab keep the run.
+#[component]
+fn Header(props: &Props) -> Html {
+    let Props { lang, current, is_playground, ref root, ref send } = *props;
     let onsection = when(send, move |(section, event): (Section, MouseEvent)| {
         let is_here = section == Section::Lab || section == Section::Playground && is_playground;
         let is_here = is_here && current != Section::Course;
@@ -25,7 +42,7 @@ pub(crate) fn header(model: &Model, send: &Callback<Msg>) -> Html {
         (section != current).then(|| ScreenMsg::ToggleLab.into())
     });
     html! {
-        <SiteHeader {lang} root={model.screen.root.clone().map(AttrValue::from)} {current}
+        <SiteHeader {lang} root={root.clone()} {current}
             onlanguage={send.reform(|lang| Msg::Prefer(Preference::Lang(lang)))} {onsection}>
             if screen::has_full_screen() {
                 <button type="button" class="header-tool full-screen" data-testid="full-screen"

@@ -1,6 +1,10 @@
 //! The panel beside the clusters: the exercise, the answer to *Why?*, and the lab's instruments.
 
-use yew::{Callback, Event, Html, classes, html};
+use std::rc::Rc;
+
+use scenario::Text;
+use view::Lang;
+use yew::{Callback, Event, Html, Properties, classes, component, html};
 
 use super::above::palette_button;
 use super::build::build_button;
@@ -10,7 +14,7 @@ use super::exercise::exercise;
 use super::filter::filter_bar;
 use super::knobs::KnobPanel;
 use super::sends;
-use super::side::{log_panel, side};
+use super::side::{log_panel, side, unless_scrubbing};
 use super::steps::steps;
 use super::why::why;
 use super::world::name;
@@ -48,9 +52,7 @@ pub(crate) fn instruments(model: &Model, send: &Callback<Msg>) -> Html {
                 { why(model, send) }
                 if has_exercise(model) { { exercise(model, Html::default(), send) } }
                 if is_lab {
-                    <Deferred may_wait={model.playback.is_scrubbed}>
-                        { setup(model, send) }
-                    </Deferred>
+                    <Deferred content={unless_scrubbing(model, || setup(model, send))} />
                     { side(model, send) }
                 } else if model.has_console() {
                     { log_panel(model, send) }
@@ -104,15 +106,36 @@ fn tools(model: &Model, send: &Callback<Msg>) -> Html {
 
 fn scenarios(model: &Model, send: &Callback<Msg>) -> Html {
     let lang = model.lang;
-    let (open, own) = (&model.runs.on_screen().run().scenario().id, model.own_title());
-    let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
+    let open = model.runs.on_screen().run().scenario().id.clone();
+    let own = model.own_title().map(|title| title.get(lang).to_owned());
     let label = lang.text(if model.has_steps() { "incident" } else { "cluster" });
+    html! {
+        <Scenarios {lang} {label} incidents={model.incidents.clone()} {open} {own}
+            send={send.clone()} />
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ScenariosProps {
+    lang: Lang,
+    label: &'static str,
+    incidents: Rc<[(&'static str, Text)]>,
+    /// The ID of the scenario on the screen, and its title if it is not in the list.
+    open: String,
+    own: Option<String>,
+    send: Callback<Msg>,
+}
+
+#[component]
+fn Scenarios(props: &ScenariosProps) -> Html {
+    let ScenariosProps { lang, label, ref incidents, ref open, ref own, ref send } = *props;
+    let onchange = send.reform(|event: Event| Msg::Open(effects::value_of(&event)));
     html! {
         <select {onchange} aria-label={label} data-testid="incident">
             if let Some(title) = own {
-                <option value="" selected=true>{ title.get(lang) }</option>
+                <option value="" selected=true>{ title.clone() }</option>
             }
-            { for model.incidents.iter().map(|(id, title)| {
+            { for incidents.iter().map(|(id, title)| {
                 let selected = own.is_none() && id == open;
                 html! {
                     <option key={format!("{id} {selected}")} value={*id} {selected}>

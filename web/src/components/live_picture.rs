@@ -1,14 +1,17 @@
-//! The scene with its clicks and keys. It is drawn frame by frame, without the page around it.
+//! The scene with its clicks and keys. It is drawn without the page around it.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use figure::drawing::SceneView;
 use yew::{
-    Callback, Component, Context, Html, KeyboardEvent, MouseEvent, PointerEvent, Properties, html,
+    Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent,
+    Properties, html,
 };
 
+use super::messages::messages;
 use super::{is_for_browser, when};
+use crate::effects::animation::{self, Playing};
 use crate::effects::screen;
 use crate::model::keys::direction;
 use crate::model::pictures::Shown;
@@ -45,7 +48,13 @@ pub(crate) struct Props {
     pub(crate) send: Callback<Msg>,
 }
 
-pub(crate) struct LivePicture;
+#[derive(Default)]
+pub(crate) struct LivePicture {
+    root: NodeRef,
+    shown: Shown,
+    /// The animations of its tracks, once the browser has been handed them.
+    glide: Vec<Playing>,
+}
 
 impl Component for LivePicture {
     type Message = ();
@@ -53,23 +62,41 @@ impl Component for LivePicture {
 
     fn create(ctx: &Context<Self>) -> LivePicture {
         ctx.props().feed.redraw.replace(Some(ctx.link().callback(|()| ())));
-        LivePicture
+        LivePicture { shown: ctx.props().feed.shown.borrow().clone(), ..LivePicture::default() }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
+        let shown = ctx.props().feed.shown.borrow().clone();
+        if !Rc::ptr_eq(&shown.drawing, &self.shown.drawing) {
+            self.glide.clear();
+        }
+        self.shown = shown;
+        true
+    }
+
+    fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
+        if self.glide.is_empty()
+            && let (Some(root), Some(tracks)) = (self.root.cast(), &self.shown.tracks)
+        {
+            self.glide = animation::glide(&root, tracks);
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { feed, send } = ctx.props();
-        let Shown { drawing, messages } = feed.shown.borrow().clone();
+        let (send, Shown { drawing, messages: flying, .. }) = (&ctx.props().send, &self.shown);
         let pointing = |is_inside| {
             when(send, move |event: PointerEvent| {
                 (event.pointer_type() == "mouse").then(|| ViewMsg::Pointing(is_inside).into())
             })
         };
         html! {
-            <div class="live-picture" onclick={when(send, |event| click(&event))}
+            <div class="live-picture" ref={self.root.clone()}
+                onclick={when(send, |event| click(&event))}
                 onkeydown={when(send, |event| key(&event))}
                 onpointerenter={pointing(true)} onpointerleave={pointing(false)}>
                 if !drawing.items.is_empty() {
-                    <SceneView {drawing} {messages} interactive=true />
+                    <SceneView drawing={drawing.clone()} interactive=true />
+                    { messages(drawing, flying) }
                 }
             </div>
         }

@@ -5,6 +5,7 @@ use yew::{Callback, Html, html};
 
 use super::sends;
 use super::share::share_notice;
+use crate::model::library::LibraryMsg;
 use crate::model::{BranchMsg, ConsoleMsg, Model, Msg, Notice, SavingMsg, Sheet};
 
 /// A button: its test ID, the key of its label, and its message.
@@ -75,6 +76,9 @@ fn status(model: &Model) -> Option<(String, Action)> {
         Notice::JqMissing => {
             let again = ("try-again", "try-again", Msg::Console(ConsoleMsg::FilterAgain));
             (plain("download-failed"), again)
+        }
+        Notice::LibraryMissing => {
+            (plain("download-failed"), ("try-again", "try-again", Msg::Library(LibraryMsg::Fetch)))
         }
         Notice::Removed(number) => (plain("cluster-removed"), back("cluster-restore", number)),
         Notice::Suspended(number) => {

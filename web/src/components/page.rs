@@ -13,7 +13,7 @@ use super::hunt::hunt_dialog;
 use super::instruments::{has_panel, instruments};
 use super::live_picture::SceneFeed;
 use super::notices::notices;
-use super::settings::settings;
+use super::settings::SettingsSheet;
 use super::share::{share_button, share_dialog};
 use super::steps::next_button;
 use super::strip::strip;
@@ -32,6 +32,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
         has_panel(model).then_some("with-panel"),
         model.screen.story_frame.as_ref().map(|_| "over-story"),
         model.is_in_course().then_some("in-course"),
+        (shows_cluster && model.runs.on_screen().replayed().is_some()).then_some("in-replay"),
         (!shows_cluster).then_some("without-cluster"),
     );
     html! {
@@ -50,10 +51,10 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
             { hunt_dialog(model, send) }
             if !is_embedded {
                 { share_dialog(model, send) }
-                { settings(model, send) }
-                <Deferred may_wait={false} after=4>
+                <SettingsSheet {lang} settings={model.settings.clone()} send={send.clone()} />
+                <Deferred after=4 content={Some(html! {
                     <Glossary {lang} is_lab={model.mode == Mode::Lab} />
-                </Deferred>
+                })} />
             }
             <p class="unseen" role="status" data-testid="outcome">
                 { for shows_cluster.then(|| announcement(model)) }
@@ -70,7 +71,7 @@ pub(crate) fn page(model: &Model, feed: &Rc<SceneFeed>, send: &Callback<Msg>) ->
 fn fingerprints(model: &Model) -> Html {
     let codes = model.frame.worlds.iter().enumerate().map(|(index, view)| {
         let id = format!("fingerprint-{index}");
-        html! { <code data-testid={id}>{ format!("{:016x}", view.fingerprint) }</code> }
+        html! { <span data-testid={id}>{ format!("{:016x}", view.fingerprint) }</span> }
     });
     codes.collect()
 }

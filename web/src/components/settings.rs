@@ -1,23 +1,31 @@
 //! The settings: colours, its contrast, whether things move, whether keys of one
 //! character do anything.
 
-use yew::{Callback, Html, classes, html};
+use view::Lang;
+use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::sends;
 use super::term;
-use crate::model::{Model, Msg, Preference, Theme};
+use crate::model::{Msg, Preference, Settings, Theme};
 
 /// The sheet's id, by which its button opens it.
 pub(crate) const SHEET: &str = "settings";
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) lang: Lang,
+    pub(crate) settings: Settings,
+    pub(crate) send: Callback<Msg>,
+}
+
 /// The sheet of settings. The browser opens and closes it, by the button that names it.
-pub(crate) fn settings(model: &Model, send: &Callback<Msg>) -> Html {
-    let lang = model.lang;
+#[component]
+pub(crate) fn SettingsSheet(Props { lang, settings, send }: &Props) -> Html {
     let themes = Theme::ALL.map(|theme| Choice {
         id: theme.name(),
         word: lang.text(theme_word(theme)),
         preference: Preference::Theme(theme),
-        chosen: theme == model.settings.theme,
+        chosen: theme == settings.theme,
     });
     let two =
         |set: bool, ids: [&'static str; 2], word: &'static str, wish: fn(bool) -> Preference| {
@@ -36,12 +44,11 @@ pub(crate) fn settings(model: &Model, send: &Callback<Msg>) -> Html {
         id,
         word: lang.text(word),
         preference: Preference::Shortcuts(on),
-        chosen: model.settings.shortcuts == on,
+        chosen: settings.shortcuts == on,
     });
     let contrast =
-        two(model.settings.more_contrast, ["auto", "more"], "contrast-more", Preference::Contrast);
-    let motion =
-        two(model.settings.less_motion, ["auto", "less"], "motion-less", Preference::Motion);
+        two(settings.more_contrast, ["auto", "more"], "contrast-more", Preference::Contrast);
+    let motion = two(settings.less_motion, ["auto", "less"], "motion-less", Preference::Motion);
     html! {
         <section id={SHEET} class="sheet" popover="auto" role="dialog"
             aria-label={lang.text("settings")} data-testid="settings">

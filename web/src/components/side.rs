@@ -4,7 +4,7 @@ use view::Lang;
 use view::inspect::Tab;
 use view::inspect::beliefs::{Belief, beliefs};
 use view::words::clock::Elapsed;
-use yew::{Callback, Event, Html, classes, html};
+use yew::{Callback, Event, Html, Properties, classes, component, html};
 
 use super::beliefs::Beliefs;
 use super::deferred::Deferred;
@@ -23,17 +23,30 @@ pub(crate) fn side(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <section class="side" id="side" aria-label={lang.text("inspect-inspectors")}
             data-testid="side">
-            { chooser(open, model.side.pinned, lang, send) }
+            <Chooser {open} pinned={model.side.pinned} {lang} send={send.clone()} />
             <div class="tab-sheet" id="sheet" data-tab={open.tag()}>
-                <Deferred may_wait={model.playback.is_scrubbed} after=3>
-                    { sheet(model, open, send) }
-                </Deferred>
+                <Deferred after=3 content={unless_scrubbing(model, || sheet(model, open, send))} />
             </div>
         </section>
     }
 }
 
-fn chooser(open: Tab, pinned: bool, lang: Lang, send: &Callback<Msg>) -> Html {
+/// The content of a [`Deferred`] panel, which stays as it is until the hand on the time line rests.
+pub(super) fn unless_scrubbing(model: &Model, content: impl FnOnce() -> Html) -> Option<Html> {
+    if model.playback.is_scrubbing() { None } else { Some(content()) }
+}
+
+#[derive(PartialEq, Properties)]
+struct ChooserProps {
+    open: Tab,
+    pinned: bool,
+    lang: Lang,
+    send: Callback<Msg>,
+}
+
+#[component]
+fn Chooser(props: &ChooserProps) -> Html {
+    let ChooserProps { open, pinned, lang, ref send } = *props;
     let onchange = when(send, |event: Event| {
         let tag = effects::value_of(&event);
         // An exercise above the inspector can leave it little room. Scroll once it is rendered.

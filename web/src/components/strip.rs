@@ -14,8 +14,16 @@ pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
     let (status, content) = match &model.strip.work {
         Work::Waiting => ("releases-outdated", Html::default()),
         Work::Playing(played) => {
-            let (value, max) = (played.to_string(), Release::ALL.len().to_string());
-            ("releases-working", html! { <progress {value} {max} aria-labelledby="strip-title" /> })
+            let (done, of) = played.map_or((0, 1), |(played, _)| (played.done, played.of));
+            let told = played.map(|(played, waited_ms)| played.text(waited_ms, lang));
+            let progress = html! {
+                <p data-testid="releases-progress">
+                    <progress value={done.to_string()} max={of.to_string()}
+                        aria-labelledby="strip-title" />
+                    { told.unwrap_or_default() }
+                </p>
+            };
+            ("releases-working", progress)
         }
         Work::Done(comparison) => {
             // Behaviors that were switched by hand count as the release that is most like them.

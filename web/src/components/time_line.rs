@@ -10,7 +10,7 @@ use view::Lang;
 use view::guide::Health;
 use view::state::timeline::{Mark, MarkKind, Timeline};
 use view::words::clock::Elapsed;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::when;
 use crate::effects;
@@ -32,7 +32,9 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
         effects::value_of(&event).parse().ok().map(|place| Msg::Seek(Seek::Place(place)))
     });
     let shown = model.shown_worlds();
-    let strip = |(row, world): (usize, &usize)| writes(timeline, *world, row, shown.len());
+    let strip = |(row, &world): (usize, &usize)| {
+        html! { <Writes bars={bars(timeline, world)} {world} {row} rows={shown.len()} /> }
+    };
     let bookmarks = &model.runs.on_screen().bookmarks;
     html! {
         <div class="time-line">
@@ -53,21 +55,17 @@ pub(crate) fn time_line(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// One cluster's row of bars: green while writes succeeded, red while they failed, and gray while
-/// there were none. A bar with both is half of each.
-fn writes(timeline: &Timeline, world: usize, row: usize, rows: usize) -> Html {
-    let (frames, height) = (timeline.frames(), 36 / rows as u64 - 2);
-    let top = row as u64 * (height + 2);
-    let mut paths = [String::new(), String::new(), String::new()];
-    let mut add = |path: usize, bar: u64, top: u64, height: u64| {
-        let _ = write!(paths[path], "M{} {top}h7v{height}h-7z", 10 * bar + 1);
-    };
+/// Whether any write succeeded in the time of a bar, and whether any failed.
+type Bar = (bool, bool);
+
+fn bars(timeline: &Timeline, world: usize) -> Vec<Bar> {
+    let frames = timeline.frames();
     // The index of the first recorded view at or after the left edge of a bar.
     let frame_at = |bar: u64| {
         let moment = timeline.at_place(timeline.length() * bar / BARS).unwrap_or_default();
         frames.partition_point(|frame| frame.at < moment).min(frames.len() - 1)
     };
-    for bar in 0..BARS {
+    let bar = |bar: u64| {
         let end = frame_at(bar + 1);
         // A bar covers at least a second, or it could fall between two writes.
         let before = frames.partition_point(|frame| frame.at.after(SECOND) <= frames[end].at);
@@ -76,7 +74,32 @@ fn writes(timeline: &Timeline, world: usize, row: usize, rows: usize) -> Html {
         // A write that waits for a leader has not been counted as refused yet.
         let is_out = frames[end].worlds[world].findings.health == Health::Unavailable;
         let has_succeeded = first.answered < last.answered;
-        match (has_succeeded, first.refused < last.refused || is_out && !has_succeeded) {
+        (has_succeeded, first.refused < last.refused || is_out && !has_succeeded)
+    };
+    (0..BARS).map(bar).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct WritesProps {
+    bars: Vec<Bar>,
+    world: usize,
+    /// Its place among the rows of the clusters that are shown.
+    row: usize,
+    rows: usize,
+}
+
+/// One cluster's row of bars: green while writes succeeded, red while they failed, and gray while
+/// there were none. A bar with both is half of each.
+#[component]
+fn Writes(WritesProps { bars, world, row, rows }: &WritesProps) -> Html {
+    let height = 36 / *rows as u64 - 2;
+    let top = *row as u64 * (height + 2);
+    let mut paths = [String::new(), String::new(), String::new()];
+    let mut add = |path: usize, bar: u64, top: u64, height: u64| {
+        let _ = write!(paths[path], "M{} {top}h7v{height}h-7z", 10 * bar + 1);
+    };
+    for (bar, writes) in (0..).zip(bars) {
+        match writes {
             (true, true) => {
                 add(1, bar, top, height / 2);
                 add(0, bar, top + height / 2, height - height / 2);

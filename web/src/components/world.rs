@@ -5,9 +5,9 @@ use std::rc::Rc;
 use figure::action_bar::distance_switch;
 use scenario::Target;
 use sim::Release;
-use view::EntityRef;
 use view::scene::Layer;
-use yew::{Callback, Html, html};
+use view::{EntityRef, Lang};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::heat::{self, Heat};
 use super::live_picture::{LivePicture, SceneFeed};
@@ -138,18 +138,33 @@ pub(crate) fn releases(model: &Model, send: &Callback<Msg>) -> Html {
     if model.has_folded_actions() {
         return Html::default();
     }
-    (0..model.frame.worlds.len()).map(|index| release_choice(model, index, send)).collect()
+    let choice = |(index, chosen): (usize, Option<Release>)| {
+        html! { <ReleaseChoice lang={model.lang} {index} {chosen} send={send.clone()} /> }
+    };
+    model.runs.on_screen().releases().into_iter().enumerate().map(choice).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct ReleaseProps {
+    lang: Lang,
+    index: usize,
+    /// `None` for behaviors that no release has.
+    chosen: Option<Release>,
+    send: Callback<Msg>,
 }
 
 /// The release's short name under a transparent list, whose options name whole ranges.
-fn release_choice(model: &Model, index: usize, send: &Callback<Msg>) -> Html {
-    let (lang, chosen) = (model.lang, model.runs.on_screen().knobs()[index].0);
+#[component]
+fn ReleaseChoice(props: &ReleaseProps) -> Html {
+    let ReleaseProps { lang, index, chosen, ref send } = *props;
     let onchange = when(send, move |event: yew::Event| {
         Release::from_name(&effects::value_of(&event)).map(|it| Msg::SetRelease(index, it))
     });
     html! {
         <span class="release-choice">
-            <span aria-hidden="true">{ release_name(model, index) }</span>
+            <span aria-hidden="true">
+                { chosen.map_or(lang.text("release-custom"), Release::name) }
+            </span>
             <select {onchange} aria-label={format!("{} {}", lang.text("release"), name(index))}
                 data-testid={format!("release-{index}")} data-release={chosen.map(Release::name)}>
                 // An option that was once picked ignores `selected`, so the key replaces it.

@@ -30,7 +30,7 @@ pub(super) fn find(selector: &str) -> Option<Element> {
 }
 
 /// The size of the scene's box, or `None` while it is not displayed.
-fn room() -> Option<Size> {
+pub(crate) fn room() -> Option<Size> {
     let area = find(".picture-box").filter(|area| area.client_width() > 0)?;
     let style = web_sys::window()?.get_computed_style(&area).ok()??;
     let font = js_sys::parse_float(&style.get_property_value("font-size").ok()?).ceil() as u32;

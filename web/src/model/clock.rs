@@ -41,6 +41,8 @@ pub(crate) struct Clock {
     quiet_ms: f64,
     /// Simulated milliseconds that are owed, below one.
     owed: f64,
+    /// The speed of the last frame.
+    pub(super) last_speed: f64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +65,14 @@ pub(crate) enum Skip {
 
 impl Default for Clock {
     fn default() -> Clock {
-        Clock { playing: Playing::Paused, speed: AUTO, skip: Skip::Quiet, quiet_ms: 0.0, owed: 0.0 }
+        Clock {
+            playing: Playing::Paused,
+            speed: AUTO,
+            skip: Skip::Quiet,
+            quiet_ms: 0.0,
+            owed: 0.0,
+            last_speed: 0.0,
+        }
     }
 }
 
@@ -80,6 +89,7 @@ impl Clock {
     }
 
     pub(crate) fn pass_at(&mut self, frame_ms: f64, speed: f64) -> u64 {
+        self.last_speed = speed;
         self.owed += frame_ms.clamp(0.0, LONGEST_FRAME_MS) * speed;
         let whole = self.owed.floor();
         self.owed -= whole;

@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use explore::{Comparison, Host, Progress, Rerun};
+use explore::{Comparison, Host, Played, Progress, Rerun, Stage};
 use scenario::Saved;
 
 /// The kinds of work. Each has its own workers.
@@ -28,8 +28,7 @@ impl Task {
 /// `explore-runner.js` reads the words that end a worker, and says `failed` for one that crashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Report {
-    /// The run was played in one more release.
-    Played,
+    Played(Played),
     Compared(Comparison),
     Failed,
 }
@@ -37,7 +36,10 @@ pub(crate) enum Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Report::Played => f.write_str("played"),
+            Report::Played(Played { stage, done, of }) => {
+                let word = if *stage == Stage::Releases { "played" } else { "checked" };
+                write!(f, "{word}\n{done} {of}")
+            }
             Report::Compared(comparison) => write!(f, "compared\n{comparison}"),
             Report::Failed => f.write_str("failed"),
         }
@@ -52,8 +54,13 @@ impl Report {
 
     fn parse(text: &str) -> Option<Report> {
         let (word, content) = text.split_once('\n').unwrap_or((text, ""));
+        let played = |stage| {
+            let (done, of) = content.split_once(' ')?;
+            Some(Report::Played(Played { stage, done: done.parse().ok()?, of: of.parse().ok()? }))
+        };
         Some(match word {
-            "played" => Report::Played,
+            "played" => played(Stage::Releases)?,
+            "checked" => played(Stage::Seeds)?,
             "compared" => Report::Compared(Comparison::parse(content)?),
             "failed" => Report::Failed,
             _ => return None,
@@ -69,7 +76,7 @@ struct Worker<P> {
 impl<P: Fn(String) + Sync> Host for Worker<P> {
     fn show(&self, progress: Progress<'_>) {
         let report = match progress {
-            Progress::Played => Report::Played,
+            Progress::Played(played) => Report::Played(played),
             Progress::Tried { .. } | Progress::Shrinking(_) => return,
         };
         (self.post)(report.to_string());

@@ -97,8 +97,10 @@ impl Model {
             (self.guide.headline, self.guide.sentence, self.guide.why) = (headline, sentence, why);
         }
         self.guide.pace.await_first(self.awaited(), self.frame.at);
-        self.update_cures();
-        self.guide.bar = self.bar();
+        if !self.playback.is_scrubbing() {
+            self.update_cures();
+            self.guide.bar = self.bar();
+        }
     }
 
     /// The commands of the last action. Of a lesson's step that is only the learner's part.

@@ -6,6 +6,7 @@ mod past;
 
 use scenario::{Input, Origin, Outcome, Record, Request, Run, RunInput, Saved};
 use sim::Millis;
+use sim::sorted::Order;
 use view::Lang;
 
 use super::guide::history::continues_action;
@@ -135,7 +136,7 @@ impl History<'_> {
             return Vec::new();
         }
         runs.push((self.runs.shown.number, &shown));
-        runs.sort_by_key(|(number, _)| *number);
+        runs.order_by_key(|(number, _)| *number);
         let row = |(number, own): &(u32, &Record)| {
             let others = runs.iter().filter(|(other, _)| other != number).map(|(_, other)| *other);
             let nearest = others.max_by_key(|other| own.shared(other));

@@ -181,6 +181,9 @@ impl Model {
 
     /// Makes the open inspector. What is drawn from the recorded views needs none.
     pub(super) fn inspect(&mut self) {
+        if self.playback.is_scrubbing() {
+            return;
+        }
         self.answer_again();
         self.follow_past();
         if self.mode == Mode::Lab && !matches!(self.side.tab, Tab::Story | Tab::Log) {

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use scenario::{Completion, Names, complete};
+use sim::sorted::Order;
 use view::control::actions::{Action, Care, Group, name_of};
 use view::{EntityRef, Lang};
 
@@ -259,7 +260,7 @@ impl Model {
             }
         }
         self.of_the_page().into_iter().for_each(|entry| weigh(entry, 0));
-        found.sort_by_key(|(fit, _)| std::cmp::Reverse(*fit));
+        found.order_by_key(|(fit, _)| std::cmp::Reverse(*fit));
         // Stores share actions such as `pd-ctl store remove-tombstone`.
         let mut once: Vec<String> = Vec::new();
         found.retain(|(_, entry)| {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use figure::drawing::{Drawing, Item, MOVEMENT_MS};
+use figure::drawing::{Drawing, MOVEMENT_MS, Message, Movement, Track};
 use figure::staging::{self, Sides};
 use scenario::Run;
 use sim::{Millis, StoreId};
@@ -16,12 +16,17 @@ use super::{Mode, Model, ViewForm};
 #[derive(Clone, Default)]
 pub(crate) struct Shown {
     pub(crate) drawing: Rc<Drawing>,
-    pub(crate) messages: Rc<[Item]>,
+    /// The movement that the browser plays, if `drawing` is its first frame.
+    pub(crate) tracks: Option<Rc<[Track]>>,
+    pub(crate) messages: Vec<Rc<Message>>,
 }
 
 impl PartialEq for Shown {
     fn eq(&self, other: &Shown) -> bool {
-        Rc::ptr_eq(&self.drawing, &other.drawing) && self.messages == other.messages
+        // The browser moves the messages, so one that has only flown on needs no drawing.
+        Rc::ptr_eq(&self.drawing, &other.drawing)
+            && self.messages.len() == other.messages.len()
+            && self.messages.iter().zip(&other.messages).all(|(a, b)| a.is_like(b))
     }
 }
 
@@ -29,14 +34,15 @@ impl PartialEq for Shown {
 pub(crate) struct Pictures {
     picture: Option<Picture>,
     target: Rc<Drawing>,
-    shown: Rc<Drawing>,
-    movement: Option<Movement>,
+    movement: Option<Moving>,
     traffic: Vec<Traffic>,
     source: Option<Source>,
 }
 
-struct Movement {
-    from: Rc<Drawing>,
+struct Moving {
+    way: Movement,
+    /// Its first frame and its tracks, if the browser can play it.
+    glide: Option<(Rc<Drawing>, Rc<[Track]>)>,
     age_ms: f64,
     /// Whether events caused it. It then ends before the next begins, so that it can be followed.
     is_eventful: bool,
@@ -60,6 +66,7 @@ struct Wishes {
     size: Size,
     lang: Lang,
     requests: usize,
+    is_scrubbing: bool,
 }
 
 impl Pictures {
@@ -72,33 +79,53 @@ impl Pictures {
         self.movement.is_some()
     }
 
+    /// Whether a movement is under way that the browser cannot play by itself.
+    pub(crate) fn needs_frames(&self) -> bool {
+        self.movement.as_ref().is_some_and(|movement| movement.glide.is_none())
+    }
+
     /// The stores that have a card of their own.
     pub(super) fn single_stores(&self) -> Vec<StoreId> {
         let columns = self.picture.iter().flat_map(|it| &it.panels).flat_map(|it| &it.columns);
         columns.filter(|column| column.stores.len() == 1).map(|column| column.stores[0]).collect()
     }
 
-    /// Moves on to a new picture, or jumps there.
-    fn show(&mut self, picture: Picture, lang: Lang, may_move: bool, is_eventful: bool) {
-        let drawing = Rc::new(Drawing::of(&picture, lang));
+    /// Moves on to a new drawing, or jumps there.
+    fn show(&mut self, drawing: Drawing, may_move: bool, is_eventful: bool) {
         if !may_move {
             self.movement = None;
         } else if self.target.moves_to(&drawing) {
-            self.movement = Some(Movement { from: self.shown.clone(), age_ms: 0.0, is_eventful });
+            let half_way = self.movement.as_ref().map(Moving::frame);
+            let way = Movement::between(half_way.as_ref().unwrap_or(&self.target), &drawing);
+            let glide = way.tracks().map(|tracks| (Rc::new(way.frame(0.0)), tracks.into()));
+            self.movement = Some(Moving { way, glide, age_ms: 0.0, is_eventful });
         }
-        (self.picture, self.target) = (Some(picture), drawing);
+        if drawing != *self.target {
+            self.target = Rc::new(drawing);
+        }
     }
 
-    fn advance(&mut self, wall_ms: f64) -> Rc<Drawing> {
+    fn advance(&mut self, wall_ms: f64) {
         if let Some(movement) = &mut self.movement {
             movement.age_ms += wall_ms;
         }
         self.movement.take_if(|movement| movement.age_ms >= MOVEMENT_MS);
-        self.shown = match &self.movement {
-            Some(it) => Rc::new(Drawing::between(&it.from, &self.target, it.age_ms / MOVEMENT_MS)),
-            None => self.target.clone(),
-        };
-        self.shown.clone()
+    }
+
+    fn frame(&self) -> (Rc<Drawing>, Option<Rc<[Track]>>) {
+        match &self.movement {
+            Some(Moving { glide: Some((first, tracks)), .. }) => {
+                (first.clone(), Some(tracks.clone()))
+            }
+            Some(movement) => (Rc::new(movement.frame()), None),
+            None => (self.target.clone(), None),
+        }
+    }
+}
+
+impl Moving {
+    fn frame(&self) -> Drawing {
+        self.way.frame(self.age_ms / MOVEMENT_MS)
     }
 }
 
@@ -115,9 +142,9 @@ impl Model {
             self.pictures.traffic.clear();
         }
         // The time of this frame belongs to the movement that was under way, not to a new one.
-        let was_moving = self.pictures.is_moving();
+        self.pictures.advance(wall_ms);
         self.compose_picture(size, has_motion && !self.playback.is_scrubbed);
-        let drawing = self.pictures.advance(if was_moving { wall_ms } else { 0.0 });
+        let (drawing, tracks) = self.pictures.frame();
 
         let Some(picture) = self.pictures.picture() else { return Shown::default() };
         let is_playing = self.playback.clock.is_playing();
@@ -129,7 +156,8 @@ impl Model {
         };
         let dots: Vec<Vec<Dot>> = picture.panels.iter().enumerate().map(dots_of).collect();
         let dots: Vec<&[Dot]> = dots.iter().map(Vec::as_slice).collect();
-        Shown { messages: drawing.messages(&dots, self.lang).into(), drawing }
+        let messages = self.pictures.target.messages(&dots, self.lang);
+        Shown { messages: messages.into_iter().map(Rc::new).collect(), drawing, tracks }
     }
 
     fn shows_scene(&self) -> bool {
@@ -183,6 +211,7 @@ impl Model {
             size,
             lang: self.lang,
             requests: self.runs.on_screen().run().issued().len(),
+            is_scrubbing: self.playback.is_scrubbing(),
         };
         if let Some(old) = old.filter(|old| old.wishes == wishes) {
             let is_same =
@@ -199,10 +228,15 @@ impl Model {
         let is_eventful = old.is_some_and(|old| events(&old.frame) != events(&self.frame));
         let may_move = may_move
             && old.is_some_and(|old| (old.wishes.size, old.wishes.lang) == (size, self.lang));
+        let mut drawing = Drawing::of(&picture, self.lang);
+        if wishes.is_scrubbing {
+            // The controls are half of the picture's elements, and the hand is elsewhere.
+            drawing.controls = self.pictures.target.controls.clone();
+        }
         let source =
             Source { frame: self.frame.clone(), wishes, has_detail: run.is_some(), in_flight };
-        self.pictures.show(picture, self.lang, may_move, is_eventful);
-        self.pictures.source = Some(source);
+        self.pictures.show(drawing, may_move, is_eventful);
+        (self.pictures.picture, self.pictures.source) = (Some(picture), Some(source));
     }
 
     /// The scene of some clusters. `run` is the simulation at the shown moment, if there is one.

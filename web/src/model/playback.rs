@@ -1,5 +1,6 @@
 //! Time: frames, play and pause, and going to a moment.
 
+use figure::drawing::MOVEMENT_MS;
 use std::rc::Rc;
 
 use figure::action_bar::SUGGESTION;
@@ -22,8 +23,12 @@ const REPLAY_VIEW_EVERY_MS: f64 = 250.0;
 
 /// How often the kept run is brought up to date while time passes, in the watcher's milliseconds.
 const KEEP_EVERY_MS: f64 = 3_000.0;
-/// How often a cluster that runs freely is drawn anew. Messages move without that.
-const FREE_VIEW_EVERY_MS: f64 = 100.0;
+/// How often a running cluster is drawn anew at most. Messages move without that.
+const VIEWS_APART_MS: f64 = 80.0;
+
+/// How long the page sleeps between two looks at a cluster in which time passes no faster than
+/// outside. A dot sets out at most this late.
+const DOZE_MS: f64 = 85.0;
 
 /// Whether time passes, how fast, and which moment is looked at.
 #[derive(Default)]
@@ -43,6 +48,8 @@ pub(crate) struct Playback {
     pub(super) goal: Millis,
     /// How long ago the run was looked at, in milliseconds of the page.
     pub(super) unseen_ms: f64,
+    /// The number of notable events then.
+    seen_events: usize,
     /// Whether the run on the screen was being replayed at the end of the last frame.
     was_replaying: bool,
     /// What was shown then.
@@ -50,6 +57,11 @@ pub(crate) struct Playback {
 }
 
 impl Playback {
+    /// Whether a hand moves over the time line, and has not come to rest.
+    pub(crate) fn is_scrubbing(&self) -> bool {
+        0.0 < self.rest_due_ms
+    }
+
     /// Has the page drawn at the end of this frame, though the moment looked at is the same.
     pub(super) fn redraw(&mut self) {
         self.drawn = None;
@@ -66,13 +78,33 @@ impl Model {
         self.has_work() || self.pictures.is_moving()
     }
 
-    /// Whether no movement, replay or search for advice is under way. The clock may run.
+    /// The time until the page has to work again, if that is later than the next frame. It is so
+    /// while the browser plays all that moves.
+    pub(crate) fn doze_ms(&self) -> Option<f64> {
+        let (clock, run) = (&self.playback.clock, self.run());
+        let is_slow = clock.playing == Playing::Freely && clock.last_speed <= 1.0;
+        let is_acting =
+            !run.is_idle() || self.guide.acting.is_pending() || self.guide.pace.is_urgent();
+        let is_calm =
+            self.is_at_rest() && self.is_live() && !run.is_under_way() && !self.is_large();
+        if is_slow && is_calm && !is_acting { Some(DOZE_MS) } else { None }
+    }
+
+    /// Whether no movement, replay, scrub or search for advice is under way. The clock may run, and
+    /// with it the glides of the Raft logs, which follow each other without a break.
     pub(crate) fn is_at_rest(&self) -> bool {
-        !self.pictures.is_moving() && !self.is_replaying() && !self.advice.is_at_work()
+        let is_playing = self.playback.clock.is_playing();
+        let is_moving =
+            if is_playing { self.pictures.needs_frames() } else { self.pictures.is_moving() };
+        !is_moving && !self.has_unfinished_work()
     }
 
     pub(crate) fn has_work(&self) -> bool {
-        self.playback.clock.is_playing() || self.is_replaying() || self.advice.is_at_work()
+        self.playback.clock.is_playing() || self.has_unfinished_work()
+    }
+
+    fn has_unfinished_work(&self) -> bool {
+        self.is_replaying() || self.advice.is_at_work() || self.playback.is_scrubbing()
     }
 
     /// Sets how far this frame goes, and starts the next step where all are played through.
@@ -130,12 +162,31 @@ impl Model {
 
     /// Whether what the worlds are now is to be shown at the end of this frame.
     fn is_view_due(&self) -> bool {
-        let is_free = self.playback.clock.playing == Playing::Freely;
-        let least = if is_free && !self.guide.pace.is_urgent() { FREE_VIEW_EVERY_MS } else { 0.0 };
-        let every = VIEW_EVERY_MS * self.world(0).matrix.rows.len() as f64 / 1_000.0;
-        let is_time = every <= self.playback.unseen_ms && !self.run().is_under_way();
-        !self.playback.clock.is_playing()
-            || least <= self.playback.unseen_ms && (!self.is_large() || is_time)
+        let Playback { clock, unseen_ms, seen_events, .. } = &self.playback;
+        if !clock.is_playing() {
+            return true;
+        }
+        if self.is_large() {
+            let every = VIEW_EVERY_MS * self.world(0).matrix.rows.len() as f64 / 1_000.0;
+            if *unseen_ms < every || self.run().is_under_way() {
+                return false;
+            }
+        }
+        // The end of a story begins its exercise, which decides where the next command goes.
+        let has_story_ended = self.run().story_end().is_some_and(|end| self.frame.at < end);
+        if self.guide.pace.is_urgent() || has_story_ended {
+            return true;
+        }
+        // A movement needs its frames, and the words keep to the picture meanwhile.
+        if *unseen_ms < VIEWS_APART_MS || self.pictures.needs_frames() && *unseen_ms < MOVEMENT_MS {
+            return false;
+        }
+        // In real time, a view changes with its events and with the seconds of the clock. The Raft
+        // logs in the picture follow the messages instead.
+        let second = |moment: Millis| moment.0 / sim::ids::SECOND;
+        clock.last_speed != 1.0
+            || second(self.frame.at) != second(self.run().now())
+            || *seen_events != self.runs.shown.noticed()
     }
 
     /// Whether there are too many regions for a view in every frame.
@@ -146,6 +197,7 @@ impl Model {
     /// Shows what the worlds are now.
     fn see_newest(&mut self) {
         self.playback.unseen_ms = 0.0;
+        self.playback.seen_events = self.runs.shown.noticed();
         self.runs.shown.capture_to_show();
         self.look();
     }
@@ -199,7 +251,7 @@ impl Model {
         }
         if self.is_replaying_past() {
             // The next move of the hand would throw the replay away.
-            return self.playback.rest_due_ms <= 0.0 && self.work_on_past();
+            return !self.playback.is_scrubbing() && self.work_on_past();
         }
         let before = self.runs.shown.noticed();
         // The next command of an action runs at the very moment at which its wait ends.
@@ -243,6 +295,9 @@ impl Model {
         effects.extend(self.follow_strip());
         update.redraw |= !effects.is_empty();
         update.effects.extend(effects);
+        if update.redraw {
+            self.fill_panels();
+        }
         update
     }
 

@@ -3,6 +3,7 @@
 use super::{LogFilter, Theme, ViewForm};
 
 /// What people have chosen for the page, beside its language.
+#[derive(Clone, PartialEq)]
 pub(crate) struct Settings {
     pub(crate) theme: Theme,
     pub(crate) more_contrast: bool,

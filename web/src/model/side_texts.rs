@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use sim::sorted::Order;
 use sim::{Event, EventId, EventKind, Millis, StoreId};
 use view::Lang;
 use view::console::log::{self, Level, Repeats};
@@ -29,6 +30,8 @@ pub(crate) struct SideTexts {
     pub(crate) logs: Rc<Vec<Vec<LogEntry>>>,
     /// The labels of the time line's marks, by time.
     pub(crate) marks: Rc<Vec<MarkLabel>>,
+    /// The number of marks when the run was last looked at; `None` if it never was.
+    pub(super) seen_marks: Option<usize>,
     marks_lang: Option<Lang>,
     items_from: Option<ItemsFrom>,
     logs_from: Option<LogsFrom>,
@@ -81,25 +84,18 @@ pub(crate) struct LogEntry {
 }
 
 impl SideTexts {
-    pub(crate) fn is_ready(&self) -> bool {
-        self.items_from.is_some()
-    }
-
-    pub(crate) fn update(
-        &mut self,
-        session: &Session,
-        frame: &Frame,
-        lang: Lang,
-        filter: LogFilter,
-    ) {
+    pub(super) fn update_marks(&mut self, session: &Session, frame: &Frame, lang: Lang) {
         let marks = session.timeline().marks();
         if self.marks.len() != marks.len() || self.marks_lang != Some(lang) {
             let label = |mark: &Mark| mark_label(session, frame, mark, lang);
             self.marks = Rc::new(marks.iter().map(label).collect());
             self.marks_lang = Some(lang);
         }
-        let worlds = || frame.worlds.iter().map(|world| world.events).enumerate();
-        let newest = worlds().map(|(world, upto)| session.notable(world, upto).last().copied());
+    }
+
+    pub(super) fn update_events(&mut self, session: &Session, frame: &Frame, lang: Lang) {
+        let worlds = frame.worlds.iter().map(|world| world.events).enumerate();
+        let newest = worlds.map(|(world, upto)| session.notable(world, upto).last().copied());
         let items_from = Some((newest.collect(), lang));
         if self.items_from != items_from {
             self.items = Rc::new(items(session, frame, lang));
@@ -111,6 +107,16 @@ impl SideTexts {
             let text = at.and_then(|at| divergence_text(session, frame, at, lang));
             self.divergence = text.map(Rc::new);
         }
+    }
+
+    pub(super) fn update_logs(
+        &mut self,
+        session: &Session,
+        frame: &Frame,
+        lang: Lang,
+        filter: LogFilter,
+    ) {
+        let worlds = || frame.worlds.iter().map(|world| world.events).enumerate();
         let printed = worlds().map(|(world, upto)| session.log(world).printed(upto));
         let logs_from = Some((printed.collect(), filter, lang));
         if self.logs_from != logs_from {
@@ -164,7 +170,7 @@ fn items(session: &Session, frame: &Frame, lang: Lang) -> Vec<Item> {
         }
     }
     let mut items: Vec<Item> = items.into_iter().map(|(_, item)| item).collect();
-    items.sort_by_key(|item| std::cmp::Reverse(item.at));
+    items.order_by_key(|item| std::cmp::Reverse(item.at));
     items.truncate(ITEMS);
     items
 }

@@ -10,6 +10,8 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use sim::sorted::Order;
+
 use super::Ended;
 use super::journal::{self, Section};
 use super::runs::RunKind;
@@ -54,7 +56,7 @@ impl<A: Area> RunStorage<A> {
         self.legacy = self.shared.get(LEGACY_RUNS);
         let values: Vec<_> = self.known.iter().filter_map(|key| self.shared.get(key)).collect();
         let mut entries: Vec<_> = values.iter().map(|value| split_time(value)).collect();
-        entries.sort_unstable();
+        entries.order();
 
         let own = self.tab.get(TAB_RUNS).or_else(|| self.tab.get(LEGACY_RUNS));
         let own = own.filter(|text| !text.is_empty());

@@ -3,7 +3,7 @@
 
 use std::cell::OnceCell;
 
-use explore::Comparison;
+use explore::{Comparison, Played};
 use scenario::{Input, RunInput};
 use sim::Release;
 use sim::ids::MINUTE;
@@ -20,7 +20,8 @@ const REPLAY_EVERY_MS: u64 = 10 * MINUTE;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum StripMsg {
     Open,
-    Reports(String),
+    /// A batch from the worker, so many milliseconds after it got the run.
+    Reports(String, u64),
     /// Show this release beside the first cluster.
     Choose(Release),
     /// The same for the first act of the tour, whatever is on the screen.
@@ -32,8 +33,8 @@ pub(crate) enum Work {
     /// The run has changed, and the worker gets it when its last action is over.
     #[default]
     Waiting,
-    /// So many releases have been played.
-    Playing(usize),
+    /// How far the worker has said that it is, after so many milliseconds.
+    Playing(Option<(Played, u64)>),
     Done(Comparison),
     Failed,
 }
@@ -72,11 +73,11 @@ impl Model {
                 effects.extend(self.follow_strip());
                 effects.push(Effect::Focus(STRIP.into()));
             }
-            StripMsg::Reports(batch) => {
+            StripMsg::Reports(batch, waited_ms) => {
                 for report in Report::all_in(&batch) {
-                    let Work::Playing(played) = self.strip.work else { break };
+                    let Work::Playing(_) = self.strip.work else { break };
                     self.strip.work = match report {
-                        Report::Played => Work::Playing(played + 1),
+                        Report::Played(played) => Work::Playing(Some((played, waited_ms))),
                         Report::Compared(comparison) => Work::Done(comparison),
                         _ => Work::Failed,
                     };
@@ -139,7 +140,7 @@ impl Model {
             }
         }
         self.strip.given = Some((record.scenario.clone(), record.seed, record.inputs.clone(), age));
-        self.strip.work = Work::Playing(0);
+        self.strip.work = Work::Playing(None);
         Some(Effect::Explore(Task::Releases, self.saved().short_file()))
     }
 }

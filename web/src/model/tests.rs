@@ -377,6 +377,7 @@ mod fading;
 mod gone;
 mod guide;
 mod hunt;
+mod lightness;
 mod limits;
 mod overlays;
 mod refused;

@@ -11,6 +11,7 @@ mod sharing;
 mod viewing;
 
 use super::clock::{SPEEDS, Skip};
+use super::library::LibraryMsg;
 use super::viewing::ViewMsg;
 use super::{Effect, Model, Msg, Preference, Remembered, Seek, Update, ViewForm};
 
@@ -20,12 +21,40 @@ const HAND_RESTS_MS: f64 = 100.0;
 impl Model {
     /// Takes in a message. Frames do their work in [`Model::work`], slice by slice.
     pub(crate) fn update(&mut self, msg: Msg) -> Update {
-        if !matches!(msg, Msg::Frame(_) | Msg::View(ViewMsg::Pointing(_))) {
-            self.playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
-            self.playback.rest_due_ms = if self.playback.is_scrubbed { HAND_RESTS_MS } else { 0.0 };
-        } else if let Msg::Frame(ms) = msg {
-            self.playback.rest_due_ms -= ms;
+        if let Some(waiting) = &mut self.awaiting_library
+            && msg.needs_library()
+        {
+            if !waiting.contains(&msg) {
+                waiting.push(msg);
+            }
+            return self.use_library(LibraryMsg::Fetch);
         }
+        let has_come_to_rest = self.follow_hand(&msg);
+        if has_come_to_rest {
+            self.tell();
+        }
+        let mut update = self.route(msg);
+        update.redraw |= has_come_to_rest;
+        if update.redraw {
+            self.fill_panels();
+        }
+        update
+    }
+
+    /// Notes whether a hand moves over the time line. Returns whether it has just come to rest.
+    fn follow_hand(&mut self, msg: &Msg) -> bool {
+        let playback = &mut self.playback;
+        let was_scrubbing = playback.is_scrubbing();
+        if let Msg::Frame(ms) = msg {
+            playback.rest_due_ms -= ms;
+        } else if !matches!(msg, Msg::View(ViewMsg::Pointing(_))) {
+            playback.is_scrubbed = matches!(msg, Msg::Seek(Seek::Place(_)));
+            playback.rest_due_ms = if playback.is_scrubbed { HAND_RESTS_MS } else { 0.0 };
+        }
+        was_scrubbing && !playback.is_scrubbing()
+    }
+
+    fn route(&mut self, msg: Msg) -> Update {
         if let Some(update) = self.redirect(&msg) {
             return update;
         }
@@ -92,6 +121,7 @@ impl Model {
             Msg::Share(msg) => self.use_share(msg),
             Msg::Saving(msg) => self.use_saving(msg),
             Msg::Classroom(msg) => self.use_classroom(msg),
+            Msg::Library(msg) => self.use_library(msg),
             Msg::CloseNotice => {
                 self.notice = None;
                 Update::redraw()
@@ -131,7 +161,6 @@ impl Model {
             }
             Preference::Log(filter) => {
                 self.settings.log_filter = filter;
-                self.tell();
                 Vec::new()
             }
             Preference::View(form) => {

@@ -11,8 +11,7 @@ use crate::shell::{CAPS, regionscope};
 
 const ANSWERS: &str = "../../../tests/inputs/answers";
 
-fn assert_works(files: &[(&str, &str)], variants: &str) {
-    let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
+fn assert_works(ids: &[&str], variants: &str) {
     let arguments = format!("check {variants} {}", ids.join(" "));
     let (status, text) = outcome(&mut regionscope("true", &arguments, ""));
     assert_eq!(status, Some(0), "{text}");
@@ -63,8 +62,8 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
 
 #[test]
 fn check_reports_rows_that_belong_to_no_region() {
-    let lesson = library::LESSONS.iter().find(|(id, _)| *id == "remove-tiflash");
-    let flawed = lesson.expect("it is in the course").1.replace("{U} rows ..", "{U} rows 0..");
+    let lesson = library::text("remove-tiflash");
+    let flawed = lesson.expect("it is in the course").replace("{U} rows ..", "{U} rows 0..");
     let (status, text) = outcome(&mut regionscope(CAPS, "check - --variant 0", &flawed));
     assert_eq!(status, Some(1));
     assert!(text.contains("Some rows of shop.items belong to no Region"), "{text}");

@@ -1,8 +1,7 @@
 //! Replaces the store IDs and addresses in a draft by names that vary.
 
-use std::collections::BTreeSet;
-
 use commands::words::List;
+use sim::sorted::SortedSet;
 
 /// How far the IDs of a variant can lie beyond the author's.
 const SHIFTS: u64 = 90;
@@ -11,7 +10,7 @@ const SHIFTS: u64 = 90;
 /// keep their order and neighbours, so a store that a learner adds gets the expected ID.
 pub(super) fn with_varied_stores(draft: &str) -> String {
     let stores = Vec::from_iter(draft.lines().filter_map(declared));
-    let ids: BTreeSet<u64> = stores.iter().flat_map(|(ids, _)| ids).copied().collect();
+    let ids: SortedSet<u64> = stores.iter().flat_map(|(ids, _)| ids).copied().collect();
     let Some(last) = ids.last() else { return draft.to_owned() };
     let names = Vec::from_iter(ids.iter().map(|id| format!("S{id}")));
     let (own, more) = (Vec::from_iter(&ids), format!("{}..{}", last + 1, last + SHIFTS));

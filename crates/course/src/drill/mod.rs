@@ -65,12 +65,12 @@ impl From<Attempt> for Score {
 
 /// The ID and name of each kind of fault.
 pub fn causes() -> Vec<(&'static str, Text)> {
-    let cause = |(id, _): &(&'static str, _)| Some((*id, library::load(id)?.title));
+    let cause = |id: &&'static str| Some((*id, library::load(id)?.title));
     library::DRILLS.iter().filter_map(cause).collect()
 }
 
 pub fn is_drill(id: &str) -> bool {
-    library::DRILLS.iter().any(|(known, _)| *known == id)
+    library::DRILLS.contains(&id)
 }
 
 impl Drill {

@@ -80,8 +80,9 @@ impl Page<'_> {
     /// Only the switches are controls here. They name their stores' addresses.
     fn drawing(&self, width: u32, font: u32) -> Drawing {
         let mut drawing = Drawing::of(&self.picture(width, font), self.lang);
-        drawing.controls.retain(|control| matches!(control.role, Role::Switch(_)));
-        for control in &mut drawing.controls {
+        let controls = Rc::make_mut(&mut drawing.controls);
+        controls.retain(|control| matches!(control.role, Role::Switch(_)));
+        for control in controls {
             if let Target::Switch(stores) = &control.target
                 && let [store] = stores[..]
             {

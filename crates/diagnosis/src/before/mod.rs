@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::{issue_words, name};
 use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
+use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, list, text};
@@ -138,7 +139,7 @@ impl Gate {
         let safety = reasons.iter().map(|reason| reason.safety).max().unwrap_or(Safety::Unknown);
         // A reassurance would mislead beside a worse answer.
         reasons.retain(|reason| reason.safety != Safety::Safe || safety == Safety::Safe);
-        reasons.sort_by_key(|reason| std::cmp::Reverse(reason.safety));
+        reasons.order_by_key(|reason| std::cmp::Reverse(reason.safety));
         Gate { command: intent.text.clone(), safety, reasons }
     }
 

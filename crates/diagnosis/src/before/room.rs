@@ -7,6 +7,7 @@ use sim::StoreId;
 use sim::disk::DiskSpace;
 use sim::health::{Facts, StoreFacts};
 use sim::setting::ONE;
+use sim::sorted::Order;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 
 use crate::facts::low_space_ratio;
@@ -77,7 +78,7 @@ fn binding_label(facts: &Facts<'_>, store: &StoreFacts<'_>, leaving: &[StoreId])
     let key = rule.location_labels.first()?;
     let stores = || facts.in_service(Engine::TiKv).map(|store| store.meta);
     let mut zones = Vec::from_iter(stores().map(|meta| meta.label(key)));
-    zones.sort_unstable();
+    zones.order();
     zones.dedup();
     let own = store.meta.label(key);
     let has_heir = stores().any(|meta| meta.label(key) == own && !leaving.contains(&meta.id));

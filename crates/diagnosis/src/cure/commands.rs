@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ::commands::words::List;
 use sim::release::{PdCommands, ShowWords};
+use sim::sorted::Order;
 use sim::store::{Engine, StoreStatus};
 use sim::tiup::Role;
 use sim::{RegionId, Release, StoreId, TableId};
@@ -535,7 +536,7 @@ impl NamedTable {
         }
         let table = |(name, ids)| NamedTable { name, ids: Vec::from_iter::<BTreeSet<_>>(ids) };
         let mut tables: Vec<NamedTable> = by_name.into_iter().map(table).collect();
-        tables.sort_by_key(|table| table.ids[0]);
+        tables.order_by_key(|table| table.ids[0]);
         tables
     }
 

@@ -3,9 +3,8 @@
 //! The simulation has TiUP only, so no command changes anything through Operator. A step says what
 //! has to happen there, links Operator's documentation, and asks PD for the result.
 
-use std::collections::BTreeMap;
-
 use cluster_files::Snapshot;
+use sim::sorted::SortedMap;
 use sim::store::Engine;
 use sim::tiup::host_and_port;
 use sim::{Release, StoreId};
@@ -154,7 +153,7 @@ impl Task {
             Task::Display | Task::CheckTopology => (Pod::all(input).collect(), None, None),
         };
 
-        let mut by_namespace: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let mut by_namespace: SortedMap<&str, Vec<&str>> = SortedMap::new();
         for pod in &pods {
             by_namespace.entry(pod.namespace).or_default().push(pod.name);
         }

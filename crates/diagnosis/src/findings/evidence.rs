@@ -1,12 +1,11 @@
 //! The lines of the files that a finding rests on, in words.
 
-use std::collections::BTreeSet;
-
 use crate::words::issue_words;
 use sim::StoreId;
 use sim::disk::GIB;
 use sim::health::log::{Message, Sighting};
 use sim::health::{Code, HealthIssue, Observation};
+use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
 use text::{Lang, list, roughly, text};
@@ -163,7 +162,7 @@ fn new_leader(input: &Snapshot, lang: Lang) -> Vec<String> {
 pub(crate) fn releases(input: &Snapshot, lang: Lang) -> String {
     let stores = input.stores.values().filter(|it| it.status != Some(StoreStatus::Tombstone));
     let known = stores.filter(|store| !store.version.is_empty());
-    let all = BTreeSet::from_iter(known.map(|store| (store.meta.engine, &store.version)));
+    let all = SortedSet::from_iter(known.map(|store| (store.meta.engine, &store.version)));
     let name = |(engine, version): (Engine, _)| format!("{} {version}", engine.name());
     list(lang, &Vec::from_iter(all.into_iter().map(name)))
 }

@@ -16,6 +16,7 @@ mod starts;
 mod stores;
 
 use sim::health::{Code, Diagnosis, Facts, Observation, RegionFacts};
+use sim::sorted::Order;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, list, text};
 
@@ -209,7 +210,7 @@ impl<'a> Context<'a> {
             causes.extend(tombstone_warning(self.input, self.lang));
         }
         let mut regions = found.regions.clone();
-        regions.sort_unstable();
+        regions.order();
         Finding {
             code: found.code,
             lost_zones: match found.code == Code::StoreDown {

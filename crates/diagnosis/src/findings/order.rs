@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use sim::health::Code;
+use sim::sorted::Order;
 
 use super::{Finding, Prognosis};
 
@@ -65,7 +66,7 @@ pub(crate) fn by_cause(mut findings: Vec<Finding>) -> Vec<Finding> {
     let root = |finding: &Finding| finding.follows_from.unwrap_or(finding.code);
     let family = Vec::from_iter(findings.iter().map(|finding| (root(finding), finding.code)));
     let has_lost_zone = findings.iter().any(|finding| finding.lost_zones.is_some());
-    findings.sort_by_key(|finding| {
+    findings.order_by_key(|finding| {
         let own = || family.iter().filter(|(of, _)| *of == root(finding)).map(|(_, code)| *code);
         let worst = own().map(Code::severity).max();
         // A lost zone says more than the member of PD that was in it.

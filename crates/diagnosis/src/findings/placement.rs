@@ -6,6 +6,7 @@ use sim::health::placement::{Hindrance, Placement, Shortfall};
 use sim::health::{Facts, Record, RegionFacts};
 use sim::limits::MAX_REPLICAS;
 use sim::placement::{LabelConstraint, LabelOp, Rule};
+use sim::sorted::Order;
 use sim::store::{Engine, StoreStatus};
 use sim::{RegionId, StoreId};
 use text::{Lang, list, text};
@@ -89,7 +90,7 @@ impl Blockage {
     pub(crate) fn new_stores(&self, facts: &Facts<'_>) -> Vec<NewStore> {
         let mut shortfalls: Vec<&Shortfall> = self.shortfalls.iter().collect();
         // A store with certain labels may also do for a rule that asks for none.
-        shortfalls.sort_by_key(|it| std::cmp::Reverse((it.rule.constraints.len(), it.missing)));
+        shortfalls.order_by_key(|it| std::cmp::Reverse((it.rule.constraints.len(), it.missing)));
         let mut stores: Vec<NewStore> = Vec::new();
         // No scale-out meets a rule that asks for more replicas than a Region can have.
         shortfalls.retain(|it| it.hindrance != Hindrance::Checker && it.missing <= MAX_REPLICAS);

@@ -1,11 +1,10 @@
 //! The causes of silent nodes, as the files show them. A start is advised only where it can help.
 
-use std::collections::BTreeMap;
-
 use sim::StoreId;
 use sim::health::log::{Message, Sighting};
 use sim::health::{Code, Observation};
 use sim::ids::HOUR;
+use sim::sorted::SortedMap;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use text::{list, text};
 
@@ -141,7 +140,7 @@ pub(super) fn lost_zones(context: Context<'_>, silent: &[StoreId]) -> Option<Str
     let Context { facts, lang, .. } = context;
     let rule = facts.rules.all().iter().find(|rule| rule.is_default());
     let label = rule.and_then(|rule| rule.location_labels.first()).map_or("zone", String::as_str);
-    let mut zones: BTreeMap<&str, Vec<&StoreMeta>> = BTreeMap::new();
+    let mut zones: SortedMap<&str, Vec<&StoreMeta>> = SortedMap::new();
     for store in facts.stores.values().filter(|store| !store.is_removed()) {
         zones.entry(store.meta.label(label)).or_default().push(store.meta);
     }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use sim::StoreId;
+use sim::sorted::Order;
 
 use sim::health::quorum::Shortage;
 
@@ -120,7 +121,7 @@ impl Demand {
 
 fn distinct(demands: impl Iterator<Item = Demand>) -> Vec<Demand> {
     let mut demands: Vec<Demand> = demands.collect();
-    demands.sort_unstable();
+    demands.order();
     demands.dedup();
     demands
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use sim::health::quorum::{self, Standing};
 use sim::health::recovery::{Obstacle, Recovery, RecoveryAction};
 use sim::region::{Peer, PeerRole};
+use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
@@ -192,7 +193,7 @@ impl Plan {
             &mut majority_in_doubt,
             &mut data_in_doubt,
         ] {
-            list.sort_unstable();
+            list.order();
         }
         regions.majority_lost = majority_lost.len();
         regions.all_voters_lost = all_voters_lost.len();
@@ -212,7 +213,7 @@ impl Plan {
         }
         if !may_return.is_empty() {
             returnable.extend(&may_return);
-            returnable.sort_unstable();
+            returnable.order();
             bring_back = BringBack::of(&patterns, &returnable);
         }
         Plan {

@@ -7,6 +7,7 @@ use sim::event::RecoveryStage as Stage;
 use sim::health::RecoveryFacts;
 use sim::ids::SECOND;
 use sim::release::RecoveryTimeout;
+use sim::sorted::Order;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
 use text::{Lang, list, text};
@@ -121,7 +122,7 @@ impl Progress {
             let is_affected = |line: &&String| line.to_ascii_lowercase().starts_with(what);
             let mut ids: Vec<u64> =
                 last.details.iter().filter(is_affected).flat_map(|line| numbers(line)).collect();
-            ids.sort_unstable();
+            ids.order();
             ids
         };
         let actions = Actions::of(course.iter().flat_map(|entry| entry.actions.values().flatten()));
@@ -305,7 +306,11 @@ fn numbers(line: &str) -> Vec<u64> {
 
 /// A moment such as `2026-12-17 10:45:07.924` in seconds. Only differences are meaningful.
 fn moment_s(text: &str) -> Option<u64> {
-    let moment: jiff::civil::DateTime = text.get(..19)?.parse().ok()?;
+    // jiff's parser would add ten kilobytes to the page's download.
+    let field = |at: usize| text.get(at..at + 2)?.parse().ok();
+    let day = jiff::civil::Date::new(text.get(..4)?.parse().ok()?, field(5)?, field(8)?).ok()?;
+    let moment =
+        day.to_datetime(jiff::civil::Time::new(field(11)?, field(14)?, field(17)?, 0).ok()?);
     u64::try_from(moment.duration_since(jiff::civil::DateTime::MIN).as_secs()).ok()
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use sim::event::RecoveryStage;
 use sim::health::RecoveryFacts;
 use sim::health::recovery::RecoveryStep;
+use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{Release, StoreId, TableId};
 
@@ -164,11 +165,11 @@ pub fn start_again(snapshot: &Snapshot, plan: &Plan) -> Vec<PlannedCommand> {
     }
     for set in &mut sets {
         set.extend(&plan.assumed_to_return);
-        set.sort_unstable();
+        set.order();
     }
     // First the stores that help most by themselves.
     let alone: BTreeMap<StoreId, usize> = plan.bring_back.alone.iter().copied().collect();
     let regained = |set: &Vec<StoreId>| set.iter().filter_map(|store| alone.get(store)).max();
-    sets.sort_by_key(|set| std::cmp::Reverse(regained(set).copied()));
+    sets.order_by_key(|set| std::cmp::Reverse(regained(set).copied()));
     sets.into_iter().map(|set| Task::Start(set).on(snapshot)).collect()
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use sim::TableId;
 use sim::health::recovery::RecoveryAction;
 use sim::region::{Key, Region};
+use sim::sorted::Order;
 
 use cluster_files::Snapshot;
 
@@ -86,9 +87,9 @@ impl TableIds {
             let last = snapshot.table_of(&region.end).filter(|table| Some(*table) != first);
             ids.extend(last.filter(|table| region.end != snapshot.table_prefix(*table)));
         }
-        ids.sort_unstable();
+        ids.order();
         ids.dedup();
-        ids.sort_by_cached_key(|id| snapshot.table_prefix(*id));
+        ids.order_by_cached_key(|id| snapshot.table_prefix(*id));
         let range = |id: &TableId| {
             (snapshot.table_prefix(*id), snapshot.table_prefix(TableId(id.0.wrapping_add(1))))
         };

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sim::health::quorum;
 use sim::health::recovery::Recovery;
 use sim::region::{Peer, PeerRole, Region};
+use sim::sorted::Order;
 use sim::store::{Engine, StoreStatus};
 use sim::{StoreId, TableId};
 
@@ -86,7 +87,7 @@ pub fn levels(snapshot: &Snapshot, stores: &Recovery) -> Vec<Level> {
             .filter(|peer| peer.role != PeerRole::Learner)
             .map(|peer| (peer.store, peer.role, is_down(peer)))
             .collect();
-        voters.sort_unstable();
+        voters.order();
         let down = voters.iter().filter(|(.., down)| *down).map(|(store, ..)| *store).collect();
         let new = || Pattern { region, down, regions: 0, tables: BTreeSet::new() };
         let pattern = patterns.entry(voters).or_insert_with(new);
@@ -170,7 +171,7 @@ fn level(
         let mut of_members: Vec<&String> =
             members.filter_map(|peer| groups.get(&peer.store)).collect();
         // Shorter ones first, so that ids stand in their order.
-        of_members.sort_unstable_by_key(|group| (group.len(), *group));
+        of_members.order_by_key(|group| (group.len(), *group));
         of_members.dedup();
         let (fatal, others): (Vec<&String>, Vec<&String>) =
             of_members.into_iter().partition(|group| loses(&[group]));
@@ -199,10 +200,10 @@ fn add<'a>(losses: &mut BTreeMap<Vec<&'a String>, Loss>, lost: Vec<&'a String>, 
 fn worst_first(losses: BTreeMap<Vec<&String>, Loss>) -> Vec<Loss> {
     let mut losses: Vec<Loss> = losses.into_values().collect();
     for loss in &mut losses {
-        loss.tables.sort_unstable();
+        loss.tables.order();
         loss.tables.dedup();
     }
-    losses.sort_by_key(|loss| std::cmp::Reverse(loss.regions));
+    losses.order_by_key(|loss| std::cmp::Reverse(loss.regions));
     losses
 }
 

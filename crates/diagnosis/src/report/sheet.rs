@@ -5,6 +5,7 @@ pub mod advice;
 use std::collections::BTreeSet;
 
 use sim::event::RecoveryStage;
+use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{StoreId, TableId};
 use text::{Lang, list, text};
@@ -345,7 +346,7 @@ impl Page<'_> {
         let all = plan.regions.lost();
         let BringBack { sets, alone, .. } = &plan.bring_back;
         let mut alone = alone.clone();
-        alone.sort_by_key(|(_, regained)| std::cmp::Reverse(*regained));
+        alone.order_by_key(|(_, regained)| std::cmp::Reverse(*regained));
         let heading = match sets.first().map(Vec::len) {
             _ if !plan.may_return.is_empty() => "report-bring-back-unlisted",
             None if alone.iter().any(|(_, regained)| 0 < *regained) => "report-bring-back-some",
@@ -460,7 +461,7 @@ impl Page<'_> {
         let tables = self.plan.tables.iter();
         let mut hit: Vec<&TableLoss> =
             tables.filter(|table| 0 < table.hit || needs_help(table)).collect();
-        hit.sort_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
+        hit.order_by_key(|table| std::cmp::Reverse((table.emptied, table.hit)));
         let rows = hit.into_iter().map(|table| {
             let TableLoss { id, regions, hit, emptied, .. } = table;
             let hit = text!(lang, "report-of", count = hit, all = regions);

@@ -2,6 +2,7 @@
 
 use cluster_files::{Snapshot, Store, TiflashProgress};
 use sim::health::{Facts, Leader};
+use sim::sorted::Order;
 use sim::{Cluster, Release};
 
 /// PD's records of the stores, and the Regions and tables of the `facts`.
@@ -37,7 +38,7 @@ pub(super) fn of(cluster: &Cluster, facts: &Facts<'_>) -> Snapshot {
         }
         input.regions.push(known.region.clone());
     }
-    leaders.sort_unstable();
+    leaders.order();
     input.leaders = leaders.into_iter().collect();
 
     for table in cluster.tidb().tables() {

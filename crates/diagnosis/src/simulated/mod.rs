@@ -13,6 +13,7 @@ mod requests;
 use ::commands::Request;
 use sim::command::MachineCommand;
 use sim::health::{Code, Diagnosis, Facts, Process, Severity};
+use sim::sorted::Order;
 use sim::{Cluster, Command, PdCommand, RegionId, StoreId};
 use text::Lang;
 
@@ -95,7 +96,7 @@ pub fn playable_cures(cluster: &Cluster, stopped: Stopped) -> Vec<PlayableCure> 
             all.push(PlayableCure { code, stores, regions, gives_up, steps, requests });
         }
     }
-    all.sort_by_key(PlayableCure::rank);
+    all.order_by_key(PlayableCure::rank);
     all
 }
 
@@ -104,7 +105,7 @@ fn with_destroyed_peers(facts: &Facts<'_>) -> Vec<RegionId> {
     let regions = facts.regions.iter().map(|known| known.region);
     let regions = regions.filter(|it| it.peers.iter().any(|peer| facts.peer(peer.id).is_destroyed));
     let mut ids = Vec::from_iter(regions.map(|region| region.id));
-    ids.sort_unstable();
+    ids.order();
     ids
 }
 

@@ -1,12 +1,11 @@
 //! A cure as commands and waits, with what only the simulation knows of disks and links.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use ::commands::Request;
 use cluster_files::Snapshot;
 use sim::command::MachineCommand;
 use sim::disk::GIB;
 use sim::fault::{Fault, Links, Node};
+use sim::sorted::{SortedMap, SortedSet};
 use sim::{Cluster, Command, StoreId, TableId};
 
 use super::Stopped;
@@ -132,16 +131,17 @@ impl Player<'_> {
 
 /// The same links in few groups, each in both directions.
 fn grouped(all: Vec<Links>) -> Vec<Links> {
-    let mut by_start: BTreeMap<Node, BTreeSet<Node>> = BTreeMap::new();
+    let mut by_start: SortedMap<Node, SortedSet<Node>> = SortedMap::new();
     for links in all {
         for from in links.from {
-            by_start.entry(from).or_default().extend(&links.to);
+            by_start.entry(from).or_default().extend(links.to.iter().copied());
         }
     }
-    let mut by_ends: BTreeMap<BTreeSet<Node>, Vec<Node>> = BTreeMap::new();
+    let mut by_ends: SortedMap<SortedSet<Node>, Vec<Node>> = SortedMap::new();
     for (from, to) in by_start {
         by_ends.entry(to).or_default().push(from);
     }
-    let links = |(to, from)| Links { from, to: Vec::from_iter::<BTreeSet<_>>(to), both_ways: true };
+    let links =
+        |(to, from)| Links { from, to: Vec::from_iter::<SortedSet<_>>(to), both_ways: true };
     by_ends.into_iter().map(links).collect()
 }

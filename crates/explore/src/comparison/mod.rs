@@ -5,13 +5,15 @@ mod rows;
 mod words;
 mod written;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use sim::Release;
+use sim::sorted::{Order, SortedMap, SortedSet};
 
-use crate::deciding::Plays;
+use crate::deciding::SEEDS;
+use crate::plays::Plays;
 use crate::rerun::Playable;
-use crate::{Behaviors, Fact, Host, Outcome, Progress, Rerun};
+use crate::{Behaviors, Fact, Host, Outcome, Played, Progress, Rerun, Stage};
 pub use question::{Answer, Question};
 pub use rows::{Bar, Row, is_lts};
 
@@ -31,7 +33,7 @@ pub struct Group {
     pub releases: Vec<Release>,
     pub outcome: Outcome,
     /// The facts of the outcome that some seeds did not have.
-    pub by_luck: BTreeSet<Fact>,
+    pub by_luck: SortedSet<Fact>,
 }
 
 /// Facts that change from one release to the next for the same reason.
@@ -42,7 +44,7 @@ pub struct Boundary {
     /// The newer one. Releases between them are not applicable.
     pub to: Release,
     /// The facts that only one of them has.
-    pub facts: BTreeSet<Fact>,
+    pub facts: SortedSet<Fact>,
     pub behaviors: Behaviors,
 }
 
@@ -54,7 +56,7 @@ impl Boundary {
 }
 
 /// The facts of one release, each with whether it depends on the seed.
-type Facts = BTreeMap<Fact, bool>;
+type Facts = SortedMap<Fact, bool>;
 
 impl Comparison {
     /// Plays the run in each release, and then again around each boundary.
@@ -69,37 +71,32 @@ impl Comparison {
     }
 
     fn of_any(run: &impl Playable, host: &impl Host) -> Comparison {
-        // Releases of different lines can have the same behaviors, and one play serves them all.
-        let alike =
-            |one: Release| Release::ALL.into_iter().filter(move |it| it.knobs() == one.knobs());
-        let mut firsts = Release::ALL.to_vec();
-        firsts.retain(|release| alike(*release).next() == Some(*release));
-        let outcomes = host.map(&firsts, |first| {
-            let outcome = run.play(first.knobs(), 0);
-            alike(*first).for_each(|_| host.show(Progress::Played));
-            outcome
-        });
-        let mut plays = Plays::new(run, host);
-        let mut played = BTreeMap::new();
-        for (first, outcome) in firsts.into_iter().zip(outcomes) {
-            played.extend(alike(first).map(|release| (release, outcome.clone())));
-            plays.note(first.knobs(), outcome);
-        }
+        // First every release, with the run's own seed.
+        let plays = Plays::of(run);
+        play_all(&plays, Stage::Releases, &Release::ALL.map(|release| (release, 0)), host);
+        let played = Release::ALL.map(|release| (release, plays.outcome(release.knobs(), 0)));
+
+        // Then the other seeds, wherever two neighbors have ended differently.
+        let applying = Vec::from_iter(played.iter().filter(|(_, it)| it.facts().is_some()));
+        let changes = applying.windows(2).filter(|pair| pair[0].1 != pair[1].1);
+        let mut again = Vec::from_iter(changes.flatten().map(|(release, _)| *release));
+        again.dedup();
+        let seeds = |release| (1..SEEDS as u64).map(move |turn| (release, turn));
+        play_all(&plays, Stage::Seeds, &Vec::from_iter(again.into_iter().flat_map(seeds)), host);
 
         // Each fact is followed through the releases on its own, since luck may decide one of them
         // and a behavior another.
         let mut comparison = Comparison::default();
-        let mut facts: BTreeMap<Release, Facts> = BTreeMap::new();
-        let applying = Vec::from_iter(played.iter().filter(|(_, it)| it.facts().is_some()));
-        let all = BTreeSet::from_iter(applying.iter().flat_map(|(_, it)| it.facts()).flatten());
+        let mut facts: SortedMap<Release, Facts> = SortedMap::new();
+        let all = SortedSet::from_iter(applying.iter().flat_map(|(_, it)| it.facts()).flatten());
         for fact in all {
             let seen =
-                Vec::from_iter(applying.iter().map(|(release, it)| (**release, it.has(fact))));
-            for (release, is_by_luck) in comparison.follow(fact, &seen, &mut plays) {
+                Vec::from_iter(applying.iter().map(|(release, it)| (*release, it.has(fact))));
+            for (release, is_by_luck) in comparison.follow(fact, &seen, &plays, host) {
                 facts.entry(release).or_default().insert(fact.clone(), is_by_luck);
             }
         }
-        comparison.boundaries.sort_by_key(|boundary| boundary.from);
+        comparison.boundaries.order_by_key(|boundary| boundary.from);
 
         for (release, outcome) in played {
             let own = facts.remove(&release).unwrap_or_default();
@@ -121,7 +118,8 @@ impl Comparison {
         &mut self,
         fact: &Fact,
         seen: &[(Release, bool)],
-        plays: &mut Plays<'_, impl Playable, impl Host>,
+        plays: &Plays<'_, impl Playable>,
+        host: &impl Host,
     ) -> Vec<(Release, bool)> {
         // Cut the releases into stretches wherever other seeds confirm a change.
         let mut stretches = vec![Stretch::new(seen[0])];
@@ -129,9 +127,9 @@ impl Comparison {
             let ((from, had), (to, has)) = (pair[0], pair[1]);
             let mut stretch = stretches.pop().expect("there is always one");
             if had != has {
-                let [before, after] = [from, to].map(|release| plays.count(fact, release));
+                let [before, after] = [from, to].map(|release| plays.count(fact, release, host));
                 if has && after.exceeds(before) || had && before.exceeds(after) {
-                    self.add_boundary(from, to, fact, plays.deciding(fact, from, to));
+                    self.add_boundary(from, to, fact, plays.deciding(fact, [from, to], host));
                     stretch.is_by_luck |= before.is_mixed();
                     stretches.push(stretch);
                     stretches
@@ -152,7 +150,7 @@ impl Comparison {
         match self.boundaries.iter_mut().find(is_same) {
             Some(boundary) => _ = boundary.facts.insert(fact.clone()),
             None => {
-                let facts = BTreeSet::from([fact.clone()]);
+                let facts = SortedSet::from([fact.clone()]);
                 self.boundaries.push(Boundary { from, to, facts, behaviors });
             }
         }
@@ -162,11 +160,11 @@ impl Comparison {
     fn add(&mut self, release: Release, outcome: Outcome) -> &mut Group {
         let at = self.groups.iter().position(|group| group.outcome == outcome);
         let at = at.unwrap_or_else(|| {
-            self.groups.push(Group { releases: Vec::new(), outcome, by_luck: BTreeSet::new() });
+            self.groups.push(Group { releases: Vec::new(), outcome, by_luck: SortedSet::new() });
             self.groups.len() - 1
         });
         self.groups[at].releases.push(release);
-        self.groups[at].releases.sort();
+        self.groups[at].releases.order();
         &mut self.groups[at]
     }
 
@@ -176,9 +174,9 @@ impl Comparison {
     }
 
     /// The facts that every release has in which the run applies.
-    pub fn common(&self) -> BTreeSet<&Fact> {
+    pub fn common(&self) -> SortedSet<&Fact> {
         let mut all = self.groups.iter().filter_map(|group| group.outcome.facts());
-        let mut common = BTreeSet::from_iter(all.next().into_iter().flatten());
+        let mut common = SortedSet::from_iter(all.next().into_iter().flatten());
         all.for_each(|facts| common.retain(|fact| facts.contains(fact)));
         common
     }
@@ -188,7 +186,7 @@ impl Comparison {
     pub fn upgrades(&self, present: Release) -> Vec<Release> {
         let harms = |release| {
             let facts = self.group(release)?.outcome.facts()?;
-            Some(BTreeSet::from_iter(facts.iter().filter(|fact| fact.is_harm())))
+            Some(SortedSet::from_iter(facts.iter().filter(|fact| fact.is_harm())))
         };
         let Some(own) = harms(present) else { return Vec::new() };
         let better = |release: Release| {
@@ -202,6 +200,28 @@ impl Comparison {
         let best = helping.iter().map(|(ended, _)| *ended).min();
         helping.into_iter().filter(|(ended, _)| Some(*ended) == best).map(|it| it.1).collect()
     }
+}
+
+/// Has some releases played with the seed of a turn each, and tells the host how far that is.
+fn play_all(
+    plays: &Plays<'_, impl Playable>,
+    stage: Stage,
+    jobs: &[(Release, u64)],
+    host: &impl Host,
+) {
+    // Neighbors often share a play, which two threads would both play. So they start far apart.
+    let (first, second) = jobs.split_at(jobs.len().div_ceil(2));
+    let mut mixed = Vec::new();
+    for (at, job) in first.iter().enumerate() {
+        mixed.push(job);
+        mixed.extend(second.get(at));
+    }
+    let finished = AtomicUsize::new(0);
+    host.map(&mixed, |(release, turn)| {
+        plays.outcome(release.knobs(), *turn);
+        let done = finished.fetch_add(1, Ordering::Relaxed) + 1;
+        host.show(Progress::Played(Played { stage, done, of: jobs.len() }));
+    });
 }
 
 /// Neighboring releases between which no behavior changes a fact.
@@ -219,19 +239,25 @@ impl Stretch {
 
 #[cfg(test)]
 mod tests {
-    use sim::Knobs;
-    use sim::release::Knob;
+    use sim::release::{DownMembers, Knob, OrphanedPeers};
+    use sim::{KnobReader, Knobs};
 
     use super::*;
+    use crate::rerun::Play;
     use crate::{Aspect, OneCore};
 
     /// A run whose only fact is decided by a function of the behaviors and the seed.
     struct Rigged(fn(&Knobs, u64) -> bool);
 
     impl Playable for Rigged {
-        fn play(&self, knobs: Knobs, turn: u64) -> Outcome {
+        fn play(&self, knobs: Knobs, turn: u64) -> Play {
             let fact = Fact { aspect: Aspect::DeadMembers, subject: String::new() };
-            Outcome::Ends(BTreeSet::from_iter(self.0(&knobs, turn).then_some(fact)))
+            let outcome = Outcome::Ends(SortedSet::from_iter(self.0(&knobs, turn).then_some(fact)));
+            // These runs depend on no other behaviors.
+            let reader = KnobReader::new(knobs);
+            reader.decide(|it: DownMembers| it);
+            reader.decide(|it: OrphanedPeers| it);
+            Play { outcome, alike: reader.alike(), fingerprint: 0 }
         }
     }
 

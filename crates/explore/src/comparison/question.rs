@@ -1,10 +1,9 @@
 //! One question about a run, each release's answer to it, and the release to install.
 
-use std::collections::BTreeSet;
-
 use scenario::Scenario;
 use sim::Release;
 use sim::release::{Knob, NotFound};
+use sim::sorted::SortedSet;
 
 use super::{Boundary, Comparison, Group};
 use crate::{Aspect, Fact};
@@ -20,9 +19,9 @@ pub struct Question<'a> {
     /// The kind of harm; `None` if the run harms no release.
     pub aspect: Option<Aspect>,
     /// Each of these makes the answer No.
-    pub(super) facts: BTreeSet<&'a Fact>,
+    pub(super) facts: SortedSet<&'a Fact>,
     /// The facts of all releases.
-    pub(super) common: BTreeSet<&'a Fact>,
+    pub(super) common: SortedSet<&'a Fact>,
 }
 
 /// One release's answer to a [`Question`], in the order from good to bad.
@@ -62,10 +61,10 @@ impl Comparison {
     /// That question, and then the others that releases answer differently, the worst harm first.
     pub fn questions<'a>(&'a self, scenario: &'a Scenario) -> Vec<Question<'a>> {
         let all = self.groups.iter().filter_map(|group| group.outcome.facts()).flatten();
-        let harms = BTreeSet::from_iter(all.filter(|fact| fact.is_harm()));
+        let harms = SortedSet::from_iter(all.filter(|fact| fact.is_harm()));
         let common = self.common();
-        let differing = &harms - &common;
-        let about = |aspect: Aspect, among: &BTreeSet<&'a Fact>| {
+        let differing = SortedSet::from_iter(harms.difference(&common).copied());
+        let about = |aspect: Aspect, among: &SortedSet<&'a Fact>| {
             // A recovery that never ends does not succeed either.
             let counts = |fact: &&Fact| {
                 fact.aspect == aspect
@@ -81,7 +80,7 @@ impl Comparison {
             }
         };
 
-        let aspects = BTreeSet::from_iter(differing.iter().map(|fact| fact.aspect));
+        let aspects = SortedSet::from_iter(differing.iter().map(|fact| fact.aspect));
         let mut questions = Vec::from_iter(aspects.into_iter().map(|it| about(it, &differing)));
         questions.retain(|question| {
             let mut playable = self.groups.iter().filter(|it| it.outcome.facts().is_some());

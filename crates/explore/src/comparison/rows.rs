@@ -1,9 +1,8 @@
 //! The answers to a question as a table: a row for each LTS line, and a bar for neighbors that
 //! answer alike.
 
-use std::collections::BTreeMap;
-
 use sim::Release;
+use sim::sorted::SortedMap;
 use text::Lang;
 use view::words::knob;
 
@@ -74,8 +73,8 @@ impl<'a> Question<'a> {
     }
 
     /// All releases by their answer, the good ones first.
-    pub fn by_answer(&self) -> BTreeMap<Answer, Vec<Release>> {
-        let mut releases: BTreeMap<Answer, Vec<Release>> = BTreeMap::new();
+    pub fn by_answer(&self) -> SortedMap<Answer, Vec<Release>> {
+        let mut releases: SortedMap<Answer, Vec<Release>> = SortedMap::new();
         for release in Release::ALL {
             releases.entry(self.answer(release)).or_default().push(release);
         }

@@ -142,10 +142,10 @@ impl Question<'_> {
 
     /// A sentence on what else happens in all releases that can play the run, if anything does.
     pub fn common(&self, lang: Lang) -> Option<String> {
-        let common = &self.common - &self.facts;
+        let common = self.common.difference(&self.facts).copied();
         let is_by_luck =
             |fact: &&Fact| self.comparison.groups.iter().any(|it| it.by_luck.contains(*fact));
-        let (lucky, certain): (Vec<&Fact>, Vec<&Fact>) = common.into_iter().partition(is_by_luck);
+        let (lucky, certain): (Vec<&Fact>, Vec<&Fact>) = common.partition(is_by_luck);
         let mut clauses = Fact::texts(certain, lang);
         for fact in Fact::texts(lucky, lang) {
             clauses.push(text!(lang, "fact-by-luck", fact));

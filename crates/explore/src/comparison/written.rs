@@ -9,11 +9,11 @@
 //! changes tiflash-missing shop.stock
 //! ```
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use sim::Release;
 use sim::release::Knob;
+use sim::sorted::SortedSet;
 
 use super::{Boundary, Comparison, Group};
 use crate::{Aspect, Behaviors, Fact, Outcome};
@@ -56,8 +56,8 @@ impl Comparison {
             match word {
                 "group" => groups.push(Group {
                     releases: words.map(Release::from_name).collect::<Option<_>>()?,
-                    outcome: Outcome::Ends(BTreeSet::new()),
-                    by_luck: BTreeSet::new(),
+                    outcome: Outcome::Ends(SortedSet::new()),
+                    by_luck: SortedSet::new(),
                 }),
                 "lacks" => groups.last_mut()?.outcome = Outcome::NotApplicable(rest.to_owned()),
                 "fact" | "luck" => {
@@ -75,7 +75,7 @@ impl Comparison {
                     let knob = |name| Knob::ALL.iter().copied().find(|knob| knob.field() == name);
                     let knobs = words.map(knob).collect::<Option<_>>()?;
                     let behaviors = Behaviors { knobs, are_together };
-                    boundaries.push(Boundary { from, to, facts: BTreeSet::new(), behaviors });
+                    boundaries.push(Boundary { from, to, facts: SortedSet::new(), behaviors });
                 }
                 "changes" => _ = boundaries.last_mut()?.facts.insert(fact(rest)?),
                 _ => return None,

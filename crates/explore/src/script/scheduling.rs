@@ -7,6 +7,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::pd::identity::CLUSTER_ID;
 use sim::region::Key;
 use sim::replication::{ReplicationMode, ReplicationOption};
+use sim::sorted::Order;
 use sim::{AddOperator, Command, Halt, PdCommand, RegionId, Scheduler, Setting};
 
 use super::Script;
@@ -59,7 +60,7 @@ impl Script<'_> {
     /// Mostly a region and the one beside it.
     fn neighbours(&mut self) -> (RegionId, RegionId) {
         let mut regions: Vec<_> = self.setup.regions.iter().map(|setup| &setup.region).collect();
-        regions.sort_by(|a, b| a.start.cmp(&b.start));
+        regions.order_by(|a, b| a.start.cmp(&b.start));
         let last = regions.len() - 1;
         if last == 0 || self.prng.once_in(8) {
             return (self.region(), self.region());

@@ -7,8 +7,8 @@ use sim::Command;
 use sim::ids::{MINUTE, SECOND};
 
 use super::{Finding, Hit, Search};
-use crate::deciding::Plays;
-use crate::rerun::Playable;
+use crate::plays::Plays;
+use crate::rerun::Sequence;
 use crate::script::Action;
 use crate::shrink::{leave_out, stores_of, without};
 use crate::{Behaviors, Host, Progress};
@@ -19,17 +19,18 @@ const ROUND_WAITS_MS: [u64; 2] = [5 * SECOND, MINUTE];
 impl Search {
     /// `None` if the hit was luck or passes with time, or if the host ends the search first.
     pub(super) fn investigate(&self, mut hit: Hit, host: &impl Host) -> Option<Finding> {
-        if !self.is_confirmed(&hit, host) {
+        if !hit.is_confirmed(&Plays::of(&self.sequence(&hit.actions)), host) {
             return None;
         }
         host.show(Progress::Shrinking(&hit.actions));
         hit.actions = self.shrink(&hit, host);
-        if host.is_over() || !self.is_confirmed(&hit, host) {
+        let sequence = self.sequence(&hit.actions);
+        let plays = Plays::of(&sequence);
+        if host.is_over() || !hit.is_confirmed(&plays, host) {
             return None;
         }
-        let sequence = self.sequence(&hit.actions);
         let behaviors = match hit.spared {
-            Some(spared) => Plays::new(&sequence, host).deciding(&hit.fact, hit.release, spared),
+            Some(spared) => plays.deciding(&hit.fact, [hit.release, spared], host),
             None => Behaviors::default(),
         };
         let (scenario, progress) = self.story(&hit, &behaviors)?;
@@ -46,20 +47,13 @@ impl Search {
         })
     }
 
-    /// Whether other seeds end in the same way.
-    fn is_confirmed(&self, hit: &Hit, host: &impl Host) -> bool {
-        let sequence = self.sequence(&hit.actions);
-        let mut plays = Plays::new(&sequence, host);
-        let own = plays.count(&hit.fact, hit.release);
-        own.is_majority() && hit.spared.is_none_or(|it| own.exceeds(plays.count(&hit.fact, it)))
-    }
-
     /// The sequence without every step and every store that the harm does not need.
     fn shrink(&self, hit: &Hit, host: &impl Host) -> Vec<Action> {
         // A second seed keeps the sequence from shrinking to one that only luck makes a hit.
         let mut still_hits = |actions: &[Action]| {
-            let play =
-                |release: sim::Release, turn| self.sequence(actions).play(release.knobs(), turn);
+            let sequence = self.sequence(actions);
+            let plays = Plays::of(&sequence);
+            let play = |release: sim::Release, turn| plays.outcome(release.knobs(), turn);
             let is_spared = |release, turn| {
                 play(release, turn).facts().is_some_and(|facts| !facts.contains(&hit.fact))
             };
@@ -104,6 +98,15 @@ impl Search {
                 return actions;
             }
         }
+    }
+}
+
+impl Hit {
+    /// Whether other seeds end in the same way.
+    fn is_confirmed(&self, plays: &Plays<'_, Sequence<'_>>, host: &impl Host) -> bool {
+        let count = |release| plays.count(&self.fact, release, host);
+        let own = count(self.release);
+        own.is_majority() && self.spared.is_none_or(|spared| own.exceeds(count(spared)))
     }
 }
 

@@ -12,8 +12,10 @@ use scenario::variant::mix;
 use scenario::{Request, Scenario};
 use sim::ids::SECOND;
 use sim::prng::Prng;
+use sim::sorted::Order;
 use sim::{Cluster, Command, PdCommand, Release, Scheduler, SetupError};
 
+use crate::plays::Plays;
 use crate::reduce::{MOST_REGIONS, reduce};
 use crate::rerun::{Playable, Sequence};
 use crate::script::{Action, Script, failures};
@@ -188,7 +190,7 @@ impl Search {
             least: Aspect::Lookups,
         };
         if let Goal::Damage(_) = goal {
-            search.before = search.sequence(&[]).play(release.knobs(), 0);
+            search.before = search.sequence(&[]).play(release.knobs(), 0).outcome;
             search.least = Aspect::Unavailable;
         }
         Ok(search)
@@ -222,7 +224,7 @@ impl Search {
 
         // Hits of one kind are mostly the same difference, so the smallest stands for the others.
         let mut hits = Vec::from_iter(tried.into_iter().flatten().flatten());
-        hits.sort_by_key(|hit| (hit.fact.aspect, hit.release, failures(&hit.actions), hit.number));
+        hits.order_by_key(|hit| (hit.fact.aspect, hit.release, failures(&hit.actions), hit.number));
         hits.dedup_by_key(|hit| (hit.fact.aspect, hit.release));
         for hit in hits {
             if !host.is_over()
@@ -255,7 +257,9 @@ impl Search {
 
     /// The worst harm of a sequence that is wanted, the release that has it, and the one that not.
     fn worst_harm(&self, actions: &[Action]) -> Option<(Fact, Release, Option<Release>)> {
-        let play = |release: Release| self.sequence(actions).play(release.knobs(), 0);
+        let sequence = self.sequence(actions);
+        let plays = Plays::of(&sequence);
+        let play = |release: Release| plays.outcome(release.knobs(), 0);
         let only_in = |own: &Outcome, other: &Outcome| {
             // A finding can claim that there are dead members, but not on which store.
             let other = other.facts()?;
@@ -289,7 +293,7 @@ impl Search {
                 let mended =
                     knobs.fold(hit.release.knobs(), |it, knob| knob.set(it, knob.get(&other)));
                 found.fact.aspect <= hit.fact.aspect
-                    && !self.sequence(&hit.actions).play(mended, 0).has(&hit.fact)
+                    && !self.sequence(&hit.actions).play(mended, 0).outcome.has(&hit.fact)
             }
         })
     }
@@ -306,7 +310,7 @@ impl Search {
             Some(_) => {}
             None => self.found.push(new),
         }
-        self.found.sort_by_key(|found| (found.fact.aspect, found.found_in));
+        self.found.order_by_key(|found| (found.fact.aspect, found.found_in));
     }
 }
 

@@ -3,6 +3,7 @@
 use commands::{Bound, Condition, Measure, holds, measured};
 use scenario::story::{Cause, Expectation, Health, Look, Subject};
 use scenario::{Check, Line, Releases, Request, Run, Scenario, Step, Text};
+use sim::sorted::Order;
 use sim::store::{Engine, StoreState};
 use sim::{Cluster, Release, StoreId};
 use text::{Lang, text};
@@ -142,7 +143,7 @@ fn claim(fact: &Fact, cluster: &Cluster, spared: Option<&Cluster>) -> Vec<Check>
         Aspect::RecoveryFailed => vec![is(Condition::RecoveryFailed)],
         Aspect::RecoveryStuck => {
             let mut ends = [Condition::RecoveryFinished, Condition::RecoveryFailed];
-            ends.sort_by_key(|end| spared.is_none_or(|spared| !holds(end, spared)));
+            ends.order_by_key(|end| spared.is_none_or(|spared| !holds(end, spared)));
             ends.map(is_not).into()
         }
         Aspect::StuckStore => {

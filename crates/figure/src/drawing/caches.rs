@@ -1,6 +1,7 @@
 //! Address caches as small lists in the stores' cards, and one lookup between a store and PD, with
 //! the line that it leaves in the log.
 
+use sim::sorted::Order;
 use text::text;
 use view::console::log::Level;
 use view::picture::{Band, CacheState, Grid, Layout, Lookup, LookupLine, Span, Target};
@@ -70,7 +71,7 @@ fn list(pen: &mut Pen<'_>, at: usize, card: Span) {
     // The entry of the lookup that is spelled out comes first.
     let asked = pen.panel.lookup.as_ref().map(|lookup| lookup.target);
     let mut entries = Vec::from_iter(&column.cache);
-    entries.sort_by_key(|entry| Some(entry.target) != asked);
+    entries.order_by_key(|entry| Some(entry.target) != asked);
     for (line, entry) in entries.into_iter().take(most).enumerate() {
         let center = (card.middle(), top + (line as f64 + 0.5) * pitch);
         let is_about = Some(entry.target) == asked;

@@ -1,5 +1,6 @@
 //! The stripe above PD's bar: TiDB, where applications connect, and PD's own members.
 
+use sim::sorted::Order;
 use text::text;
 use view::Lang;
 use view::picture::{Band, Components, Span};
@@ -26,7 +27,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let width = ((content.right() - first - (count - 1.0) * gap) / count).min(10.0 * em);
     draw_tidb(pen, components, Area::new(tidb, band));
     let mut members = Vec::from_iter(&components.members);
-    members.sort_by_key(|member| member.role != MemberRole::Leader);
+    members.order_by_key(|member| member.role != MemberRole::Leader);
     for (at, member) in members.into_iter().enumerate() {
         let span = Span { left: first + at as f64 * (width + gap), width };
         draw_member(pen, member, Area::new(span, band));

@@ -58,6 +58,17 @@ pub(super) struct Key {
     pub(super) ids: (u64, u64),
 }
 
+impl Key {
+    /// A number that other keys are unlikely to have.
+    pub(super) fn number(self) -> u32 {
+        let parts =
+            self.part.bytes().map(u64::from).chain([self.side as u64, self.ids.0, self.ids.1]);
+        let mixed = parts
+            .fold(0, |sum: u64, it| (sum.rotate_left(5) ^ it).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+        (mixed >> 32) as u32
+    }
+}
+
 /// The order of painting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Depth {

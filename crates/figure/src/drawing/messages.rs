@@ -2,14 +2,54 @@
 
 use sim::traffic::Content;
 use view::Lang;
-use view::picture::{Dot, Layout, Route};
+use view::picture::{Dot, Layout, Leg, Route};
 use view::scene::Layer;
 
 use super::item::{Area, Color, Depth, Exit, Glyph, Item, Key, Paint, Point, Shape, Stroke};
-use super::movement::along;
+use super::movement::{Pose, along};
 use super::opened::{self, Body};
 use super::pen::{Font, Pen, straight, width_in_ems};
 use super::{application, caches, rows, words};
+
+/// The number of straight pieces by which a flight follows its curve.
+const PIECES: u32 = 12;
+
+/// A message as it is drawn, and its way.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Message {
+    /// The place of its panel, and its [`Dot::id`] there.
+    pub side: usize,
+    pub id: u64,
+    /// Its shapes, around the origin.
+    pub shapes: Vec<Item>,
+    pub leg: Option<Leg>,
+    curve: [Point; 3],
+    progress: f64,
+}
+
+impl Message {
+    /// Its shapes at the place where it is.
+    pub fn placed(&self) -> Vec<Item> {
+        let at = along(self.curve, self.progress);
+        let placed = |item: &Item| Item { shape: item.shape.clone().moved(at), ..item.clone() };
+        self.shapes.iter().map(placed).collect()
+    }
+
+    /// Its places at equal times on its way from where it is to a later progress.
+    pub fn poses_to(&self, end: f64) -> Vec<Pose> {
+        let step = (end - self.progress) / f64::from(PIECES);
+        let place = |at| along(self.curve, self.progress + step * f64::from(at));
+        (0..=PIECES).map(|at| Pose { offset: place(at), opacity: 1.0 }).collect()
+    }
+
+    /// Whether the two are the same, or one flight at two of its moments.
+    pub fn is_like(&self, other: &Message) -> bool {
+        let end = |it: &Message| it.leg.map_or((it.progress, 0), |leg| (leg.to, leg.changes));
+        (self.id, self.curve, end(self), self.leg.is_some())
+            == (other.id, other.curve, end(other), other.leg.is_some())
+            && self.shapes == other.shapes
+    }
+}
 
 /// The geometry of a panel that messages need.
 #[derive(Clone, Debug, PartialEq)]
@@ -72,27 +112,19 @@ impl Ways {
     }
 }
 
-/// Adds the shapes of one panel's messages.
-pub(super) fn draw(items: &mut Vec<Item>, ways: &Ways, dots: &[Dot], lang: Lang) {
-    let em = ways.em;
-    let mut add = |shape: Shape, paint: Paint| {
-        let key = Key { side: ways.side, part: "message", ids: (items.len() as u64, 0) };
-        let (shape, depth) = (shape.moved(ways.corner), Depth::Label);
-        items.push(Item {
-            key,
-            shape,
-            paint,
-            depth,
-            opacity: 1.0,
-            exit: Exit::Fade,
-            is_leaving: false,
-        });
-    };
+/// Adds the messages of one panel.
+pub(super) fn draw(messages: &mut Vec<Message>, ways: &Ways, dots: &[Dot], lang: Lang) {
+    let (em, side, at) = (ways.em, ways.side, (0.0, 0.0));
     // More words than this at once cannot be read.
     let mut words_left = 4;
     for dot in dots {
         let Some(curve) = ways.curve(dot.route) else { continue };
-        let at = along(curve, dot.progress);
+        let mut shapes = Vec::new();
+        let mut add = |shape: Shape, paint: Paint| {
+            let key = Key { side, part: "message", ids: (dot.id, shapes.len() as u64) };
+            let (depth, exit) = (Depth::Label, Exit::Fade);
+            shapes.push(Item { key, shape, paint, depth, opacity: 1.0, exit, is_leaving: false });
+        };
         let is_close = matches!(dot.route, Route::Arc(..) | Route::FromApp(_));
         let color = if matches!(dot.content, Content::NoAddress | Content::Rejected) {
             Color::Broken
@@ -105,7 +137,9 @@ pub(super) fn draw(items: &mut Vec<Item>, ways: &Ways, dots: &[Dot], lang: Lang)
             if dot.is_slow { Paint::tinted(color, Stroke::Thick) } else { Paint::fill(color) };
         let label = words::message(dot.content, ways.has_indexes && is_close, lang);
         if let (Some(label), 1..) = (label, words_left) {
-            words_left -= 1;
+            if !dot.is_waiting() {
+                words_left -= 1;
+            }
             let font = Font::small(if dot.is_slow { color } else { Color::Paper }).bold();
             let width = (width_in_ems(&label, true) * font.ems + 0.9) * em;
             add(Shape::Box(Area::around(at, width, 1.3 * em), 0.65 * em), ground);
@@ -116,5 +150,8 @@ pub(super) fn draw(items: &mut Vec<Item>, ways: &Ways, dots: &[Dot], lang: Lang)
         } else {
             add(Shape::Glyph(Glyph::Circle, at, 0.24 * em), Paint::fill(color));
         }
+        let curve = curve.map(|(x, y)| (x + ways.corner.0, y + ways.corner.1));
+        let Dot { id, leg, progress, .. } = *dot;
+        messages.push(Message { side, id, shapes, leg, curve, progress });
     }
 }

@@ -1,7 +1,7 @@
 //! Draws a [`Picture`], in three steps that every page and file shares.
 //!
 //! 1. [`Drawing::of`] turns the picture into a flat list of shapes, each with a key.
-//! 2. [`Drawing::between`] makes a frame of the movement between two drawings, by those keys.
+//! 2. A [`Movement`] pairs the shapes of two drawings by those keys, and makes the frames between.
 //! 3. [`SceneView`] writes a drawing as SVG into a page, and [`svg_file`] as a file.
 //!
 //! A drawing has no event handlers. Its controls name their [`Target`](view::picture::Target) in
@@ -26,14 +26,18 @@ mod stores;
 mod svg;
 mod words;
 
+use std::rc::Rc;
+
+use sim::sorted::Order;
 use view::Lang;
 use view::picture::{Dot, Picture};
 
 pub use file::{SLIDE, SLIDE_SCENE, export, export_slide, slide_file, slide_scene, svg_file};
 pub use item::{Area, Color, Control, Item, Role, Shape, Text};
-pub use movement::MOVEMENT_MS;
+pub use messages::Message;
+pub use movement::{MOVEMENT_MS, Movement, Pose, Track};
 use pen::Pen;
-pub use svg::SceneView;
+pub use svg::{SceneView, element, px};
 
 /// The colours and fonts of all pages.
 pub const TOKENS_CSS: &str = include_str!("../../assets/tokens.css");
@@ -50,7 +54,8 @@ pub struct Drawing {
     /// The picture in a sentence, for screen readers.
     pub summary: String,
     pub items: Vec<Item>,
-    pub controls: Vec<Control>,
+    /// The frames of a movement share them.
+    pub controls: Rc<Vec<Control>>,
     /// The ways that messages take in each panel.
     ways: Vec<messages::Ways>,
 }
@@ -78,7 +83,7 @@ impl Drawing {
             let ways = messages::Ways::of(&pen);
             drawing.ways.push(ways);
         }
-        drawing.items.sort_by_key(|item| item.depth);
+        drawing.items.order_by_key(|item| item.depth);
         drawing
     }
 
@@ -86,17 +91,23 @@ impl Drawing {
     pub fn still(picture: &Picture, lang: Lang) -> Drawing {
         let mut drawing = Drawing::of(picture, lang);
         let dots: Vec<&[Dot]> = picture.panels.iter().map(|panel| &panel.messages[..]).collect();
-        drawing.items.extend(drawing.messages(&dots, lang));
+        let messages = drawing.messages(&dots, lang);
+        drawing.items.extend(messages.iter().flat_map(Message::placed));
         drawing
     }
 
-    /// The shapes of some messages, given by panel.
-    pub fn messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<Item> {
-        let mut items = Vec::new();
+    /// Draws some messages, given by panel.
+    pub fn messages(&self, dots: &[&[Dot]], lang: Lang) -> Vec<Message> {
+        let mut messages = Vec::new();
         for (ways, dots) in self.ways.iter().zip(dots) {
-            messages::draw(&mut items, ways, dots, lang);
+            messages::draw(&mut messages, ways, dots, lang);
         }
-        items
+        messages
+    }
+
+    /// The value of an SVG element's `viewBox`.
+    pub fn view_box(&self) -> String {
+        format!("0 0 {} {}", px(self.width), px(self.height))
     }
 
     /// All texts, in the order in which they are painted.

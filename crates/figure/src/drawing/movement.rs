@@ -1,8 +1,7 @@
 //! The frames between two drawings. A frame depends on nothing but the two and the progress, so a
 //! page and a program that writes an animation get the same ones.
 
-use std::collections::BTreeMap;
-
+use sim::sorted::{Order, SortedMap};
 use view::picture::{Band, Span};
 
 use super::Drawing;
@@ -11,44 +10,136 @@ use super::pen::straight;
 
 pub const MOVEMENT_MS: f64 = 450.0;
 
-impl Drawing {
-    /// The frame at `progress`, from 0 for `before` to 1 for `after`. Items with the same key move
-    /// and blend, new ones fade in, and the others leave in their own way. The controls are those
-    /// of `after`. `before` may itself be a frame.
-    pub fn between(before: &Drawing, after: &Drawing, progress: f64) -> Drawing {
-        if progress >= 1.0 {
-            return after.clone();
-        }
-        let progress = progress.max(0.0);
-        let eased = 1.0 - (1.0 - progress).powi(3);
+/// The number of poses in a track. A browser goes from one to the next in a straight line.
+const POSES: usize = 7;
+
+/// A browser gives each track a layer of its own, and many layers cost it more than frames do.
+const MOST_TRACKS: usize = 96;
+
+/// The way from one drawing to the next. Items with the same key move and blend, new ones fade in,
+/// and the others leave in their own way.
+pub struct Movement {
+    /// In the order in which they are painted.
+    pairs: Vec<Pair>,
+    after: Drawing,
+}
+
+enum Pair {
+    Stays(Item),
+    Changes(Box<Item>, Item),
+    Comes(Item),
+    Leaves(Item),
+}
+
+/// The way of an item that only shifts and fades.
+#[derive(Debug, PartialEq)]
+pub struct Track {
+    /// Its place among the items of the first frame.
+    pub item: usize,
+    /// At equal times, from the movement's start to its end.
+    pub poses: Vec<Pose>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pose {
+    /// From the place at which the shape is drawn.
+    pub offset: Point,
+    pub opacity: f64,
+}
+
+impl Movement {
+    /// `before` may itself be a frame of a movement.
+    pub fn between(before: &Drawing, after: &Drawing) -> Movement {
         let staying = before.items.iter().filter(|item| !item.is_leaving);
-        let mut old: BTreeMap<Key, (&Item, bool)> =
+        let mut old: SortedMap<Key, (&Item, bool)> =
             staying.map(|it| (it.key, (it, false))).collect();
-        let mut items = Vec::with_capacity(after.items.len() + 16);
+        let mut pairs = Vec::new();
         for item in &after.items {
             // When one panel becomes a contrast, the new sides grow out of the first.
             let is_new_side = item.key.side >= before.ways.len();
             let key = if is_new_side { Key { side: 0, ..item.key } } else { item.key };
-            if let Some((was, is_used)) = old.get_mut(&key) {
-                *is_used |= !is_new_side;
-                change(&mut items, was, item, eased, progress);
+            let Some((was, is_used)) = old.get_mut(&key) else {
+                pairs.push(Pair::Comes(item.clone()));
+                continue;
+            };
+            *is_used |= !is_new_side;
+            pairs.push(if *was == item {
+                Pair::Stays(item.clone())
             } else {
-                items.push(Item { opacity: item.opacity * progress, ..item.clone() });
-            }
+                Pair::Changes(Box::new(Item::clone(was)), item.clone())
+            });
         }
-        for (item, _) in old.into_values().filter(|(_, is_used)| !is_used) {
-            leave(&mut items, item, progress, after.em);
-        }
-        items.sort_by_key(|item| item.depth);
-        Drawing {
-            items,
-            summary: after.summary.clone(),
-            controls: after.controls.clone(),
-            ways: after.ways.clone(),
-            ..*after
-        }
+        let left = old.into_values().filter(|(_, is_used)| !is_used);
+        pairs.extend(left.map(|(item, _)| Pair::Leaves(item.clone())));
+        pairs.order_by_key(|pair| match pair {
+            Pair::Stays(it) | Pair::Changes(_, it) | Pair::Comes(it) | Pair::Leaves(it) => it.depth,
+        });
+        Movement { pairs, after: after.clone() }
     }
 
+    /// The frame at `progress`, from 0 to 1. It has the controls of the end.
+    pub fn frame(&self, progress: f64) -> Drawing {
+        if progress >= 1.0 {
+            return self.after.clone();
+        }
+        let mut items = Vec::with_capacity(self.pairs.len() + 16);
+        for pair in &self.pairs {
+            pair.draw(&mut items, progress.max(0.0), self.after.em);
+        }
+        let Drawing { summary, controls, ways, .. } = &self.after;
+        let (summary, controls, ways) = (summary.clone(), controls.clone(), ways.clone());
+        Drawing { items, summary, controls, ways, ..self.after }
+    }
+
+    /// The same frames as tracks of the first frame's items, which a browser can play by itself.
+    /// `None` if a shape changes its form, or if too many take part.
+    pub fn tracks(&self) -> Option<Vec<Track>> {
+        let (mut tracks, mut before) = (Vec::new(), 0);
+        for pair in &self.pairs {
+            if let Pair::Stays(_) = pair {
+                before += 1;
+                continue;
+            }
+            // A pair has the same number of items in every frame.
+            let mut items = Vec::new();
+            for at in 0..POSES {
+                pair.draw(&mut items, at as f64 / (POSES - 1) as f64, self.after.em);
+            }
+            let count = items.len() / POSES;
+            for (nth, first) in items[..count].iter().enumerate() {
+                let pose = |item: &Item| {
+                    Some(Pose {
+                        offset: item.shape.offset_from(&first.shape)?,
+                        opacity: item.opacity,
+                    })
+                };
+                let poses = items[nth..].iter().step_by(count).map(pose).collect::<Option<_>>()?;
+                tracks.push(Track { item: before + nth, poses });
+            }
+            before += count;
+            if MOST_TRACKS < tracks.len() {
+                return None;
+            }
+        }
+        Some(tracks)
+    }
+}
+
+impl Pair {
+    fn draw(&self, items: &mut Vec<Item>, progress: f64, em: f64) {
+        let eased = 1.0 - (1.0 - progress).powi(3);
+        match self {
+            Pair::Stays(item) => items.push(item.clone()),
+            Pair::Changes(was, is) => change(items, was, is, eased, progress),
+            Pair::Comes(item) => {
+                items.push(Item { opacity: item.opacity * progress, ..item.clone() });
+            }
+            Pair::Leaves(item) => leave(items, item, progress, em),
+        }
+    }
+}
+
+impl Drawing {
     /// Whether anything moves or blends on the way to another drawing. A counter or a timer that
     /// has advanced needs no movement.
     pub fn moves_to(&self, after: &Drawing) -> bool {
@@ -182,6 +273,20 @@ impl Shape {
         }
     }
 
+    /// How far it lies from another shape, if nothing else tells them apart.
+    fn offset_from(&self, other: &Shape) -> Option<Point> {
+        let [(form, at), (other_form, other_at)] = [self, other].map(|shape| {
+            let (x, y) = match shape {
+                Shape::Box(area, _) | Shape::Tear(area) => (area.span.left, area.band.top),
+                Shape::Glyph(_, at, _) | Shape::Curve([at, ..]) | Shape::Text(Text { at, .. }) => {
+                    *at
+                }
+            };
+            (shape.clone().moved((-x, -y)), (x, y))
+        });
+        if form == other_form { Some((at.0 - other_at.0, at.1 - other_at.1)) } else { None }
+    }
+
     /// This shape at a share of the way from the place and size of another.
     fn coming_from(&self, was: &Shape, share: f64) -> Shape {
         match (was, self) {
@@ -200,8 +305,9 @@ impl Shape {
                 // The anchors may differ, so the middles of the texts are what moves.
                 let (from, to) = (was.area().center(), text.area().center());
                 let start = (text.at.0 + from.0 - to.0, was.at.1);
-                let (at, size) =
-                    (mix_points(start, text.at, share), mix(was.size, text.size, share));
+                let at = mix_points(start, text.at, share);
+                // A browser sets up a font anew for each size, so sizes go in steps of a pixel.
+                let size = text.size + ((was.size - text.size) * (1.0 - share)).round();
                 Shape::Text(Text { at, size, ..text.clone() })
             }
             _ => self.clone(),

@@ -1,5 +1,7 @@
 //! Adds the items of one panel to a drawing, and fits words into the room that they have.
 
+use std::rc::Rc;
+
 use view::Lang;
 use view::export::plain;
 use view::picture::{Column, Grid, Layout, Panel, Picture, Span, Target};
@@ -213,7 +215,8 @@ impl<'a> Pen<'a> {
     pub(super) fn control(&mut self, role: Role, target: Target, label: String, area: Area) {
         let is_selected = self.picture.selected.map(Target::Entity).as_ref() == Some(&target);
         let (cluster, area) = (self.panel.cluster, area.moved(self.corner));
-        self.drawing.controls.push(Control { cluster, target, role, label, area, is_selected });
+        let control = Control { cluster, target, role, label, area, is_selected };
+        Rc::make_mut(&mut self.drawing.controls).push(control);
     }
 }
 

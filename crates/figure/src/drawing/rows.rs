@@ -1,5 +1,6 @@
 //! The whole cluster: each Region is a line that joins its members, under the status of its table.
 
+use sim::sorted::Order;
 use text::text;
 use view::EntityRef;
 use view::picture::{Band, Block, Condition, Layout, Mark, Member, Panel, Row, Span, Target};
@@ -83,7 +84,7 @@ fn table(pen: &mut Pen<'_>, at: usize, block: &Block, band: Band, id_width: f64)
     if status.iter().all(|line| line.grade == Grade::Good) {
         status.truncate(if pen.picture.scene.tables().is_empty() { 1 } else { 2 });
     }
-    status.sort_by_key(|line| std::cmp::Reverse(line.grade));
+    status.order_by_key(|line| std::cmp::Reverse(line.grade));
     let worst = status.first().map_or(Grade::Good, |line| line.grade);
     status.truncate(((band.height + 0.3 * em) / (Layout::LINE * em)).max(1.0) as usize - 1);
 
@@ -185,7 +186,7 @@ fn members(pen: &mut Pen<'_>, row: &Row, band: Band, is_quiet: bool, labeled: &m
         let most = ((card.width / (2.1 * radius)) as usize).max(1);
         let mut shown: Vec<&Member> = in_card.iter().collect();
         if shown.len() > most {
-            shown.sort_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
+            shown.order_by_key(|member| (!member.is_harmful, !member.mark.is_silent()));
             shown.truncate(most);
         }
         let is_dimmed = is_quiet || pen.panel.columns[column].is_dimmed;

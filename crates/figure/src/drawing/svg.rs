@@ -1,23 +1,27 @@
 //! A drawing as SVG elements.
 
 use std::f64::consts::TAU;
-use std::fmt::Write as _;
 use std::rc::Rc;
 
+use sim::sorted::SortedSet;
+use yew::virtual_dom::VNode;
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use super::Drawing;
 use super::item::{Anchor, Area, Control, Glyph, Item, Point, Role, Shape, Stroke};
 
-#[derive(Clone, PartialEq, Properties)]
+#[derive(Clone, Properties)]
 pub struct Props {
     pub drawing: Rc<Drawing>,
-    /// Messages that move over the drawing.
-    #[prop_or_default]
-    pub messages: Rc<[Item]>,
     /// Whether its parts are controls. Otherwise it is one image.
     #[prop_or_default]
     pub interactive: bool,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        Rc::ptr_eq(&self.drawing, &other.drawing) && self.interactive == other.interactive
+    }
 }
 
 /// The one component that draws every scene, live or static.
@@ -32,14 +36,12 @@ impl Component for SceneView {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { drawing, messages, interactive } = ctx.props();
-        let view_box = format!("0 0 {} {}", px(drawing.width), px(drawing.height));
+        let Props { drawing, interactive } = ctx.props();
         html! {
-            <svg class="picture" viewBox={view_box}
+            <svg class="picture" viewBox={drawing.view_box()}
                 font-size={px(drawing.em)} aria-label={drawing.summary.clone()}
                 role={if *interactive { "group" } else { "img" }}>
-                <Shapes drawing={drawing.clone()} />
-                <g class="p-messages" aria-hidden="true">{ for messages.iter().map(element) }</g>
+                <g class="p-shapes" aria-hidden="true">{ for keyed(&drawing.items) }</g>
                 if *interactive {
                     <Controls controls={drawing.controls.clone()} />
                 }
@@ -48,27 +50,26 @@ impl Component for SceneView {
     }
 }
 
-#[derive(Properties)]
-struct ShapesProps {
-    drawing: Rc<Drawing>,
-}
-
-impl PartialEq for ShapesProps {
-    fn eq(&self, other: &ShapesProps) -> bool {
-        Rc::ptr_eq(&self.drawing, &other.drawing)
-    }
-}
-
-/// A component of its own, so that frames in which only messages move skip it.
-#[yew::component]
-fn Shapes(props: &ShapesProps) -> Html {
-    let shapes = props.drawing.items.iter().map(element);
-    html! { <g class="p-shapes" aria-hidden="true">{ for shapes }</g> }
+/// The elements of some items. With their keys, one that comes or goes leaves the others alone.
+fn keyed(items: &[Item]) -> impl Iterator<Item = Html> {
+    let mut taken = SortedSet::new();
+    items.iter().map(move |item| {
+        // During a movement several items have one key, such as the pieces of a replica.
+        let mut key = item.key.number() ^ u32::from(item.is_leaving) << 31;
+        while !taken.insert(key) {
+            key = key.wrapping_add(1);
+        }
+        let mut element = element(item);
+        if let VNode::VTag(tag) = &mut element {
+            Rc::make_mut(tag).key = Some(key.into());
+        }
+        element
+    })
 }
 
 #[derive(PartialEq, Properties)]
 struct ControlsProps {
-    controls: Vec<Control>,
+    controls: Rc<Vec<Control>>,
 }
 
 /// The controls lie over the shapes and do not take part in movements. Their keys keep the focus on
@@ -102,8 +103,8 @@ fn control(control: &Control) -> Html {
 }
 
 /// One item. Every shape but text is a path, so that a frame rarely replaces an element.
-pub(super) fn element(item: &Item) -> Html {
-    let mut paint = format!("f-{}", item.paint.fill.map_or("none", |color| color.name()));
+pub fn element(item: &Item) -> Html {
+    let mut paint = ["f-", item.paint.fill.map_or("none", |color| color.name())].concat();
     if let Some((color, stroke)) = item.paint.stroke {
         let stroke = match stroke {
             Stroke::Thin => "p-thin",
@@ -111,7 +112,7 @@ pub(super) fn element(item: &Item) -> Html {
             Stroke::Dashed => "p-dashed",
             Stroke::Dotted => "p-dotted",
         };
-        paint = format!("{paint} s-{} {stroke}", color.name());
+        paint.extend([" s-", color.name(), " ", stroke]);
     }
     let opacity = (item.opacity < 0.995).then(|| format!("0.{:02}", (item.opacity * 100.0) as u32));
     let Shape::Text(text) = &item.shape else {
@@ -131,7 +132,7 @@ pub(super) fn element(item: &Item) -> Html {
 
 /// The path data of a shape.
 fn outline(shape: &Shape) -> String {
-    let mut path = Path::default();
+    let mut path = Path(String::with_capacity(128));
     match *shape {
         Shape::Box(Area { span, band }, radius) => {
             let (width, height) = (span.width - 2.0 * radius, band.height - 2.0 * radius);
@@ -159,7 +160,6 @@ fn outline(shape: &Shape) -> String {
     path.0
 }
 
-#[derive(Default)]
 struct Path(String);
 
 impl Path {
@@ -211,21 +211,29 @@ impl Path {
 }
 
 /// A length, to a tenth of a pixel.
-pub(super) fn px(value: f64) -> String {
+pub fn px(value: f64) -> String {
     let mut text = String::new();
     write_px(&mut text, value);
     text
 }
 
-/// Formatting floats is slow, and its code is large, so this goes through integers.
+/// A frame of a movement writes thousands of lengths, for which `write!` is too slow.
 fn write_px(text: &mut String, value: f64) {
-    let tenths = (value * 10.0).round() as i64;
-    let (sign, whole, digit) =
-        (if tenths < 0 { "-" } else { "" }, tenths.abs() / 10, tenths.abs() % 10);
-    let written = if digit == 0 {
-        write!(text, "{sign}{whole}")
-    } else {
-        write!(text, "{sign}{whole}.{digit}")
-    };
-    written.expect("a string can be written to");
+    let tenths = (value * 10.0).round() as i32;
+    if tenths < 0 {
+        text.push('-');
+    }
+    let (whole, digit) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
+    write_digits(text, whole);
+    if digit != 0 {
+        text.push('.');
+        write_digits(text, digit);
+    }
+}
+
+fn write_digits(text: &mut String, number: u32) {
+    if 10 <= number {
+        write_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
 }

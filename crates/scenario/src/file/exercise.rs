@@ -152,7 +152,7 @@ impl Reader {
                 words.keyword("out", "find out")?;
                 self.exercise.is_without_picture = true;
                 if let Some(drill) = words.next() {
-                    if crate::library::DRILLS.iter().all(|(id, _)| *id != drill.text) {
+                    if crate::library::DRILLS.iter().all(|id| *id != drill.text) {
                         return Err(drill.expected("expect-drill"));
                     }
                     self.exercise.cause = Some(drill.text.to_owned());

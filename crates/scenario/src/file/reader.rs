@@ -1,6 +1,7 @@
 //! The frame of a scenario file: header, cluster, steps, and what is expected in the end.
 
 use sim::ids::HOUR;
+use sim::sorted::Order;
 use sim::{Millis, Release};
 
 use super::cluster::Cluster;
@@ -285,7 +286,7 @@ impl Reader {
             }
         }
         // Mistakes come last, so that adding one changes the number of no other step.
-        self.steps.sort_by_key(|(_, step)| step.role);
+        self.steps.order_by_key(|(_, step)| step.role);
         Ok(Scenario {
             variant: self.variant,
             minutes: self.minutes,

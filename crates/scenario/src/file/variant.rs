@@ -12,6 +12,7 @@ use std::borrow::Cow;
 
 use commands::words::{Word, Words, number};
 use commands::{ParseError, Problem};
+use sim::sorted::Order;
 
 use super::reader::{check_line, check_whole, twice};
 
@@ -113,7 +114,7 @@ impl Values {
             self.choose(names.len(), offered.len())
         };
         if is_ordered {
-            places.sort_unstable();
+            places.order();
         }
         for (text, place) in names.into_iter().zip(places) {
             let is_part = |c: char| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_';

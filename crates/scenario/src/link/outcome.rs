@@ -12,9 +12,8 @@
 //! know are compared, so one can be added without a new link version. Never redefine a name.
 //! The exception is [`TIMESTAMPS`].
 
-use std::collections::BTreeMap;
-
 use sim::event::RecoveryStage;
+use sim::sorted::SortedMap;
 use sim::store::StoreState;
 use text::{Lang, text};
 
@@ -33,16 +32,16 @@ const TIMESTAMPS: &str = "timestamps";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedOutcome {
     record: Record,
-    clusters: Vec<BTreeMap<String, u64>>,
+    clusters: Vec<SortedMap<String, u64>>,
 }
 
 impl RecordedOutcome {
     /// Reads the lines after [`SEPARATOR`].
     pub(super) fn read(text: &str, record: &Record) -> Option<RecordedOutcome> {
-        let cluster = |line: &str| -> Option<BTreeMap<String, u64>> {
+        let cluster = |line: &str| -> Option<SortedMap<String, u64>> {
             let words: Vec<&str> = line.split(' ').collect();
             let measure = |pair: &[&str]| Some((pair[0].to_owned(), pair.get(1)?.parse().ok()?));
-            let mut measures: BTreeMap<_, _> =
+            let mut measures: SortedMap<_, _> =
                 words.chunks(2).map(measure).collect::<Option<_>>()?;
             measures.entry(TIMESTAMPS.to_owned()).or_insert(1);
             Some(measures)

@@ -40,7 +40,7 @@ pub(super) fn all_runs(case: &Case) -> Vec<(String, CaseStatus)> {
     let learners_on_demotion = LearnersOnDemotion::Remove;
     let knobs = Knobs { learners_on_demotion, ..case.release.0.knobs() };
     let failed = failed_stores(case);
-    let idle = UnsafeRecovery::new(knobs);
+    let idle = UnsafeRecovery::new(sim::KnobReader::new(knobs));
     if let Err(refusal) = idle.check_start(Millis::ZERO, &store_table(case), request(case, &failed))
     {
         let got = vec![format!("refused: {refusal}")];
@@ -145,7 +145,7 @@ fn start(
     events: &mut EventLog,
 ) -> UnsafeRecovery {
     let failed = failed_stores(case);
-    let mut recovery = UnsafeRecovery::new(knobs);
+    let mut recovery = UnsafeRecovery::new(sim::KnobReader::new(knobs));
     recovery.start(Millis::ZERO, stores, request(case, &failed), None, events);
     recovery
 }

@@ -1,13 +1,20 @@
 //! What differs by release, as values: [`Release`] maps to [`Knobs`], one field a behaviour.
 //!
 //! A world is a cluster under one set of knobs. Nothing outside this file compares versions, and
-//! each knob is read at the one place where it acts. Versions and pull requests are those at which
-//! TiKV, PD or TiDB changed.
+//! each knob is read at the one place where it acts, through a [`KnobReader`](crate::KnobReader).
+//! Versions and pull requests are those at which TiKV, PD or TiDB changed.
 //!
 //! To add a release, add a value to `releases!`; if nothing changed in it, raise the last patch
 //! release of the one before.
 
 use std::fmt;
+
+/// The values of one knob.
+pub trait Behavior: Copy + PartialEq + 'static {
+    const KNOB: Knob;
+    /// Its values, oldest behaviour first.
+    const ALL: &[Self];
+}
 
 /// Declares each behaviour once: its field in [`Knobs`], its enum, and the entry in [`Knob`] by
 /// which it is listed, read and turned without naming its type.
@@ -25,9 +32,9 @@ macro_rules! knobs {
                 $($(#[$value_doc])* $value,)+
             }
 
-            impl $name {
-                /// Its values, oldest behaviour first.
-                pub const ALL: &[$name] = &[$($name::$value),+];
+            impl Behavior for $name {
+                const KNOB: Knob = Knob::$name;
+                const ALL: &[$name] = &[$($name::$value),+];
             }
         )+
 

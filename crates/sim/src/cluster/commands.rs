@@ -4,6 +4,7 @@ use super::Cluster;
 use crate::base::ids::{EventId, StoreId, TableId};
 use crate::base::limits::MAX_PER_MINUTE;
 use crate::base::order;
+use crate::base::reading::KnobReader;
 use crate::base::release::ReplicaChange;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::command::Command;
@@ -147,8 +148,8 @@ impl Cluster {
             }
             Command::File(FileCommand::Read(..)) => panic!("the command was resolved"),
             Command::SetKnobs(knobs) => {
-                self.ctx.knobs = *knobs;
-                self.pd.set_knobs(*knobs);
+                self.ctx.knobs = KnobReader::new(*knobs);
+                self.pd.set_knobs(self.ctx.knobs.clone());
             }
             Command::TikvTest(action) => self.do_tikv_test(action, cause),
         }
@@ -177,7 +178,7 @@ impl Cluster {
     /// What puts a change off. One that takes every replica away never waits: it is what rids a
     /// region of learners that will not answer.
     fn reasons_to_hold(&self, table: TableId, count: u64) -> Vec<HealthIssue> {
-        match self.ctx.knobs.replica_change {
+        match self.ctx.knobs.read() {
             ReplicaChange::WhenConverged if 0 < count => self.health_of(Scope::Table(table)),
             ReplicaChange::WhenConverged | ReplicaChange::AtOnce => Vec::new(),
         }

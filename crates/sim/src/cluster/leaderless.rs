@@ -6,7 +6,7 @@ use super::Cluster;
 use super::invariants::holes;
 use crate::base::ids::RegionId;
 use crate::base::region::{Key, Region};
-use crate::base::sorted::SortedSet;
+use crate::base::sorted::{Order, SortedSet};
 use crate::pd::region_tree::RegionInfo;
 use crate::tidb::clients::newest_regions;
 use crate::tikv::raftstore::PeerFsm;
@@ -26,7 +26,7 @@ impl Cluster {
             return Vec::new();
         }
         let mut regions = newest_regions(&self.stores);
-        regions.sort_by_key(|region| std::cmp::Reverse(region.epoch.version));
+        regions.order_by_key(|region| std::cmp::Reverse(region.epoch.version));
         regions.extend(self.origin.setup.regions.iter().map(|at| Arc::new(at.region.clone())));
         regions.retain(|region| fill_gaps(&mut gaps, region));
         regions

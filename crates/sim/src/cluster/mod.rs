@@ -26,7 +26,7 @@ pub use hosts::Host;
 pub use replay::Replay;
 pub use tiup::{Tiup, TiupJob};
 
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::{Order, SortedMap, SortedSet};
 use std::sync::Arc;
 
 use growth::RegionSizes;
@@ -36,6 +36,7 @@ use replay::Origin;
 
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
+use crate::base::reading::{AlikeKnobs, KnobReader};
 use crate::base::region::{Peer, Region};
 use crate::base::release::Knobs;
 use crate::base::store::StoreState;
@@ -62,6 +63,8 @@ const GET_STORE_TRIES: u64 = 10;
 
 pub struct Cluster {
     origin: Origin,
+    /// The knobs that it began with. Those after an upgrade do not depend on them.
+    first_knobs: KnobReader,
     pub(crate) ctx: Context,
     pub(crate) stores: SortedMap<StoreId, Store>,
     pub(crate) pd: Pd,
@@ -99,11 +102,13 @@ impl Cluster {
     /// What is wrong with the setup, see [`Setup::check`].
     pub fn new(setup: &Setup, knobs: Knobs, seed: u64) -> Result<Cluster, SetupError> {
         setup.check()?;
+        let reader = KnobReader::new(knobs);
         let mut cluster = Cluster {
             origin: Origin { setup: Arc::new(setup.clone()), knobs, seed },
-            ctx: Context::new(knobs, setup, seed),
+            ctx: Context::new(reader.clone(), setup, seed),
             stores: SortedMap::new(),
-            pd: Pd::new(setup, knobs, first_free_id(setup)),
+            pd: Pd::new(setup, reader.clone(), first_free_id(setup)),
+            first_knobs: reader,
             tidb: Tidb::new(&setup.tables),
             clients: Clients::default(),
             tiup: Tiup::default(),
@@ -186,7 +191,12 @@ impl Cluster {
     }
 
     pub fn knobs(&self) -> Knobs {
-        self.ctx.knobs
+        self.ctx.knobs.shown()
+    }
+
+    /// The knobs with which it could have begun, and have gone the same way up to now.
+    pub fn alike_knobs(&self) -> AlikeKnobs {
+        self.first_knobs.alike()
     }
 
     /// Everything that has happened; an event's id is its index.
@@ -294,7 +304,7 @@ impl Cluster {
                 dead.extend(self.dead_reason(region, peer).map(|why| (region, peer, why)));
             }
         }
-        dead.sort_by_key(|(region, peer, _)| (*region, peer.id));
+        dead.order_by_key(|(region, peer, _)| (*region, peer.id));
         dead
     }
 

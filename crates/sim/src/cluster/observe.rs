@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::Cluster;
 use crate::base::ids::{PeerId, RegionId};
 use crate::base::region::{Key, Peer, Region};
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::{Order, SortedMap, SortedSet};
 use crate::base::store::StoreMeta;
 use crate::health::recovery::Recovery;
 use crate::health::{
@@ -42,10 +42,10 @@ impl Cluster {
     pub fn facts(&self) -> Facts<'_> {
         let (regions, peers) = self.region_facts();
         let mut tables: Vec<TableFacts> = self.tidb.tables().map(table_facts).collect();
-        tables.sort_by_key(|table| table.id);
+        tables.order_by_key(|table| table.id);
         let members = self.pd.members();
         Facts {
-            knobs: Some(self.ctx.knobs),
+            knobs: Some(self.knobs()),
             now_ms: None,
             is_pd_serving: Some(self.pd.is_serving()),
             is_pd_handing_over: self.pd.gives_timestamps() && !self.pd.is_serving(),
@@ -122,7 +122,7 @@ impl Cluster {
     /// Every Region that PD or a running store has, unless another one is led in its place.
     fn region_facts(&self) -> (Vec<RegionFacts<'_>>, SortedMap<PeerId, PeerFacts>) {
         let mut running: Vec<&PeerFsm> = self.stores.values().flat_map(Store::peers).collect();
-        running.sort_by_key(|peer| peer.region_id());
+        running.order_by_key(|peer| peer.region_id());
         let held = running.chunk_by(|a, b| a.region_id() == b.region_id());
         let is_held = |id: RegionId| running.binary_search_by_key(&id, |it| it.region_id()).is_ok();
         let only_in_pd = self.pd.regions().filter(|info| {
@@ -159,8 +159,8 @@ impl Cluster {
                 operator,
             });
         }
-        regions.sort_by_key(|it| (!it.has_range, &it.region.start, it.region.id));
-        marks.sort_by_key(|(peer, _)| *peer);
+        regions.order_by_key(|it| (!it.has_range, &it.region.start, it.region.id));
+        marks.order_by_key(|(peer, _)| *peer);
         (regions, marks.into_iter().collect())
     }
 

@@ -2,7 +2,7 @@
 //! those that went. TiDB: `pkg/ddl/table.go`, `split_region.go`, `pkg/executor/split.go`,
 //! `pkg/store/gcworker/gc_worker.go`.
 
-use crate::base::sorted::SortedMap;
+use crate::base::sorted::{Order, SortedMap};
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, TableId};
@@ -184,7 +184,7 @@ impl Cluster {
             left.extend(keys);
         }
         if !left.is_empty() && self.ctx.now < until {
-            left.sort();
+            left.order();
             self.ctx.schedule(SPLIT_WAIT_MS, Scheduled::SplitAgain { keys: left, cause, until });
         }
         splits

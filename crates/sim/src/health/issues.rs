@@ -5,6 +5,7 @@
 use super::facts::{Facts, RegionFacts};
 use super::rules::{self, Case};
 use crate::base::ids::{StoreId, TableId};
+use crate::base::sorted::Order;
 use crate::proto::health::{HealthIssue, Scope};
 
 impl Facts<'_> {
@@ -49,7 +50,7 @@ impl Facts<'_> {
             };
             issues.extend(is_within.then_some(issue));
         });
-        issues.sort_by_key(rank);
+        issues.order_by_key(rank);
         issues.dedup();
         // As long as something is wrong on a store, others have a reason to look it up. They are
         // restarted one after the other, so only the first is named.

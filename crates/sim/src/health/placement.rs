@@ -9,6 +9,7 @@ use crate::base::disk::{DiskSpace, TIB};
 use crate::base::ids::{Millis, StoreId};
 use crate::base::region::{Key, Peer, PeerRole, Region};
 use crate::base::release::Knobs;
+use crate::base::sorted::Order;
 use crate::base::store::{DOWN_AFTER, Engine, StoreState, StoreStatus};
 pub use crate::pd::outlook::{Hindrance, Shortfall};
 use crate::pd::outlook::{NOW, Outlook};
@@ -61,7 +62,7 @@ impl<'a> Placement<'a> {
             |peer: &Peer| !cluster.may_answer(*peer) || cluster.peer(peer.id).down_s.is_some();
         let mut members: Vec<_> =
             region.peers.iter().map(|it| (it.store, it.role, is_down(it))).collect();
-        members.sort_unstable();
+        members.order();
         let shape = (cluster.rules.start_at(start).clone(), members);
         let ending = known.entry(shape).or_insert_with(|| {
             let down: Vec<Peer> = region.peers.iter().copied().filter(is_down).collect();

@@ -2,6 +2,7 @@
 
 use crate::base::ids::StoreId;
 use crate::base::region::{Peer, PeerRole, Region};
+use crate::base::sorted::Order;
 
 /// How a Region stands while some stores are dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -53,7 +54,7 @@ fn shortages(region: &Region, is_dead: impl Fn(StoreId) -> bool) -> Vec<Shortage
         (missing > 0).then(|| {
             let dead = voters.map(|peer| peer.store).filter(|store| is_dead(*store));
             let mut dead: Vec<StoreId> = dead.collect();
-            dead.sort_unstable();
+            dead.order();
             Shortage { dead, missing }
         })
     });

@@ -11,6 +11,7 @@ use super::steps::OpStep;
 use super::{Pd, region_tree::RegionInfo};
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
+use crate::base::sorted::Order;
 use crate::base::store::{Engine, StoreState};
 use crate::proto::event::{EventLog, OperatorName, Subject};
 use crate::proto::message::Schedule;
@@ -89,8 +90,8 @@ impl Pd {
             sources.push((store.leader_score(leaders.saturating_sub(TOLERANCE)), id));
             targets.push((store.leader_score(leaders + TOLERANCE), id));
         }
-        sources.sort_by_key(|(score, store)| (Reverse(*score), *store));
-        targets.sort_by_key(|target| *target);
+        sources.order_by_key(|(score, store)| (Reverse(*score), *store));
+        targets.order_by_key(|target| *target);
         targets.retain(|(_, store)| !self.schedulers.evicts(*store));
         sources.iter().find_map(|(most, from)| {
             let mut worth_it = targets.iter().take_while(|(fewest, _)| fewest < most);

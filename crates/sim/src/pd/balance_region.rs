@@ -18,6 +18,7 @@ use super::steps::OpStep;
 use super::store_load::Score;
 use crate::base::ids::{Millis, RegionId, SECOND, StoreId};
 use crate::base::region::{Peer, PeerRole};
+use crate::base::sorted::Order;
 use crate::base::store::StoreState;
 use crate::proto::command::Load;
 use crate::proto::event::{EventLog, OperatorName, Subject};
@@ -125,7 +126,7 @@ impl Pd {
         let tolerated = self.tolerated_mib();
         let stores = self.stores.keys().map(|store| self.held_on(now, *store, tolerated));
         let mut stores: Vec<Held> = stores.filter(|held| has_room(held, Load::Remove)).collect();
-        stores.sort_by_key(|held| (Reverse(held.soon), held.store));
+        stores.order_by_key(|held| (Reverse(held.soon), held.store));
         let is_open = |held: &&Held| {
             let record = &self.stores[&held.store];
             let is_up = record.state == StoreState::Up && !record.is_disconnected(now);

@@ -7,6 +7,7 @@ use super::steps::OpStep;
 use super::strategy::ClusterInfo;
 use crate::base::ids::{PeerId, StoreId};
 use crate::base::region::{Peer, PeerRole};
+use crate::base::sorted::Order;
 use crate::base::store::StoreState;
 
 /// The membership changes between two lists of peers, each by store.
@@ -47,7 +48,7 @@ impl Difference {
 
 /// PD goes through peers by store.
 fn sort(peers: &mut [Peer]) {
-    peers.sort_by_key(|peer| peer.store);
+    peers.order_by_key(|peer| peer.store);
 }
 
 /// The steps for a change; `new` is the id of a peer that is added. `None` if it cannot be done.

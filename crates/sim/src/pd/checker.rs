@@ -159,22 +159,23 @@ impl<'a> Check<'a> {
     /// last one is kept, since it may be the only copy that is alive. PD: `fixOrphanPeers`.
     fn fix_orphans(&mut self) -> Option<Repair> {
         let first = *self.fit.orphans.first()?;
-        let orphan_rules = self.cluster.knobs.orphan_rules;
-        let exchanges = orphan_rules == OrphanRules::SurplusToo;
+        let knobs = self.cluster.knobs;
         match self.fit_health() {
             FitHealth::Healthy => return self.remove(OperatorName::RemoveOrphanPeer, first),
             // A healthy orphan can save a copy: it takes the place of a member that is lost
             // (pd#6831).
-            FitHealth::Pinned(lost) if exchanges && self.is_lost(&lost) => {
-                if let Some(repair) = self.replace_with_orphan(lost) {
+            FitHealth::Pinned(lost) if self.is_lost(&lost) => {
+                if let Some(repair) = self.replace_with_orphan(lost)
+                    && knobs.is(OrphanRules::SurplusToo)
+                {
                     return Some(repair);
                 }
             }
             FitHealth::Pinned(_) | FitHealth::Unhealthy => {}
         }
         if 2 <= self.fit.orphans.len()
-            && orphan_rules != OrphanRules::WhenHealthy
             && let Some(repair) = self.surplus_orphan()
+            && !knobs.is(OrphanRules::WhenHealthy)
         {
             return Some(repair);
         }
@@ -229,20 +230,23 @@ impl<'a> Check<'a> {
     /// later releases a second healthy one does, too.
     fn surplus_orphan(&self) -> Option<Repair> {
         let knobs = self.cluster.knobs;
-        let counts_surplus = knobs.orphan_rules == OrphanRules::SurplusToo;
-        let removes_healthy = knobs.second_orphan == SecondOrphan::Removed
-            || counts_surplus && 0 < self.fit.extra(self.info.region.peers.len());
-        let unhealthy = match counts_surplus && self.sees_disconnected() {
-            true => OperatorName::RemoveUnhealthyOrphanPeer,
-            false => OperatorName::RemoveOrphanPeer,
+        let counts_surplus = || knobs.is(OrphanRules::SurplusToo);
+        let removes_healthy = || {
+            0 < self.fit.extra(self.info.region.peers.len()) && counts_surplus()
+                || knobs.is(SecondOrphan::Removed)
         };
         let mut has_healthy = false;
         for orphan in &self.fit.orphans {
             if self.is_unhealthy(orphan) {
-                return self.remove(unhealthy, *orphan);
+                let name = if counts_surplus() && self.sees_disconnected() {
+                    OperatorName::RemoveUnhealthyOrphanPeer
+                } else {
+                    OperatorName::RemoveOrphanPeer
+                };
+                return self.remove(name, *orphan);
             }
             // One healthy orphan is kept: it can take the place of a lost member.
-            if has_healthy && removes_healthy {
+            if has_healthy && removes_healthy() {
                 let silent = self.fit.orphans.iter().find(|peer| self.is_on_silent_store(peer));
                 return self.remove(OperatorName::RemoveOrphanPeer, *silent.unwrap_or(orphan));
             }
@@ -293,13 +297,13 @@ impl<'a> Check<'a> {
     /// A TiFlash learner that the region lacks comes before the peer on an Offline store: to take a
     /// store offline may last hours. PD: `fixMissingTiFlashLearnerPeer`.
     fn add_missing_learner(&self) -> Option<Repair> {
-        if self.cluster.knobs.missing_learner == MissingLearner::AfterOfflinePeer {
-            return None;
-        }
         let lacks = |fit: &&RuleFit<'_>| {
             fit.rule.engine() == Engine::TiFlash && (fit.peers.len() as u64) < fit.rule.count
         };
         let rule_fit = self.fit.rule_fits.iter().find(lacks)?;
+        if self.cluster.knobs.is(MissingLearner::AfterOfflinePeer) {
+            return None;
+        }
         let rule = rule_fit.rule;
         match self.cluster.target(self.info, rule, &rule_fit.stores) {
             StoreChoice::Store(store) => {
@@ -317,8 +321,8 @@ impl<'a> Check<'a> {
             let change = Change::Add { store, role: rule.role.peer_role() };
             return self.repair(OperatorName::AddRulePeer, change, rule.set_by);
         }
-        if self.cluster.knobs.rule_swap == RuleSwap::Swaps
-            && let Some((other, peer)) = self.counts_elsewhere(rule_fit)
+        if let Some((other, peer)) = self.counts_elsewhere(rule_fit)
+            && self.cluster.knobs.is(RuleSwap::Swaps)
         {
             return self.replace(OperatorName::ReplaceRuleSwapFitPeer, other, peer);
         }
@@ -350,7 +354,7 @@ impl<'a> Check<'a> {
         let rule = rule_fit.rule;
         let mut beside = rule_fit.stores.clone();
         // A single member is compared with itself. PD: `SelectStoreToFix`.
-        if 1 < beside.len() || self.cluster.knobs.single_replica == SingleReplica::Stuck {
+        if 1 < beside.len() || self.cluster.knobs.is(SingleReplica::Stuck) {
             beside.retain(|store| store.id != old.store);
         }
         match self.cluster.target(self.info, rule, &beside) {
@@ -467,21 +471,27 @@ impl<'a> Check<'a> {
     }
 
     fn sees_disconnected(&self) -> bool {
-        self.cluster.knobs.disconnected_peers == DisconnectedPeers::Unhealthy
+        self.cluster.knobs.is(DisconnectedPeers::Unhealthy)
     }
 
     /// Whether an orphan may take the place of this member.
     fn is_lost(&self, peer: &Peer) -> bool {
-        match self.sees_disconnected() {
-            true => self.is_on_silent_store(peer),
-            false => self.store(peer).is_some_and(|store| store.is_down(self.cluster.now)),
-        }
+        self.cluster.knobs.decide(|peers| match peers {
+            DisconnectedPeers::Unhealthy => self.is_disconnected(peer),
+            DisconnectedPeers::Healthy => {
+                self.store(peer).is_some_and(|store| store.is_down(self.cluster.now))
+            }
+        })
     }
 
-    /// Not heard from for 20 s, or without record. Old releases do not look at that (pd#7249).
+    /// Not heard from for 20 s, or without record.
+    fn is_disconnected(&self, peer: &Peer) -> bool {
+        self.store(peer).is_none_or(|store| store.is_disconnected(self.cluster.now))
+    }
+
+    /// Whether PD sees that the peer is disconnected. Old releases do not look at that (pd#7249).
     fn is_on_silent_store(&self, peer: &Peer) -> bool {
-        self.sees_disconnected()
-            && self.store(peer).is_none_or(|store| store.is_disconnected(self.cluster.now))
+        self.is_disconnected(peer) && self.sees_disconnected()
     }
 }
 
@@ -515,7 +525,10 @@ mod tests {
     ) -> Option<(OperatorName, Change)> {
         let rules = RuleSet::new(vec![Rule::default_of(3)]);
         match look_at(stores, &rules, |cluster| {
-            let knobs = &crate::base::release::Knobs { orphan_rules, ..*cluster.knobs };
+            let knobs = &crate::base::reading::KnobReader::new(crate::base::release::Knobs {
+                orphan_rules,
+                ..cluster.knobs.shown()
+            });
             check(&ClusterInfo { knobs, ..*cluster }, info)
         }) {
             CheckResult::Repair(repair) => Some((repair.name, repair.change)),

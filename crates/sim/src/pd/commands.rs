@@ -75,9 +75,7 @@ impl Pd {
             }
             PdCommand::SetStoreWeight { store, .. } => self.record(*store).map(drop),
             PdCommand::Rules(change) => self.check_rules(change),
-            PdCommand::DeleteRegionStorage(_)
-                if self.knobs.pd_commands < PdCommands::DeleteStoredRegion =>
-            {
+            PdCommand::DeleteRegionStorage(_) if self.lacks(PdCommands::DeleteStoredRegion) => {
                 Err(ConfigFault::NoRoute.into())
             }
             // PD takes the region's record from its cache, and cannot delete one that is not there.
@@ -269,6 +267,10 @@ impl Pd {
         self.patrol.mark(now, region, Some(cause));
     }
 
+    fn lacks(&self, needed: PdCommands) -> bool {
+        self.knobs.decide(|offered: PdCommands| offered < needed)
+    }
+
     /// Refuses a command that came with a later release.
     pub(super) fn check_offered(
         &self,
@@ -276,7 +278,7 @@ impl Pd {
         what: &'static str,
         since: &'static str,
     ) -> Result<(), ConfigFault> {
-        match self.knobs.pd_commands < needed {
+        match self.lacks(needed) {
             true => Err(ConfigFault::NotInRelease { what, since }),
             false => Ok(()),
         }

@@ -13,6 +13,7 @@ use super::steps::OpStep;
 use super::stores::StoreTable;
 use super::strategy::ClusterInfo;
 use crate::base::ids::{Millis, PeerId, RegionId, StoreId};
+use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, PeerRole, Region, RegionEpoch};
 use crate::base::release::Knobs;
 use crate::proto::event::OperatorName;
@@ -52,7 +53,7 @@ impl Situation {
             regions: &regions,
             rules: &RuleSet::new(self.rules.clone()),
             limits: &StoreLimits::default(),
-            knobs: &self.knobs,
+            knobs: &KnobReader::new(self.knobs),
             schedulers: &Schedulers::default(),
             config: &ScheduleConfig::default(),
         };

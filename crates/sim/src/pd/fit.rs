@@ -8,7 +8,7 @@ use super::rules::RuleSet;
 use super::stores::StoreTable;
 use crate::base::ids::StoreId;
 use crate::base::region::Peer;
-use crate::base::sorted::SortedMap;
+use crate::base::sorted::{Order, SortedMap};
 use crate::base::store::StoreMeta;
 use crate::proto::placement::Rule;
 
@@ -103,7 +103,7 @@ pub(super) fn fit<'a>(
 ) -> Option<RegionFit<'a>> {
     let rules = rules.for_region(&info.region)?;
     let mut peers = info.region.peers.clone();
-    peers.sort_by_key(|peer| (Reverse(health(info, peer)), peer.id));
+    peers.order_by_key(|peer| (Reverse(health(info, peer)), peer.id));
     let members = peers.iter().map(|peer| {
         let store = stores.get(&peer.store).map(|record| &record.meta);
         (*peer, store, info.is_leader(peer.id))

@@ -235,7 +235,7 @@ impl Pd {
             let idle = EventKind::RecoveryStage { stage, step: 0, output: None };
             events.emit(now, idle, [elected]);
         }
-        self.recovery = UnsafeRecovery::new(self.knobs);
+        self.recovery = UnsafeRecovery::new(self.knobs.clone());
         self.operators = Operators::default();
         self.limits = self.limits.restarted();
         self.schedulers.on_new_leader();
@@ -258,7 +258,7 @@ impl Pd {
             self.disk.heartbeats.clear();
         }
         self.shown.clear();
-        self.uncounted = match self.knobs.store_counting {
+        self.uncounted = match self.knobs.read() {
             StoreCounting::OnRegionHeartbeat => self.stores.keys().copied().collect(),
             StoreCounting::Continuous => SortedSet::new(),
         };
@@ -273,7 +273,7 @@ impl Pd {
         let before = std::mem::take(&mut self.regions);
         // Recovery has cleared the cache, not the storage: regions that it replaced are there
         // again.
-        let replaceable = self.knobs.stored_regions == StoredRegions::Replaceable;
+        let replaceable = self.knobs.is(StoredRegions::Replaceable);
         for region in self.disk.regions.values() {
             // One that is older than what it overlaps is passed over, as PD does.
             let info = RegionInfo::unreported(region.clone(), 0);

@@ -6,6 +6,7 @@
 use super::Pd;
 use super::leader::{FAILOVER_MS, LEASE_MS, PdState};
 use crate::base::ids::{EventId, Millis, PdMemberId};
+use crate::base::sorted::Order;
 use crate::proto::command::MemberKey;
 use crate::proto::event::EventLog;
 use crate::proto::refusal::PdFault;
@@ -139,7 +140,7 @@ impl Pd {
         let Members { all, deployed, stopped, .. } = &mut self.members;
         for list in [all, deployed] {
             list.push(member);
-            list.sort_unstable();
+            list.order();
             list.dedup();
         }
         stopped.retain(|other| *other != member);

@@ -55,8 +55,9 @@ use std::sync::Arc;
 use crate::base::disk::DiskSpace;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId, TableId};
 use crate::base::order;
+use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, Region};
-use crate::base::release::{Knobs, TombstoneHeartbeats};
+use crate::base::release::TombstoneHeartbeats;
 use crate::base::sorted::{SortedMap, SortedSet};
 use crate::base::store::{DOWN_AFTER, StoreState, StoreStatus};
 use crate::proto::command::{Halt, Load};
@@ -87,7 +88,7 @@ use stores::{IdAllocator, StoreRecord, StoreTable};
 use unsafe_recovery::{RecoveryEnv, RecoveryRequest, UnsafeRecovery};
 
 pub struct Pd {
-    knobs: Knobs,
+    knobs: KnobReader,
     config: ScheduleConfig,
     presence: PdState,
     members: Members,
@@ -136,7 +137,7 @@ pub struct Pd {
 impl Pd {
     /// PD as it is when a run begins: it has the records of all stores and, without leaders, of all
     /// regions. It allocates ids from `next_id` on.
-    pub(crate) fn new(setup: &Setup, knobs: Knobs, next_id: u64) -> Pd {
+    pub(crate) fn new(setup: &Setup, knobs: KnobReader, next_id: u64) -> Pd {
         let mut stores: StoreTable = SortedMap::from_iter(
             setup.stores.iter().map(|store| (store.meta.id, record_of(store))),
         );
@@ -160,7 +161,7 @@ impl Pd {
         let shown = stores.iter().map(|(id, store)| (*id, store.status(Millis::ZERO)));
         let shown = SortedMap::from_iter(shown);
         Pd {
-            knobs,
+            knobs: knobs.clone(),
             config: ScheduleConfig::default(),
             presence: PdState::Serving,
             members: Members::default(),
@@ -195,8 +196,8 @@ impl Pd {
         }
     }
 
-    pub(crate) fn set_knobs(&mut self, knobs: Knobs) {
-        self.knobs = knobs;
+    pub(crate) fn set_knobs(&mut self, knobs: KnobReader) {
+        self.knobs = knobs.clone();
         self.recovery.set_knobs(knobs);
     }
 
@@ -303,8 +304,7 @@ impl Pd {
         }
         // PD closes the stream of a leader whose store it does not know.
         let store = self.stores.get(&leader.store)?;
-        let skips_tombstones = self.knobs.tombstone_heartbeats == TombstoneHeartbeats::Skipped;
-        if store.state == StoreState::Tombstone && skips_tombstones {
+        if store.state == StoreState::Tombstone && self.knobs.is(TombstoneHeartbeats::Skipped) {
             return None;
         }
         let region = heartbeat.region.id;

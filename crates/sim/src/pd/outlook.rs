@@ -13,6 +13,7 @@ use super::schedulers::Schedulers;
 use super::stores::{StoreRecord, StoreTable};
 use super::strategy::{ClusterInfo, is_isolated};
 use crate::base::ids::{HOUR, Millis, PeerId, StoreId};
+use crate::base::reading::KnobReader;
 use crate::base::region::{Peer, PeerRole, Region};
 use crate::base::release::Knobs;
 use crate::base::store::{StoreMeta, StoreState};
@@ -24,7 +25,7 @@ pub(crate) const NOW: Millis = Millis(HOUR);
 
 /// PD's rule checker with fixed stores and rules.
 pub(crate) struct Outlook<'a> {
-    knobs: Knobs,
+    knobs: KnobReader,
     stores: StoreTable,
     rules: &'a RuleSet,
     regions: RegionTree,
@@ -80,7 +81,7 @@ pub(crate) fn apart<'a>(
 impl<'a> Outlook<'a> {
     pub(crate) fn new(knobs: Knobs, stores: StoreTable, rules: &'a RuleSet) -> Outlook<'a> {
         Outlook {
-            knobs,
+            knobs: KnobReader::new(knobs),
             stores,
             rules,
             regions: RegionTree::default(),

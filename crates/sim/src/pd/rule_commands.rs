@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::Pd;
 use crate::base::ids::{EventId, Millis};
 use crate::base::limits::Limit;
+use crate::base::sorted::Order;
 use crate::proto::config_fault::{ConfigFault, Unsupported};
 use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
 use crate::proto::refusal::Refusal;
@@ -14,7 +15,7 @@ impl Pd {
     /// All rule groups, in the order in which they are applied.
     pub fn rule_groups(&self) -> Vec<RuleGroup> {
         let mut groups: Vec<RuleGroup> = self.rules.groups().into_values().collect();
-        groups.sort_by_key(|group| group.index);
+        groups.order_by_key(|group| group.index);
         groups
     }
 

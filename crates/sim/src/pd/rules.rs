@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::base::ids::{EventId, TableId};
 use crate::base::limits::MAX_CUSTOM_RULES;
 use crate::base::region::{Key, Region};
-use crate::base::sorted::SortedMap;
+use crate::base::sorted::{Order, SortedMap};
 use crate::proto::config_fault::ConfigFault;
 use crate::proto::placement::{Rule, RuleChange, RuleGroup, RuleRole};
 
@@ -228,15 +228,15 @@ impl RuleSet {
     /// Sorts the rules and finds the ranges in which the same ones hold.
     /// PD: `compareRule`, `buildRuleList`.
     fn arrange(&mut self) {
-        self.rules.sort_by(|a, b| place(a).cmp(&place(b)));
+        self.rules.order_by(|a, b| place(a).cmp(&place(b)));
         let rules = &self.rules;
         let first = Key::default();
         let edges = rules.iter().flat_map(|rule| [&rule.start, &rule.end]);
         let mut edges: Vec<&Key> = edges.chain([&first]).collect();
-        edges.sort();
+        edges.order();
         edges.dedup();
         let mut opening: Vec<usize> = (0..rules.len()).collect();
-        opening.sort_by_key(|at| &rules[*at].start);
+        opening.order_by_key(|at| &rules[*at].start);
         let mut opening = opening.into_iter().peekable();
         let mut here: Vec<usize> = Vec::new();
         let mut ranges = Vec::new();

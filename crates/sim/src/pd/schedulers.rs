@@ -105,7 +105,7 @@ impl Pd {
     /// for hot spots, slow stores and witnesses find nothing to do here.
     pub fn schedulers(&self) -> impl Iterator<Item = &'static str> {
         let balance = self.schedulers.balances_leaders().then_some("balance-leader-scheduler");
-        let others: &[&str] = match self.knobs.default_schedulers {
+        let others: &[&str] = match self.knobs.shown().default_schedulers {
             DefaultSchedulers::Balance => &[],
             DefaultSchedulers::SplitBucket => &["split-bucket-scheduler"],
             DefaultSchedulers::Witness => {

@@ -11,6 +11,7 @@ use crate::base::ids::{EventId, Millis, PeerId, RegionId, StoreId};
 use crate::base::order;
 use crate::base::region::{Peer, PeerRole};
 use crate::base::release::LostPeerRemoval;
+use crate::base::sorted::Order;
 use crate::proto::command::Load;
 use crate::proto::event::{BlockedReason, EventKind, EventLog, OperatorEnd, OperatorName, Subject};
 use crate::proto::message::Schedule;
@@ -269,10 +270,10 @@ impl Pd {
         let mut operator = Operator::new(info, plan.name, plan.brief, plan.steps, now, created);
         // Old releases stop halfway when they charge a store without a record (pd#5279).
         if let Some(Change::Remove(Peer { store, .. })) = plan.change
-            && self.knobs.lost_peer_removal != LostPeerRemoval::AtOnce
             && !self.stores.contains_key(&store)
+            && !self.knobs.is(LostPeerRemoval::AtOnce)
         {
-            operator.delivery = self.knobs.lost_peer_removal;
+            operator.delivery = self.knobs.read();
             events.emit(now, EventKind::OperatorNotSent { region, store }, [created]);
         }
         self.operators.add(operator);
@@ -315,7 +316,7 @@ impl Pd {
         events: &mut EventLog,
     ) {
         // What is wrong with fitted members is the reason why orphans are kept.
-        blockages.sort_by_key(|b| b.why == BlockedReason::OrphanKeptWhileUnhealthy);
+        blockages.order_by_key(|b| b.why == BlockedReason::OrphanKeptWhileUnhealthy);
         let before = self.patrol.set_blockages(region, blockages.clone());
         if blockages.is_empty() {
             if !before.is_empty() {

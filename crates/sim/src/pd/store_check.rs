@@ -28,8 +28,8 @@ impl Pd {
                     self.make_tombstone(now, store, events)
                 }
                 StoreState::Offline => {}
-                StoreState::Tombstone if self.knobs.old_tombstones == OldTombstones::Kept => {}
                 StoreState::Tombstone if silence <= TOMBSTONE_GC_MS => {}
+                StoreState::Tombstone if self.knobs.is(OldTombstones::Kept) => {}
                 StoreState::Tombstone => {
                     let cause = events.latest(Subject::Record(store));
                     self.erase(now, store, cause, events);
@@ -41,11 +41,11 @@ impl Pd {
     /// Whether PD takes a store for empty: its region cache has no region there. Right after a
     /// recovery it has none at all. PD: `cluster.go:checkStores`.
     fn is_empty(&self, store: StoreId) -> bool {
-        let is_complete = match self.knobs.empty_store {
-            EmptyStore::ByCache => true,
-            EmptyStore::ByCompleteCache => !self.regions.has_hole(),
-        };
-        is_complete && self.regions.count_on(store) == 0
+        self.regions.count_on(store) == 0
+            && self.knobs.decide(|empty| match empty {
+                EmptyStore::ByCache => true,
+                EmptyStore::ByCompleteCache => !self.regions.has_hole(),
+            })
     }
 
     /// A drained store is done with.

@@ -55,7 +55,7 @@ impl Pd {
             return Err(ConfigFault::MissingLocationLabel(key.clone()));
         }
         let mut keys: Vec<&str> = store.labels.keys().map(String::as_str).collect();
-        if store.engine == Engine::TiFlash && self.knobs.engine_label == EngineLabel::Checked {
+        if store.engine == Engine::TiFlash && self.knobs.is(EngineLabel::Checked) {
             keys.push("engine");
         }
         match keys.into_iter().find(|key| !wanted.iter().any(|wanted| wanted == key)) {
@@ -67,7 +67,7 @@ impl Pd {
     /// The labels of a known store that registers again, with those of its configuration.
     pub(super) fn labels_after_restart(&self, meta: &StoreMeta) -> Labels {
         let mut labels = self.stores[&meta.id].meta.labels.clone();
-        if self.knobs.restart_labels == RestartLabels::Replaced || labels == meta.labels {
+        if labels == meta.labels || self.knobs.is(RestartLabels::Replaced) {
             return meta.labels.clone();
         }
         meta.labels.iter().for_each(|(key, value)| merge(&mut labels, key, value));

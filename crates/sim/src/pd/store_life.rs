@@ -157,10 +157,12 @@ impl Pd {
     /// Up is the record's state: a store that has died counts until it is deleted.
     /// PD: `cluster.go:checkReplicaBeforeOfflineStore`.
     fn check_replicas(&self, record: &StoreRecord) -> Option<StoreFault> {
-        let counts = |engine| match self.knobs.store_delete_check {
-            StoreDeleteCheck::Unchecked => false,
-            StoreDeleteCheck::AllStores => true,
-            StoreDeleteCheck::TikvStores => engine == Engine::TiKv,
+        let counts = |engine| {
+            self.knobs.decide(|check| match check {
+                StoreDeleteCheck::Unchecked => false,
+                StoreDeleteCheck::AllStores => true,
+                StoreDeleteCheck::TikvStores => engine == Engine::TiKv,
+            })
         };
         if !counts(record.meta.engine) {
             return None;

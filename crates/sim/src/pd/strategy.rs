@@ -10,7 +10,7 @@ use super::schedulers::Schedulers;
 use super::store_load::Score;
 use super::stores::{StoreRecord, StoreTable};
 use crate::base::ids::{Millis, StoreId};
-use crate::base::release::Knobs;
+use crate::base::reading::KnobReader;
 use crate::base::store::{StoreMeta, StoreState};
 use crate::proto::command::Load;
 use crate::proto::placement::Rule;
@@ -32,7 +32,7 @@ pub(super) struct ClusterInfo<'a> {
     pub(super) regions: &'a RegionTree,
     pub(super) rules: &'a RuleSet,
     pub(super) limits: &'a StoreLimits,
-    pub(super) knobs: &'a Knobs,
+    pub(super) knobs: &'a KnobReader,
     pub(super) schedulers: &'a Schedulers,
     pub(super) config: &'a ScheduleConfig,
 }
@@ -150,8 +150,10 @@ mod tests {
         regions.put(RegionInfo::reported(heartbeat(&other, 5), Millis(0))).expect("new");
         let rules = RuleSet::new(vec![rule.clone()]);
         let (now, regions, rules) = (Millis(0), &regions, &rules);
-        let (knobs, config) =
-            (&crate::base::release::Release::Master.knobs(), &ScheduleConfig::default());
+        let (knobs, config) = (
+            &KnobReader::new(crate::base::release::Release::Master.knobs()),
+            &ScheduleConfig::default(),
+        );
         let cluster = ClusterInfo {
             now,
             stores,

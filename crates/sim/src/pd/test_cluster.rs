@@ -63,7 +63,11 @@ impl TestCluster {
             ..Setup::default()
         };
         TestCluster {
-            pd: Pd::new(&setup, Release::V8_5_2.knobs(), 60_001),
+            pd: Pd::new(
+                &setup,
+                crate::base::reading::KnobReader::new(Release::V8_5_2.knobs()),
+                60_001,
+            ),
             events: EventLog::default(),
             now: Millis(0),
             leaders: SortedMap::new(),

@@ -97,7 +97,10 @@ pub(super) fn look_at<T>(
 ) -> T {
     let (regions, limits) = (RegionTree::default(), StoreLimits::default());
     let (now, regions, limits) = (Millis(0), &regions, &limits);
-    let (knobs, config) = (&Release::Master.knobs(), &ScheduleConfig::default());
+    let (knobs, config) = (
+        &crate::base::reading::KnobReader::new(Release::Master.knobs()),
+        &ScheduleConfig::default(),
+    );
     look(&ClusterInfo {
         now,
         stores,

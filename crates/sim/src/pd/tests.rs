@@ -348,7 +348,10 @@ fn heartbeats_of_tombstone_stores_and_stale_leaders_are_ignored() {
 
     cluster.make_tombstone(2);
     let tombstone_heartbeats = TombstoneHeartbeats::Skipped;
-    cluster.pd.set_knobs(Knobs { tombstone_heartbeats, ..Release::V8_5_2.knobs() });
+    cluster.pd.set_knobs(KnobReader::new(crate::base::release::Knobs {
+        tombstone_heartbeats,
+        ..Release::V8_5_2.knobs()
+    }));
     let newer = RegionHeartbeat { term: 99, ..second };
     assert_eq!(cluster.pd.on_region_heartbeat(cluster.now, newer, &mut cluster.events), None);
     assert_eq!(cluster.pd.region(R).expect("led").leader, leader);

@@ -1,7 +1,7 @@
 //! What a cluster is made of when a run begins: not only a fresh one, but any given stores,
 //! regions, epochs, peers and tombstones.
 
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::{Order, SortedMap, SortedSet};
 
 use crate::base::disk::TIB;
 use crate::base::ids::{PdMemberId, PeerId, RegionId, StoreId, TableId};
@@ -104,7 +104,7 @@ impl RegionSetup {
             });
             let writes = voters.map(|voter| self.ahead.get(&voter.store).copied().unwrap_or(0));
             let mut writes: Vec<u64> = writes.collect();
-            writes.sort_by(|a, b| b.cmp(a));
+            writes.order_by(|a, b| b.cmp(a));
             writes.get(writes.len() / 2).copied().unwrap_or(0)
         };
         of_half(PeerRole::DemotingVoter).min(of_half(PeerRole::IncomingVoter))
@@ -213,7 +213,7 @@ impl Setup {
 
     fn check_ranges(&self) -> Result<(), SetupError> {
         let mut regions: Vec<&Region> = self.regions.iter().map(|setup| &setup.region).collect();
-        regions.sort_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
+        regions.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
         match regions.windows(2).find(|pair| pair[0].overlaps(pair[1])) {
             Some(pair) => Err(SetupError::Overlap(pair[0].id, pair[1].id)),
             None => Ok(()),

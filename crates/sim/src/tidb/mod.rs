@@ -280,8 +280,8 @@ impl Tidb {
             if !table.available && !table.backoff.is_due() {
                 continue;
             }
-            let rule = ctx.knobs.available_when;
-            if let Some(found) = count_replicas(table, rule, &self.tiflash, pd, stores, ctx) {
+            let count = |rule| count_replicas(table, rule, &self.tiflash, pd, stores, ctx);
+            if let Some(found) = ctx.knobs.decide(count) {
                 table.take(found, pd, ctx);
             }
         }
@@ -289,6 +289,7 @@ impl Tidb {
 }
 
 /// What one look at a table's replicas found.
+#[derive(PartialEq)]
 struct Found {
     progress_bp: u64,
     missing: Vec<RegionId>,
@@ -380,7 +381,7 @@ fn count_replicas(
     for (store, status) in tiflash {
         match status {
             StoreStatus::Up | StoreStatus::Disconnected => {}
-            StoreStatus::Down if ctx.knobs.down_tiflash == DownTiflash::Blocks => {}
+            StoreStatus::Down if ctx.knobs.is(DownTiflash::Blocks) => {}
             StoreStatus::Down | StoreStatus::Offline | StoreStatus::Tombstone => continue,
         }
         let answers = |store: &&Store| store.is_running() && !ctx.machines.is_stalled(store.id());

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::ids::{EventId, Millis, RegionId, StoreId};
 use crate::base::prng::Prng;
+use crate::base::reading::KnobReader;
 use crate::base::region::Region;
-use crate::base::release::Knobs;
 use crate::proto::event::{EventKind, EventLog};
 use crate::proto::setup::Setup;
 use crate::world::checker::Checker;
@@ -26,7 +26,7 @@ const LOG_GC_LIMIT: u64 = 196_608;
 #[derive(Debug)]
 pub(crate) struct Context {
     pub(crate) now: Millis,
-    pub(crate) knobs: Knobs,
+    pub(crate) knobs: KnobReader,
     /// Cores of each TiKV's machine.
     pub(crate) cores: u64,
     /// Entries after which a log is cut although a member lacks them.
@@ -56,7 +56,7 @@ pub(crate) struct Context {
 
 impl Context {
     /// A context at the start of a run.
-    pub(crate) fn new(knobs: Knobs, setup: &Setup, seed: u64) -> Context {
+    pub(crate) fn new(knobs: KnobReader, setup: &Setup, seed: u64) -> Context {
         Context {
             now: Millis::ZERO,
             knobs,

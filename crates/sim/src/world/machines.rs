@@ -2,7 +2,7 @@
 //! appliers that stand still, clocks that are off. Nothing of it ends with a store's process but a
 //! stall and a held applier; `heal` ends all.
 
-use crate::base::sorted::SortedMap;
+use crate::base::sorted::{Order, SortedMap};
 
 use crate::base::ids::{Millis, StoreId};
 use crate::proto::fault::Fault;
@@ -85,7 +85,7 @@ impl Machines {
         self.held_appliers.retain(|other| *other != store);
         if held {
             self.held_appliers.push(store);
-            self.held_appliers.sort();
+            self.held_appliers.order();
         }
     }
 

@@ -2,6 +2,7 @@
 //! crate `commands`' to know; this says which part of a view is meant.
 
 use commands::menu::{self, Facts, Menu, MenuContext, RegionFacts, StoreFacts, TableFacts};
+use sim::sorted::Order;
 use sim::{RegionId, StoreId};
 
 use crate::Lang;
@@ -34,7 +35,7 @@ pub fn actions(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> Vec
         Some(EntityRef::Peer(region, store)) => of_peer(view, &ctx, region, store, lang),
     };
     let mut found = found.unwrap_or_default();
-    found.sort_by_key(|action| action.group);
+    found.order_by_key(|action| action.group);
     found
 }
 
@@ -54,7 +55,7 @@ pub fn actions_in(views: &[&ClusterView], entity: Option<EntityRef>, lang: Lang)
             }
         }
     }
-    all.sort_by_key(|action| action.group);
+    all.order_by_key(|action| action.group);
     all
 }
 

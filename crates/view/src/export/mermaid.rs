@@ -1,6 +1,7 @@
 //! A part of a run as a Mermaid sequence diagram of its notable events. For the syntax see
 //! Mermaid's documentation.
 
+use sim::sorted::Order;
 use sim::{Event, Millis};
 use text::text;
 
@@ -46,7 +47,7 @@ pub fn mermaid(events: &[Event], from: Millis, to: Millis, names: &Names, lang: 
         last = text;
     }
     let mut out = String::from("sequenceDiagram\n");
-    participants.sort();
+    participants.order();
     for participant in &participants {
         out.push_str(&format!("    participant {} as {participant}\n", id(*participant)));
     }

@@ -1,9 +1,8 @@
 //! The numbers of clients' requests since the start, by outcome.
 
-use std::collections::BTreeSet;
-
 use sim::Cluster;
 use sim::clients::{RequestKind, RequestOutcome};
+use sim::sorted::SortedSet;
 
 use super::{Block, Tone, plain, toned};
 use crate::Lang;
@@ -30,7 +29,7 @@ fn felt(cluster: &Cluster, lang: Lang) -> Block {
         let cell = |count| if count == 0 { plain("–") } else { toned(count, tone) };
         block.row(label, counts.map(cell).to_vec());
     }
-    for code in BTreeSet::from_iter(tally.errors().map(|(_, error, _)| error.code())) {
+    for code in SortedSet::from_iter(tally.errors().map(|(_, error, _)| error.code())) {
         let counts = RequestKind::ALL.map(|kind| {
             let own = tally.errors().filter(|(ask, error, _)| *ask == kind && error.code() == code);
             own.map(|(_, _, count)| count).sum::<u64>()

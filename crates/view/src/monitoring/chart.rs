@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::fmt::Write as _;
 
 use sim::monitor::Reading;
+use sim::sorted::Order;
 use text::text;
 
 use super::{Window, with_unit};
@@ -129,7 +130,7 @@ impl Panel {
         let distance = |series: &Series| {
             series.values.iter().flatten().map(|value| value.abs_diff(usual)).max()
         };
-        shown.sort_by_cached_key(|(_, series)| Reverse(distance(series)));
+        shown.order_by_cached_key(|(_, series)| Reverse(distance(series)));
         let left_out = shown.len().saturating_sub(STYLES);
         (shown.into_iter().map(|(_, series)| series).take(STYLES).enumerate().collect(), left_out)
     }

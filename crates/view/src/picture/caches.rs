@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use sim::StoreId;
 use sim::ids::SECOND;
 use sim::message::GetStoreError;
+use sim::sorted::Order;
 use sim::store::StoreStatus;
 
 use super::Column;
@@ -66,7 +67,7 @@ impl CacheEntry {
             }
         }
         // Among settled entries, one for a stopped store is the stale one.
-        entries.sort_by_key(|entry| (entry.state.rank(), entry.is_target_running, entry.target));
+        entries.order_by_key(|entry| (entry.state.rank(), entry.is_target_running, entry.target));
         entries
     }
 

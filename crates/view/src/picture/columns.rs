@@ -3,6 +3,7 @@
 use commands::words::List;
 use sim::StoreId;
 use sim::fault::Node;
+use sim::sorted::Order;
 use sim::store::Engine;
 
 use super::signs::{self, Sign};
@@ -305,7 +306,7 @@ impl<'a> Folder<'a> {
             // PD's bar has one state for a card, so the fold itself names the others.
             signs.extend(lanes.iter().filter(|it| !it.is_up()).map(|it| Sign::Record(it.standing)));
         }
-        signs.sort();
+        signs.order();
         signs.dedup();
         // One failing lookup stands for the others.
         signs.dedup_by(|later, kept| {

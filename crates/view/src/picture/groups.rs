@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use sim::sorted::Order;
 use sim::{RegionId, TableId};
 
 use super::columns::Columns;
@@ -195,7 +196,7 @@ fn look(row: &RegionRow, view: &ClusterView, columns: &Columns) -> Look {
     let marks = Mark::all(row, &view.matrix);
     let mut marks: Vec<(usize, Mark)> =
         marks.map(|(lane, mark)| (columns.of_lane[lane], mark.without_leader())).collect();
-    marks.sort_unstable();
+    marks.order();
     Look { marks, condition: condition(row, &view.matrix) }
 }
 
@@ -231,6 +232,6 @@ fn across_tables<'a: 'b, 'b>(groups: impl Iterator<Item = &'b Group<'a>>) -> Vec
         joined.entry(group.look).and_modify(join).or_insert_with(|| group.clone());
     }
     let mut joined: Vec<Group> = joined.into_values().collect();
-    joined.sort_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
+    joined.order_by_key(|group| Reverse((group.urgency(), group.regions[0].len())));
     joined
 }

@@ -41,7 +41,7 @@ pub use pd::PdActivity;
 pub use rows::{Block, Member, Rest, Row};
 pub use signs::Sign;
 pub use target::Target;
-pub use traffic::{Dot, Route, Traffic};
+pub use traffic::{Dot, Leg, Route, Traffic};
 
 /// A cluster with more Regions has Raft logs only in a close view.
 const MOST_REGIONS_WITH_LOGS: usize = 64;

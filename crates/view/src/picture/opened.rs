@@ -2,7 +2,7 @@
 
 use sim::raftstore::{PeerFsm, RaftRole, Store};
 use sim::region::PeerRole;
-use sim::sorted::SortedSet;
+use sim::sorted::{Order, SortedSet};
 use sim::store::Engine;
 use sim::{Cluster, RegionId, StoreId};
 
@@ -109,7 +109,7 @@ impl Opened {
                 list.push(entry(listing));
             }
         }
-        list.sort_by_key(|listed| listed.column);
+        list.order_by_key(|listed| listed.column);
         Some(Opened {
             row: source.row(&[row]),
             table: source.status(&SortedSet::from_iter([row.table_id])),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use sim::region::PeerRole;
-use sim::sorted::SortedSet;
+use sim::sorted::{Order, SortedSet};
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
 
@@ -148,7 +148,7 @@ impl Source<'_> {
                 wanted.extend(self.columns.list.iter().position(|it| it.stores.contains(store)));
             }
         }
-        wanted.sort_unstable();
+        wanted.order();
         wanted.dedup();
         let first = regions.first();
         Row {
@@ -169,7 +169,7 @@ impl Source<'_> {
             led[self.columns.of_lane[lane]] += usize::from(mark == Mark::Leader);
         }
         let mut marks: Vec<(usize, Mark)> = Mark::all(first, matrix).collect();
-        marks.sort_by_key(|(lane, mark)| (self.columns.of_lane[*lane], *mark));
+        marks.order_by_key(|(lane, mark)| (self.columns.of_lane[*lane], *mark));
         let is_broken = condition(first, matrix) == Condition::Broken;
         let accepts_writes = matrix.accepts_writes(first);
         let logs = match regions {

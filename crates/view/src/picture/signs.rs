@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use petgraph::unionfind::UnionFind;
 use sim::StoreId;
 use sim::fault::Node;
+use sim::sorted::Order;
 use sim::store::StoreStatus;
 
 use crate::ClusterView;
@@ -115,7 +116,7 @@ pub(super) fn of_lanes(view: &ClusterView, scene: &Scene) -> Vec<(Vec<Sign>, usi
         if signs.contains(&Sign::CutOff) {
             signs.retain(|sign| *sign != Sign::NoPd);
         }
-        signs.sort();
+        signs.order();
         signs.dedup();
     }
     all
@@ -180,7 +181,7 @@ fn partitions(matrix: &Matrix) -> Vec<usize> {
     }
     let members = |root: usize| running.iter().filter(|at| joined.find(**at) == root).count();
     let mut roots: Vec<usize> = running.iter().copied().filter(|at| members(*at) > 0).collect();
-    roots.sort_by_cached_key(|root| (Reverse(members(*root)), is_cut(*root, Node::Pd)));
+    roots.order_by_cached_key(|root| (Reverse(members(*root)), is_cut(*root, Node::Pd)));
     for (group, root) in roots.into_iter().enumerate() {
         for at in running.iter().filter(|at| joined.find(**at) == root) {
             groups[*at] = group;

@@ -163,7 +163,8 @@ fn an_election_can_be_followed_and_watching_it_changes_nothing() {
         let panel = panel(&watched, &scene, PAGE);
         traffic.advance(&watched, 200.0, &panel, scene.layers);
         let dots = traffic.dots(&panel, scene.layers);
-        let on_arcs = dots.iter().filter(|dot| matches!(dot.route, Route::Arc(..)));
+        let on_arcs =
+            dots.iter().filter(|dot| !dot.is_waiting() && matches!(dot.route, Route::Arc(..)));
         seen.extend(on_arcs.map(|dot| dot.content));
         let members = panel.opened.expect("the Region exists").row.members;
         let logs: Vec<ReplicaLog> = members.iter().filter_map(|member| member.log).collect();
@@ -190,15 +191,45 @@ fn a_write_travels_from_the_application_and_lands_when_its_block_arrives() {
     cluster.advance(cluster.now().after(50));
 
     // Each entry is the ways of the dots, and the stores whose block has not landed.
-    let mut stages = Vec::new();
-    for _ in 0..12 {
+    let (mut stages, mut ends) = (Vec::new(), sim::sorted::SortedMap::new());
+    for step in 0..12 {
         traffic.advance(&cluster, 100.0, &shown, scene.layers);
-        let routes = Vec::from_iter(traffic.dots(&shown, scene.layers).iter().map(|dot| dot.route));
+        let dots = traffic.dots(&shown, scene.layers);
+        for dot in &dots {
+            let leg = dot.leg.expect("it flies");
+            let end = (leg.to, (100.0 * f64::from(step) + leg.waits_ms + leg.lasts_ms).round());
+            assert_eq!(*ends.entry(dot.id).or_insert(end), end, "a flight is handed over once");
+        }
+        let routes = Vec::from_iter(dots.iter().filter(|it| !it.is_waiting()).map(|it| it.route));
         stages.push((routes, traffic.entries_in_flight().len()));
     }
     stages.dedup();
     let to_followers = vec![Route::Arc(0, 1), Route::Arc(0, 2)];
     assert_eq!(stages, [(vec![Route::FromApp(0)], 3), (to_followers, 2), (Vec::new(), 0)]);
+}
+
+#[test]
+fn a_dot_on_a_slow_link_changes_its_pace_only_with_the_clock() {
+    let (mut cluster, scene) = (started(&two_tables()), close_to(10));
+    let links = sim::fault::Links::between(&[StoreId(1)], &[StoreId(2)]);
+    cluster.apply(&Command::Delay { links, by_ms: 4_000 }).expect("the stores exist");
+    let (mut traffic, shown) = (Traffic::default(), panel(&cluster, &scene, PAGE));
+    traffic.advance(&cluster, 100.0, &shown, scene.layers);
+    let put = sim::TikvTest::Request { region: RegionId(10), request: sim::ClientRequest::Put };
+    cluster.apply(&Command::TikvTest(put)).expect("the Region has a leader");
+
+    // Lets half a second of the viewer's time pass. Returns the changes, and the tenths left.
+    let mut watch = |speed: u64| {
+        for _ in 0..5 {
+            cluster.advance(cluster.now().after(100 * speed));
+            traffic.advance(&cluster, 100.0, &shown, scene.layers);
+        }
+        let leg = traffic.dots(&shown, scene.layers).iter().find(|dot| dot.is_slow)?.leg?;
+        Some((leg.changes, (leg.lasts_ms / 100.0).round()))
+    };
+    assert_eq!([watch(1), watch(1)], [Some((0, 35.0)), Some((0, 30.0))]);
+    assert_eq!(watch(0), Some((1, 0.0)));
+    assert_eq!(watch(2), Some((2, 10.0)));
 }
 
 #[test]

@@ -27,6 +27,11 @@ const RECENT_MS: u64 = 1_000;
 /// A message that takes this long moves with the simulated clock.
 const SLOW_MS: u64 = 100;
 
+/// How far the arrival of a slow dot may be off before it changes its pace: this share of the time
+/// that is left, and so many of the viewer's milliseconds.
+const DRIFT: f64 = 0.15;
+const DRIFT_MS: f64 = 30.0;
+
 const MOST_DOTS: usize = 36;
 
 /// The most messages on one edge of a close view: an election has four.
@@ -34,6 +39,8 @@ const LONGEST_EXCHANGE: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
+    /// Tells it from the other dots of its panel, for as long as it flies.
+    pub id: u64,
     pub route: Route,
     /// Its kind, and the index that it is about.
     pub content: Content,
@@ -41,6 +48,27 @@ pub struct Dot {
     pub progress: f64,
     /// Whether a slow link holds it up.
     pub is_slow: bool,
+    /// `None` in a still picture.
+    pub leg: Option<Leg>,
+}
+
+/// How a dot goes on from where it is, as far as that is known.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Leg {
+    /// The progress that it reaches. Below 1, it stays there until the simulation has caught up.
+    pub to: f64,
+    /// The viewer's time until it sets out, during which it is not seen.
+    pub waits_ms: f64,
+    pub lasts_ms: f64,
+    /// How often the dot has changed its pace.
+    pub changes: u32,
+}
+
+impl Dot {
+    /// Whether it has yet to set out.
+    pub fn is_waiting(&self) -> bool {
+        self.leg.is_some_and(|leg| 0.0 < leg.waits_ms)
+    }
 }
 
 /// The way of a message, by columns.
@@ -66,16 +94,32 @@ pub struct Traffic {
     flights: Vec<Flight>,
     /// The newest write that has left the application.
     written: u64,
+    /// The number of flights so far.
+    begun: u64,
+    /// The simulated time that has passed in one of the viewer's milliseconds, at the last step.
+    speed: f64,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Flight {
+    id: u64,
     message: Message,
     /// Whether it is the application's request that led to `message`.
     is_from_app: bool,
     /// The viewer's time since the dot set out; negative while it waits.
     age_ms: f64,
     duration_ms: f64,
+    /// `Some` on a slow link.
+    pace: Option<Pace>,
+}
+
+/// The way of a dot that moves with the simulated clock, for as long as that keeps its speed.
+#[derive(Clone, Copy, Debug)]
+struct Pace {
+    progress: f64,
+    /// The viewer's time until it arrives; `None` while the clock stands.
+    left_ms: Option<f64>,
+    changes: u32,
 }
 
 impl Traffic {
@@ -83,25 +127,31 @@ impl Traffic {
     pub fn advance(&mut self, cluster: &Cluster, wall_ms: f64, panel: &Panel, layers: Layers) {
         let (log, now) = (cluster.traffic(), cluster.now());
         if now < self.at || log.total() < self.seen {
-            *self = Traffic::default();
+            *self = Traffic { begun: self.begun, ..Traffic::default() };
+        }
+        if 0.0 < wall_ms && 0 < self.seen {
+            self.speed = now.since(self.at) as f64 / wall_ms;
         }
         self.flights.retain_mut(|flight| {
-            flight.age_ms += wall_ms;
+            flight.pass(wall_ms);
             flight.progress(now) < 1.0
         });
         for message in log.since(self.seen).filter(|message| is_recent(message, now)) {
             let Some(route) = route(message, panel, layers) else { continue };
             let is_close = matches!(route, Route::Arc(..));
             if is_close && self.is_new_write(message, cluster) {
-                let (message, duration_ms) = (*message, APP_FLIGHT_MS);
-                self.flights.push(Flight { message, is_from_app: true, age_ms: 0.0, duration_ms });
+                let flight = self.new_flight(message, APP_FLIGHT_MS);
+                self.flights.push(Flight { is_from_app: true, ..flight });
             }
             self.admit(message, is_close, layers);
+        }
+        for flight in self.flights.iter_mut().filter(|flight| flight.is_slow()) {
+            flight.keep_pace(now, self.speed);
         }
         (self.seen, self.at) = (log.total(), now);
     }
 
-    /// The dots that are under way in a panel.
+    /// The dots of a panel that are under way, or wait to set out.
     pub fn dots(&self, panel: &Panel, layers: Layers) -> Vec<Dot> {
         let dot = |flight: &Flight| {
             let mut route = route(&flight.message, panel, layers)?;
@@ -110,9 +160,16 @@ impl Traffic {
                 route = Route::FromApp(leader);
             }
             let (content, is_slow) = (flight.message.content, flight.is_slow());
-            Some(Dot { route, content, progress: flight.progress(self.at), is_slow })
+            let (progress, leg) = flight.leg(self.at);
+            Some(Dot { id: flight.id, route, content, progress, is_slow, leg: Some(leg) })
         };
-        self.flights.iter().filter(|flight| flight.age_ms >= 0.0).filter_map(dot).collect()
+        self.flights.iter().filter_map(dot).collect()
+    }
+
+    fn new_flight(&mut self, message: &Message, duration_ms: f64) -> Flight {
+        self.begun += 1;
+        let (id, message) = (self.begun, *message);
+        Flight { id, message, is_from_app: false, age_ms: 0.0, duration_ms, pace: None }
     }
 
     /// The log entries whose blocks have not landed, each with the store that it is bound for.
@@ -148,11 +205,11 @@ impl Traffic {
             self.flights
                 .retain(|it| !on_edge(it) || importance <= self::importance(it.message.content));
         }
-        let mut ahead = self.flights.iter().filter(|flight| on_edge(flight));
-        let (count, last) = (ahead.clone().count(), ahead.next_back());
         let is_labeled = importance > 1 || layers.has(Layer::Raft) && is_close;
         let duration_ms = if is_labeled { LABELED_FLIGHT_MS } else { FLIGHT_MS };
-        let mut flight = Flight { message: *message, is_from_app: false, age_ms: 0.0, duration_ms };
+        let mut flight = self.new_flight(message, duration_ms);
+        let mut ahead = self.flights.iter().filter(|flight| on_edge(flight));
+        let (count, last) = (ahead.clone().count(), ahead.next_back());
         let remainder = |flight: &Flight| (flight.age_ms - flight.duration_ms).min(0.0);
         let continues = |last: &Flight| {
             let is_exchange = is_close && importance > 1 && count < LONGEST_EXCHANGE;
@@ -182,16 +239,65 @@ impl Flight {
         !self.is_from_app && is_slow(&self.message)
     }
 
-    /// A dot never arrives before its message.
+    fn pass(&mut self, wall_ms: f64) {
+        self.age_ms += wall_ms;
+        let flown_ms = self.age_ms.clamp(0.0, wall_ms);
+        if let Some(Pace { progress, left_ms: Some(left_ms), .. }) = &mut self.pace {
+            let share = if flown_ms < *left_ms { flown_ms / *left_ms } else { 1.0 };
+            *progress += (1.0 - *progress) * share;
+            *left_ms *= 1.0 - share;
+        }
+    }
+
+    /// Aims a slow dot at the moment when its message arrives, if the clock goes on at `speed`.
+    fn keep_pace(&mut self, now: Millis, speed: f64) {
+        let least_ms = self.duration_ms - self.age_ms.max(0.0);
+        let due_ms = if self.message.arrives_at <= now {
+            Some(least_ms)
+        } else if 0.0 < speed {
+            let waits_ms = (-self.age_ms).max(0.0);
+            Some(least_ms.max(self.message.arrives_at.since(now) as f64 / speed - waits_ms))
+        } else {
+            None
+        };
+        // After a pause, a message is already some way along.
+        let is_under_way = 0.0 <= self.age_ms && now < self.message.arrives_at;
+        let progress = if is_under_way { simulated_progress(&self.message, now) } else { 0.0 };
+        let pace = self.pace.get_or_insert(Pace { progress, left_ms: due_ms, changes: 0 });
+        let is_on_time = match (pace.left_ms, due_ms) {
+            (Some(left_ms), Some(due_ms)) => (left_ms - due_ms).abs() < DRIFT * due_ms + DRIFT_MS,
+            (left_ms, due_ms) => left_ms == due_ms,
+        };
+        if !is_on_time {
+            pace.left_ms = due_ms;
+            pace.changes += 1;
+        }
+    }
+
+    /// Where its dot is, and how that goes on.
+    fn leg(&self, now: Millis) -> (f64, Leg) {
+        let waits_ms = (-self.age_ms).max(0.0);
+        if let Some(Pace { progress, left_ms, changes }) = self.pace {
+            let to = if left_ms.is_some() { 1.0 } else { progress };
+            return (progress, Leg { to, waits_ms, lasts_ms: left_ms.unwrap_or(0.0), changes });
+        }
+        let (progress, to) = (self.progress(now).max(0.0), self.limit(now));
+        (progress, Leg { to, waits_ms, lasts_ms: (to - progress) * self.duration_ms, changes: 0 })
+    }
+
     fn progress(&self, now: Millis) -> f64 {
-        let simulated = if self.is_from_app || self.message.arrives_at <= now {
+        (self.age_ms / self.duration_ms).min(self.limit(now))
+    }
+
+    /// How far the dot may be: it never arrives before its message.
+    fn limit(&self, now: Millis) -> f64 {
+        if self.is_from_app || self.message.arrives_at <= now {
             1.0
         } else if self.is_slow() {
             simulated_progress(&self.message, now)
         } else {
             0.8
-        };
-        (self.age_ms / self.duration_ms).min(simulated)
+        }
     }
 }
 
@@ -289,7 +395,8 @@ pub(super) fn still(messages: &[Message], now: Millis, panel: &Panel, layers: La
             // A dot at either end of its arc would cover a replica.
             let progress =
                 if is_slow { 0.25 + 0.55 * simulated_progress(message, now) } else { 0.5 };
-            dots.push(Dot { route, content: message.content, progress, is_slow });
+            let (id, content) = (dots.len() as u64, message.content);
+            dots.push(Dot { id, route, content, progress, is_slow, leg: None });
         }
     }
     dots

@@ -2,7 +2,7 @@
 //! moment, so it cannot keep lists of ten thousand Regions.
 
 use sim::health::{Code, Diagnosis, Health, Severity};
-use sim::sorted::SortedMap;
+use sim::sorted::{Order, SortedMap};
 use sim::{RegionId, StoreId, TableId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ pub(crate) fn outages(diagnosis: &Diagnosis) -> SortedMap<RegionId, Code> {
         diagnosis.findings.iter().filter(|it| it.code.severity() == Severity::Unavailable);
     let mut all =
         Vec::from_iter(findings.flat_map(|it| it.regions.iter().map(|id| (*id, it.code))));
-    all.sort_unstable();
+    all.order();
     all.dedup_by_key(|(region, _)| *region);
     all.into_iter().collect()
 }

@@ -2,6 +2,7 @@
 
 use sim::fault::{Fault, Node};
 use sim::health::Code;
+use sim::sorted::Order;
 
 use crate::state::cluster_view::{Matrix, RegionRow};
 
@@ -47,7 +48,7 @@ impl FaultyLink {
                 all.extend(links.to.iter().map(|to| FaultyLink { ends: ends(*from, *to), fault }));
             }
         }
-        all.sort();
+        all.order();
         all.dedup_by_key(|link| link.ends);
         all
     }

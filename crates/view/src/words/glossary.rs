@@ -1,5 +1,7 @@
 //! What the terms on the screen mean.
 
+use sim::sorted::Order;
+
 use crate::Lang;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +30,7 @@ const OF_THE_LAB: [&str; 4] = ["invariant", "fingerprint", "knob", "divergence"]
 pub fn alphabetical(is_lab: bool) -> Vec<&'static Entry> {
     let is_listed = |entry: &&Entry| is_lab || !OF_THE_LAB.contains(&entry.id);
     let mut entries: Vec<&Entry> = GLOSSARY.iter().filter(is_listed).collect();
-    entries.sort_by_key(|entry| entry.term.to_lowercase());
+    entries.order_by_key(|entry| entry.term.to_lowercase());
     entries
 }
 

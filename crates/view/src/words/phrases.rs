@@ -12,9 +12,6 @@ use crate::Lang;
 use crate::state::cluster_view::{Cell, Condition, Lane, Process, Shape, Standing};
 pub use crate::words::narration::{blocked, stage};
 
-/// Milliseconds for which a cached address is trusted. TiKV: `STORE_ADDRESS_REFRESH_SECONDS`.
-pub const ADDRESS_REFRESH_MS: u64 = 60_000;
-
 /// What a reader is asked to reach.
 pub fn goal(condition: &commands::Condition, holds: bool, lang: Lang) -> String {
     use commands::Condition::{

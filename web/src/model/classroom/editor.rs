@@ -6,6 +6,7 @@ use course::{Course, Flaw, Handout, Lesson};
 use scenario::story::InputMode;
 use scenario::{Check, Opened, ParseError, Run, Text};
 use sim::Release;
+use sim::sorted::Order;
 use view::Lang;
 
 use super::shelf::{Item, Shelf, file_name, missing};
@@ -204,7 +205,7 @@ impl Editor {
             (Ok(_), Checked::No | Checked::Running) => Vec::new(),
         };
         // Several variants may have the same problem.
-        problems.sort();
+        problems.order();
         problems.dedup();
         problems
     }

@@ -3,10 +3,9 @@
 //! A tab stores its changes, not its state: it reads what is stored, applies them, and writes what
 //! differs. An older tab therefore brings back neither a name nor results that were reset.
 
-use std::collections::BTreeMap;
-
 use course::{Progress, learner_key};
 use scenario::Text;
+use sim::sorted::SortedMap;
 use text::text;
 
 use crate::model::storage::Area;
@@ -38,8 +37,8 @@ enum Change {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Records {
     current: Option<String>,
-    progress: BTreeMap<String, Progress>,
-    owners: BTreeMap<u64, Option<String>>,
+    progress: SortedMap<String, Progress>,
+    owners: SortedMap<u64, Option<String>>,
 }
 
 impl Records {
@@ -75,9 +74,9 @@ impl Records {
     }
 
     /// The storage's keys and values for these records.
-    fn entries(&self) -> BTreeMap<String, String> {
+    fn entries(&self) -> SortedMap<String, String> {
         let progress = self.progress.iter().map(|(key, it)| (key_of(key), it.to_string()));
-        let mut entries = BTreeMap::from_iter(progress);
+        let mut entries = SortedMap::from_iter(progress);
         if let Some(name) = &self.current {
             entries.insert(CURRENT.to_owned(), name.clone());
         }
@@ -178,7 +177,7 @@ impl Learners {
     pub(crate) fn sync(&mut self, area: &impl Area) {
         let (mut records, mut read) = (Records::default(), Vec::new());
         // Progress that a later version wrote is never replaced.
-        let mut newer = BTreeMap::new();
+        let mut newer = SortedMap::new();
         records.current = area.get(CURRENT);
         records.owners = area.get(OWNERS).unwrap_or_default().lines().filter_map(owner).collect();
         for key in area.keys().into_iter().filter(|key| key.starts_with(PREFIX) || key == LEGACY) {

@@ -2,12 +2,12 @@
 //! comes the task. Between steps the clock stands and the cluster accepts only the step's action,
 //! so that the lesson's texts are true of what the learner sees.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 use scenario::story::InputMode;
 use scenario::{Request, RunInput, Saved, Scenario, Step, Text};
 use sim::Millis;
+use sim::sorted::SortedMap;
 use view::guide::{Allowed, Kind};
 
 use super::checklist::{CHECKLIST, Checklist, RELEASED};
@@ -127,7 +127,7 @@ pub(crate) struct Sitting {
     /// The name under which its progress is kept; `None` for an own lesson outside a course.
     pub(crate) key: Option<String>,
     /// The predicted choice of each step.
-    pub(crate) predictions: BTreeMap<usize, usize>,
+    pub(crate) predictions: SortedMap<usize, usize>,
     /// Whether the step that plays is to end as soon as possible.
     pub(crate) is_hurried: bool,
     /// `None` in an own lesson, whose author did not ask for one.

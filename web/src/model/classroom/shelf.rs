@@ -14,6 +14,7 @@
 use course::{Course, Handout, digest};
 use scenario::Text;
 use scenario::variant::mix;
+use sim::sorted::Order;
 use text::{Lang, text};
 
 use crate::model::Effect;
@@ -195,7 +196,7 @@ impl Shelf {
                 self.store(at, area, time);
             }
         }
-        self.items.sort_by_key(|item| std::cmp::Reverse(item.saved_ms));
+        self.items.order_by_key(|item| std::cmp::Reverse(item.saved_ms));
     }
 
     /// Takes over another tab's change to the open item, and returns whether there was one.

@@ -3,6 +3,7 @@
 use std::ops::Deref;
 
 use sim::Millis;
+use sim::sorted::Order;
 use view::words::clock::Elapsed;
 
 /// How long a name may be, in characters.
@@ -62,7 +63,7 @@ impl Bookmarks {
     /// Adds the bookmarks of moments that have none yet.
     pub(crate) fn merge(&mut self, more: Bookmarks) {
         self.0.extend(more.0);
-        self.0.sort_by_key(|bookmark| bookmark.at);
+        self.0.order_by_key(|bookmark| bookmark.at);
         self.0.dedup_by_key(|bookmark| bookmark.at);
     }
 }

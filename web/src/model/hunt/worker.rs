@@ -6,6 +6,7 @@
 use explore::script::Action;
 use explore::{Comparison, Finding, Host, Progress, Search};
 use scenario::{Request, Saved, Scenario, library};
+use sim::sorted::Order;
 use sim::{Command, Release};
 
 /// How each incident of the library ends in every release, and which behaviors decide that.
@@ -81,7 +82,7 @@ impl<P: Fn(String) + Sync> Host for Worker<P> {
             Progress::Tried { is_hit: false, .. } => ("tried", &[][..]),
             Progress::Tried { actions, is_hit: true } => ("hit", actions),
             Progress::Shrinking(actions) => ("shrinking", actions),
-            Progress::Played => return,
+            Progress::Played(_) => return,
         };
         let lines = Vec::from_iter(actions.iter().map(Action::to_string));
         self.0(format!("{word}\n{}", lines.join("\n")));
@@ -99,7 +100,7 @@ pub(crate) fn search(saved: Saved, post: impl Fn(String) + Sync) {
             let Finding { fact, release, spared, behaviors, progress, scenario, .. } = &finding;
             // Several incidents can have one cause. The one whose cluster was searched comes first.
             let mut incidents = Vec::from_iter(library::ids());
-            incidents.sort_by_key(|id| *id != searched);
+            incidents.order_by_key(|id| *id != searched);
             let incident = incidents.into_iter().find(|id| has_same_cause(id, &finding));
             format!(
                 "found\n{}\n{}\n{}\n{}\n{scenario}",

@@ -316,7 +316,7 @@ fn a_drill_refuses_the_simulators_commands_and_takes_its_own_solutions() {
     assert!(last_answer(&model).starts_with("Tell the network team"));
     assert_eq!(model.run().record().inputs.len(), before.inputs.len() + 1, "only the other cause");
 
-    for (id, _) in library::DRILLS {
+    for id in library::DRILLS {
         let steps = library::load(id).expect("it is listed").steps;
         for line in steps.iter().filter(|step| step.optional).flat_map(|step| &step.lines) {
             assert_eq!(refusal_in_drill(&line.request, Some(id)), None, "{id}: {}", line.request);

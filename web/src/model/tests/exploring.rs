@@ -39,7 +39,7 @@ fn the_strip_follows_the_run_and_a_click_adds_a_release() {
     let mut model = three_stores();
     type_line(&mut model, "pd-ctl store delete 3");
     let reports = batch(model.update(StripMsg::Open.into()).effects, Task::Releases);
-    send(&mut model, StripMsg::Reports(reports.clone()).into());
+    send(&mut model, StripMsg::Reports(reports.clone(), 0).into());
     let Work::Done(comparison) = &model.strip.work else { panic!("{:?}", model.strip.work) };
     let question = comparison.question(model.run().scenario());
     let answers = [Release::V5_4_3, Release::V8_5_8].map(|it| question.answer(it));
@@ -53,9 +53,9 @@ fn the_strip_follows_the_run_and_a_click_adds_a_release() {
     // The answer goes while the action is under way, and a late report does not bring it back.
     type_line(&mut model, "wait 5m");
     model.follow_strip();
-    send(&mut model, StripMsg::Reports(reports).into());
+    send(&mut model, StripMsg::Reports(reports, 0).into());
     assert_eq!(model.strip.work, Work::Waiting);
-    super::classroom::until(&mut model, |model| model.strip.work == Work::Playing(0));
+    super::classroom::until(&mut model, |model| model.strip.work == Work::Playing(None));
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn the_button_starts_a_failed_comparison_again() {
     for _ in 0..2 {
         let effects = model.update(StripMsg::Open.into()).effects;
         assert!(matches!(effects[0], Effect::Explore(Task::Releases, _)), "{effects:?}");
-        send(&mut model, StripMsg::Reports("failed".to_owned()).into());
+        send(&mut model, StripMsg::Reports("failed".to_owned(), 0).into());
         assert_eq!((model.follow_strip(), &model.strip.work), (None, &Work::Failed));
     }
 }

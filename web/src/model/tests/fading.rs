@@ -15,7 +15,7 @@ fn at_task(id: &str) -> Model {
 #[test]
 fn each_task_that_says_find_hides_the_picture() {
     let mut count = 0;
-    for (id, _) in library::LESSONS {
+    for id in library::LESSONS {
         let task = library::load(id).and_then(|it| it.exercise).expect("a lesson has a task");
         if task.text.en.to_lowercase().contains("find ") {
             assert!(task.is_without_picture, "{id}");

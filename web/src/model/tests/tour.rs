@@ -10,7 +10,7 @@ use crate::model::stage::StoryFrame;
 use crate::model::tour::{Next, TourMsg};
 use crate::model::viewing::ViewMsg;
 
-fn front_page() -> Model {
+pub(super) fn front_page() -> Model {
     let scenario = library::tour().find_map(library::load).expect("the tour has a first act");
     let mut model = Model::new(scenario, &[Release::V8_5_2, Release::V8_5_8]);
     model.mode = Mode::Playground;
@@ -21,7 +21,7 @@ fn front_page() -> Model {
 }
 
 /// Clicks the filled button, and returns the tenths of a second until the beat holds.
-fn click(model: &mut Model) -> usize {
+pub(super) fn click(model: &mut Model) -> usize {
     send(model, Msg::Guide(GuideMsg::Press("suggestion".to_owned(), None)));
     replay(model);
     watch(model, |model| model.next_on_tour() != Some(Next::Skip)).len()

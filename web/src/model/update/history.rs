@@ -69,7 +69,7 @@ impl Model {
 
     /// Has the run replayed to the moment that is looked at, if an inspector or a Region needs it.
     pub(crate) fn follow_past(&mut self) {
-        if self.past.has_questions() {
+        if self.past.has_questions() || self.playback.is_scrubbing() {
             return;
         }
         let has_inspector =

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim::StoreId;
 use sim::region::{Peer, PeerRole, Region};
+use sim::sorted::Order as _;
 use sim::store::{Engine, StoreStatus};
 
 use cluster_files::Snapshot;
@@ -84,7 +85,7 @@ impl Class {
         let kind =
             |peer: &Peer| (stores.engine(peer.store), peer.role, stores.availability(peer.store));
         let mut peers = region.peers.clone();
-        peers.sort_by_key(|peer| match kind(peer) {
+        peers.order_by_key(|peer| match kind(peer) {
             tikv @ (Engine::TiKv, ..) => (Some(tikv), peer.id),
             (Engine::TiFlash, ..) => (None, peer.id),
         });

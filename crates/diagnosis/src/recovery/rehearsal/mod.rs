@@ -17,6 +17,7 @@ mod order;
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim::region::{Peer, Region};
+use sim::sorted::Order as _;
 use sim::store::Engine;
 use sim::{Release, StoreId};
 
@@ -145,7 +146,7 @@ impl Cast {
             classes.entry(class).or_insert((0, region, members)).0 += 1;
         }
         let mut classes: Vec<_> = classes.into_iter().collect();
-        classes.sort_by_key(|(_, (regions, ..))| std::cmp::Reverse(*regions));
+        classes.order_by_key(|(_, (regions, ..))| std::cmp::Reverse(*regions));
         let (mut cast, mut left) = (Vec::new(), MOST_REGIONS);
         for (class, (_, region, members)) in classes {
             let (standing, _) = quorum::standing(region, |store| !stores.lives(store));
@@ -230,7 +231,7 @@ impl Runs<'_> {
     fn condition(&self, happens: impl Fn(&RegionOutcome) -> bool) -> Condition {
         let tiflash = self.class.living(Engine::TiFlash);
         let mut sets: Vec<usize> = (1..1 << tiflash.len()).collect();
-        sets.sort_by_key(|set| set.count_ones());
+        sets.order_by_key(|set| set.count_ones());
         let places = |set: usize| {
             let all = tiflash.iter().enumerate();
             all.filter(move |(at, _)| set >> at & 1 == 1).map(|(_, place)| *place)

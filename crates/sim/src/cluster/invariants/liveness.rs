@@ -2,7 +2,7 @@
 //! Nothing here is checked while a cluster runs: the sweep, which knows when the time is up, asks
 //! with [`unmet`].
 
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::{Order, SortedMap, SortedSet};
 use std::sync::Arc;
 
 use super::safety::{holes, in_words, is_in_service};
@@ -137,7 +137,7 @@ fn newest_over(
     let begins_before = |region: &Region| end.is_empty() || region.start < *end;
     let mut here: Vec<Arc<Region>> =
         regions.filter(|region| ends_after(region, start) && begins_before(region)).collect();
-    here.sort_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
+    here.order_by_key(|region| (std::cmp::Reverse(region.epoch), region.id));
     // A region is the newest somewhere in the stretch if it is where it begins, or where an other
     // ends or begins.
     let edges = here.iter().flat_map(|region| [&region.start, &region.end]);

@@ -7,7 +7,7 @@ use super::{Broken, Invariant};
 use crate::base::ids::{RegionId, StoreId};
 use crate::base::region::{Key, PeerRole, Region};
 use crate::base::release::TiflashReports;
-use crate::base::sorted::SortedSet;
+use crate::base::sorted::{Order, SortedSet};
 use crate::base::store::StoreState;
 use crate::cluster::Cluster;
 use crate::proto::event::{Event, EventKind, RecoveryStage};
@@ -73,7 +73,7 @@ fn one_voter_per_store(cluster: &Cluster, region: RegionId) -> Vec<Broken> {
         let members = peer.region().peers.iter();
         let mut stores: Vec<StoreId> =
             members.filter(|m| m.role != PeerRole::Learner).map(|m| m.store).collect();
-        stores.sort();
+        stores.order();
         if let Some(pair) = stores.windows(2).find(|pair| pair[0] == pair[1]) {
             let what = format!("region {region} has two voters on a store");
             broken.push(Broken::region(Invariant::OneVoterPerStore, region, what).on(pair[0]));
@@ -135,7 +135,7 @@ fn every_key_has_region(cluster: &Cluster) -> Option<Broken> {
 /// The stretches of keys that no range covers, in order. An empty end is unbounded.
 pub(crate) fn holes(ranges: impl Iterator<Item = (Key, Key)>) -> Vec<(Key, Key)> {
     let mut ranges: Vec<(Key, Key)> = ranges.collect();
-    ranges.sort();
+    ranges.order();
     let mut holes = Vec::new();
     let mut reached = Key::default();
     for (start, end) in ranges {
@@ -198,7 +198,7 @@ fn overlaps(cluster: &Cluster) -> Vec<[Arc<Region>; 2]> {
         .filter(|peer| checker.newest_term(peer.region_id()) <= Some(peer.term()))
         .map(|peer| peer.region().clone())
         .collect();
-    leaders.sort_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
+    leaders.order_by(|a, b| a.start.cmp(&b.start).then(a.id.cmp(&b.id)));
     let pairs = leaders.windows(2).filter(|pair| pair[0].id != pair[1].id);
     pairs
         .filter(|pair| pair[0].overlaps(&pair[1]))

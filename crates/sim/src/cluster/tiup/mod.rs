@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::Cluster;
 use crate::base::ids::{EventId, Millis, SECOND, StoreId};
-use crate::base::sorted::SortedSet;
+use crate::base::sorted::{Order, SortedSet};
 use crate::base::store::{StoreMeta, StoreState};
 use crate::pd::stores::StoreRecord;
 use crate::proto::command::PdCommand;
@@ -95,12 +95,12 @@ impl Cluster {
         };
         let mut stores: Vec<&Store> = self.stores.values().filter(is_deployed).collect();
         // Stores that have had the same address are one node: the running or the newest one.
-        stores.sort_by_key(|store| store.is_running());
+        stores.order_by_key(|store| store.is_running());
         let by_address: BTreeMap<&str, &StoreMeta> =
             stores.into_iter().map(|store| (store.meta().address.as_str(), store.meta())).collect();
         let mut found: Vec<&StoreMeta> = by_address.into_values().collect();
         found.retain(|node| nodes.includes(Role::of(node.engine), |id| has_id(node, id)));
-        found.sort_by_key(|node| node.id);
+        found.order_by_key(|node| node.id);
         found
     }
 

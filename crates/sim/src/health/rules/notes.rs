@@ -1,10 +1,9 @@
 //! Rules on what is no fault, and yet explains others or makes the next failure worse.
 
-use std::collections::BTreeSet;
-
 use super::{Case, Sink};
 use crate::base::ids::MINUTE;
 use crate::base::region::Peer;
+use crate::base::sorted::SortedSet;
 use crate::base::store::Engine;
 use crate::health::facts::Facts;
 use crate::health::finding::Code;
@@ -40,7 +39,7 @@ fn releases<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let is_mixed = |engine: Engine| {
         let stores = cluster.stores.values().filter(|it| it.meta.engine == engine);
         let versions = stores.filter(|it| !it.is_removed()).filter_map(|it| it.version);
-        versions.collect::<BTreeSet<_>>().len() > 1
+        versions.collect::<SortedSet<_>>().len() > 1
     };
     if is_mixed(Engine::TiKv) || is_mixed(Engine::TiFlash) {
         sink(Case::new(Code::MixedReleases));
@@ -53,7 +52,7 @@ fn machines<'a>(cluster: &'a Facts<'a>, sink: Sink<'_, 'a>) {
     let stores = cluster.stores.values().filter(|it| !it.is_removed());
     let tikv = stores.filter(|it| it.meta.engine == Engine::TiKv && !it.meta.address.is_empty());
     let hosts = Vec::from_iter(tikv.map(|it| (it.meta.id, host_and_port(&it.meta.address).0)));
-    let machines = BTreeSet::from_iter(hosts.iter().map(|(_, host)| host)).len();
+    let machines = SortedSet::from_iter(hosts.iter().map(|(_, host)| host)).len();
     if machines == 1 || machines == hosts.len() {
         return;
     }

@@ -38,17 +38,16 @@ impl Planner<'_> {
         }
         let overlap = self.paranoid.then(|| {
             // The check that came with the options finds more.
-            find_overlap(self.survey, &created, self.knobs.plan_resend)
+            self.knobs.decide(|release| find_overlap(self.survey, &created, release))
         });
         if let Some((peer, empty)) = overlap.flatten() {
             return Err(RecoveryError::PeerInEmptyRange { peer, empty });
         }
         let found = !created.is_empty();
         // The empty region at the very end was missing from the list that `show` prints.
-        let before_8_5_7 = matches!(self.knobs.plan_resend, PlanResend::After40s);
         for region in created {
             self.draft.affected.record(&region);
-            if !(before_8_5_7 && region.end.is_empty()) {
+            if !(region.end.is_empty() && self.knobs.is(PlanResend::After40s)) {
                 self.draft.created.push(region.id);
             }
             self.plan_of(region.peers[0].store).creates.push(region);
@@ -59,7 +58,7 @@ impl Planner<'_> {
     /// Before it looked at TiFlash, PD took a cluster without any reported region for one that has
     /// nothing to recover (pd#5044).
     fn sees_only_tikv(&self) -> bool {
-        match self.knobs.tiflash_reports {
+        match self.knobs.read() {
             TiflashReports::Skipped => true,
             TiflashReports::Collected => false,
         }
@@ -70,7 +69,7 @@ impl Planner<'_> {
     /// it for a hole on the region's other side.
     fn store_for(&self, hole: &Hole) -> Result<StoreId, RecoveryError> {
         let is_tikv = |store: &StoreId| self.engine(*store) == Some(Engine::TiKv);
-        let is_checked = match self.knobs.plan_resend {
+        let is_checked = match self.knobs.read() {
             PlanResend::After40s => !hole.end.is_empty() || hole.follows_hole,
             PlanResend::After60s => true,
         };

@@ -38,8 +38,9 @@ use std::sync::Arc;
 use crate::base::sorted::{SortedMap, SortedSet};
 
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId, WALL_CLOCK_START_MS};
+use crate::base::reading::KnobReader;
 use crate::base::release::{
-    DetectedStores, FailedStoresFrom, Knobs, OnlineRecovery, RecoveryAbort, RecoveryTimeout,
+    DetectedStores, FailedStoresFrom, OnlineRecovery, PlanResend, RecoveryAbort, RecoveryTimeout,
     TiflashReports,
 };
 use crate::base::store::{Engine, StoreState, StoreStatus};
@@ -59,7 +60,7 @@ pub const DEFAULT_TIMEOUT_S: u64 = 600;
 /// PD's unsafe recovery controller. Its state is in memory only.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnsafeRecovery {
-    knobs: Knobs,
+    knobs: KnobReader,
     stage: RecoveryStage,
     /// The round. Every plan carries it and every report repeats it.
     step: u64,
@@ -136,7 +137,7 @@ struct Setback {
 }
 
 impl UnsafeRecovery {
-    pub fn new(knobs: Knobs) -> UnsafeRecovery {
+    pub fn new(knobs: KnobReader) -> UnsafeRecovery {
         UnsafeRecovery {
             knobs,
             stage: RecoveryStage::Idle,
@@ -159,7 +160,7 @@ impl UnsafeRecovery {
     }
 
     /// Behaves like another release from now on.
-    pub fn set_knobs(&mut self, knobs: Knobs) {
+    pub fn set_knobs(&mut self, knobs: KnobReader) {
         self.knobs = knobs;
     }
 
@@ -246,18 +247,21 @@ impl UnsafeRecovery {
     /// What this release's pd-ctl makes of the command and its flags.
     fn check_flags(&self, request: RecoveryRequest<'_>) -> Result<(), Refusal> {
         self.check_online()?;
-        if request.auto_detect && self.knobs.failed_stores_from == FailedStoresFrom::Command {
+        if request.auto_detect && self.knobs.is(FailedStoresFrom::Command) {
             return Err(Refusal::UnknownFlag("--auto-detect"));
         }
         let RecoveryOptions { plan_timeout_s, disable_paranoid_check } = request.options;
-        match self.knobs.plan_resend.has_options() {
-            false if plan_timeout_s.is_some() => {
-                Err(Refusal::UnknownFlag("--plan-execution-timeout"))
-            }
-            false if disable_paranoid_check => {
-                Err(Refusal::UnknownFlag("--disable-paranoid-check"))
-            }
-            true | false => Ok(()),
+        let flag = if plan_timeout_s.is_some() {
+            "--plan-execution-timeout"
+        } else if disable_paranoid_check {
+            "--disable-paranoid-check"
+        } else {
+            return Ok(());
+        };
+        if self.knobs.decide(PlanResend::has_options) {
+            Ok(())
+        } else {
+            Err(Refusal::UnknownFlag(flag))
         }
     }
 
@@ -266,7 +270,7 @@ impl UnsafeRecovery {
     /// # Errors
     /// pd-ctl knows no such command, or it does something else that is not modelled.
     pub fn check_online(&self) -> Result<(), Refusal> {
-        match self.knobs.online_recovery {
+        match self.knobs.read() {
             OnlineRecovery::Absent => Err(Refusal::NoOnlineRecovery),
             OnlineRecovery::Experiment => Err(Refusal::RecoveryNotModelled),
             OnlineRecovery::Staged => Ok(()),
@@ -301,7 +305,7 @@ impl UnsafeRecovery {
             options: request.options,
             lost: Lost { named, alive, detection },
             deadline: Millis(now.0.saturating_add(timeout_ms)),
-            ..UnsafeRecovery::new(self.knobs)
+            ..UnsafeRecovery::new(self.knobs.clone())
         };
         self.enter(now, RecoveryStage::CollectReport, SortedMap::new(), cause, events);
         tombstones
@@ -309,7 +313,7 @@ impl UnsafeRecovery {
 
     /// The stores whose reports this recovery waits for.
     fn relied_upon(&self, stores: &StoreTable) -> SortedSet<StoreId> {
-        let reports = |engine| match self.knobs.tiflash_reports {
+        let reports = |engine| match self.knobs.read() {
             TiflashReports::Skipped => engine == Engine::TiKv,
             TiflashReports::Collected => true,
         };
@@ -325,7 +329,7 @@ impl UnsafeRecovery {
     /// report of an earlier run that comes late can be taken for one of this.
     /// PD (pd#10641): `nextRecoveryStep`, which counts on from the time in nanoseconds.
     fn number_before(&self, now: Millis) -> u64 {
-        match self.knobs.recovery_abort {
+        match self.knobs.read() {
             RecoveryAbort::Absent => 0,
             RecoveryAbort::Offered => self.step.max((WALL_CLOCK_START_MS + now.0) * 1_000_000),
         }
@@ -337,7 +341,7 @@ impl UnsafeRecovery {
     /// This release's pd-ctl cannot, or nothing runs.
     pub fn check_abort(&self) -> Result<(), Refusal> {
         self.check_online()?;
-        match self.knobs.recovery_abort {
+        match self.knobs.read() {
             RecoveryAbort::Absent => Err(Refusal::NoAbort),
             RecoveryAbort::Offered if self.stage.is_running() => Ok(()),
             RecoveryAbort::Offered => Err(Refusal::NoRecoveryRunning),
@@ -357,7 +361,7 @@ impl UnsafeRecovery {
     /// Milliseconds after which a plan is sent again to a store that has not reported.
     fn plan_timeout_ms(&self) -> u64 {
         let chosen = self.options.plan_timeout_s.map(|seconds| seconds.saturating_mul(SECOND));
-        chosen.unwrap_or(self.knobs.plan_resend.interval_ms())
+        chosen.unwrap_or_else(|| self.knobs.decide(PlanResend::interval_ms))
     }
 
     /// Takes note of a store heartbeat, with what the store reports, and gives the plan that is to
@@ -391,9 +395,9 @@ impl UnsafeRecovery {
     /// (pd#5753). Such rounds follow the periodic heartbeats here: at the speed of the network,
     /// they would fill the history of a run.
     fn is_refused_in_each_round(&self) -> bool {
-        self.knobs.detected_stores == DetectedStores::Withheld
-            && self.lost.detection == Detection::Auto
+        self.lost.detection == Detection::Auto
             && self.stage != RecoveryStage::ExitForceLeader
+            && self.knobs.is(DetectedStores::Withheld)
     }
 
     /// Collects what the heartbeat brings; with the last report, goes on to the next stage.
@@ -456,7 +460,7 @@ impl UnsafeRecovery {
             survey: &survey,
             lost: &self.lost,
             stores: env.stores,
-            knobs: self.knobs,
+            knobs: &self.knobs,
             paranoid: !self.options.disable_paranoid_check,
             draft: Draft::default(),
         };
@@ -573,7 +577,7 @@ impl UnsafeRecovery {
     /// leaders are being left already: PD keeps the error and waits for the missing reports
     /// (pd#6107). PD 6.5.0: `HandleErr`.
     fn ends_at_timeout(&self) -> bool {
-        match self.knobs.recovery_timeout {
+        match self.knobs.read() {
             RecoveryTimeout::Ignored => self.stage == RecoveryStage::ExitForceLeader,
             RecoveryTimeout::Kept => true,
         }

@@ -7,8 +7,9 @@ use super::lost::{Detection, Lost, Quorum};
 use super::select::select_leader;
 use super::survey::{Reported, Survey};
 use crate::base::ids::{RegionId, StoreId, TableId};
+use crate::base::reading::KnobReader;
 use crate::base::region::{Key, Peer, PeerRole, Region};
-use crate::base::release::{DetectedStores, FailedStoresFrom, Knobs, OrphanedPeers};
+use crate::base::release::{DetectedStores, FailedStoresFrom, OrphanedPeers};
 use crate::base::store::Engine;
 use crate::pd::stores::{IdAllocator, StoreTable};
 use crate::proto::event::RecoveryStage;
@@ -33,7 +34,7 @@ pub(super) struct Planner<'a> {
     pub(super) survey: &'a Survey<'a>,
     pub(super) lost: &'a Lost,
     pub(super) stores: &'a StoreTable,
-    pub(super) knobs: Knobs,
+    pub(super) knobs: &'a KnobReader,
     /// Whether an empty region may only be created where no peer has keys.
     pub(super) paranoid: bool,
     pub(super) draft: Draft,
@@ -200,12 +201,10 @@ impl Planner<'_> {
 
     /// With `--auto-detect` no failed stores are named: those of the region's failed peers.
     fn detected_stores(&self, region: &Region) -> Vec<StoreId> {
-        match (self.lost.detection, self.knobs.detected_stores) {
-            (Detection::Named, _) | (Detection::Auto, DetectedStores::Withheld) => Vec::new(),
-            (Detection::Auto, DetectedStores::Sent) => {
-                self.failed_peers(region).iter().map(|peer| peer.store).collect()
-            }
+        if self.lost.detection == Detection::Named || self.knobs.is(DetectedStores::Withheld) {
+            return Vec::new();
         }
+        self.failed_peers(region).iter().map(|peer| peer.store).collect()
     }
 
     /// Each force leader demotes the failed voters of its region. A region without a force leader,
@@ -265,34 +264,29 @@ impl Planner<'_> {
         if self.lost.can_elect_leader(region, Quorum::Incoming) {
             return Vec::new();
         }
-        let orphaned = |peer: &Peer| match self.knobs.orphaned_peers {
-            OrphanedPeers::Ignore => false,
-            OrphanedPeers::List => self.survey.is_orphan(region.id, peer),
+        let is_orphaned = |peer: &Peer| {
+            self.survey.is_orphan(region.id, peer) && self.knobs.is(OrphanedPeers::List)
         };
-        let counts = |peer: &&Peer| match (self.knobs.failed_stores_from, peer.role) {
-            (FailedStoresFrom::AllPeers, _) => true,
-            (FailedStoresFrom::Command | FailedStoresFrom::Voters, role) => match role {
-                PeerRole::Voter | PeerRole::IncomingVoter => true,
-                PeerRole::Learner | PeerRole::DemotingVoter => false,
-            },
+        let listed = |peer: &&Peer| self.lost.has_failed(peer) || is_orphaned(peer);
+        let counts = |peer: &&Peer| match peer.role {
+            PeerRole::Voter | PeerRole::IncomingVoter => true,
+            PeerRole::Learner | PeerRole::DemotingVoter => {
+                self.knobs.is(FailedStoresFrom::AllPeers)
+            }
         };
-        let listed = |peer: &&Peer| self.lost.has_failed(peer) || orphaned(peer);
-        region.peers.iter().filter(counts).filter(listed).copied().collect()
+        region.peers.iter().filter(listed).filter(counts).copied().collect()
     }
 
     /// The learners [`Planner::failed_peers`] passes over because of [`OrphanedPeers::Ignore`].
     fn ignored_orphans(&self, region: &Region) -> Vec<Peer> {
-        match self.knobs.orphaned_peers {
-            OrphanedPeers::List => return Vec::new(),
-            OrphanedPeers::Ignore if self.lost.can_elect_leader(region, Quorum::Incoming) => {
-                return Vec::new();
-            }
-            OrphanedPeers::Ignore => {}
+        if self.lost.can_elect_leader(region, Quorum::Incoming) {
+            return Vec::new();
         }
         let passed_over = |peer: &&Peer| {
             peer.role == PeerRole::Learner
                 && !self.lost.has_failed(peer)
                 && self.survey.is_orphan(region.id, peer)
+                && self.knobs.is(OrphanedPeers::Ignore)
         };
         region.peers.iter().filter(passed_over).copied().collect()
     }
@@ -302,7 +296,9 @@ impl Planner<'_> {
     }
 
     fn leader_for(&self, region: &Region) -> Reported<'_> {
-        select_leader(self.survey.peers(region.id), self.stores, self.knobs.leader_choice)
+        let chosen = |choice| select_leader(self.survey.peers(region.id), self.stores, choice);
+        self.knobs
+            .decide(chosen)
             .expect("a region is among the newest because some peer reported it")
     }
 

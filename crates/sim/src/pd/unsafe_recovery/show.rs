@@ -22,7 +22,7 @@ impl UnsafeRecovery {
     /// and takes effect with the next store heartbeat.
     pub fn show(&self, now: Millis) -> Vec<StageOutput> {
         if self.stage == RecoveryStage::Idle {
-            let info = stage_info(self.stage, self.knobs.show_words).to_owned();
+            let info = stage_info(self.stage, self.knobs.shown().show_words).to_owned();
             return vec![StageOutput { info, ..StageOutput::default() }];
         }
         let mut output = self.outputs.clone();
@@ -72,7 +72,7 @@ impl UnsafeRecovery {
     }
 
     fn headline(&self, stage: RecoveryStage, error: Option<&RecoveryError>) -> String {
-        let words = self.knobs.show_words;
+        let words = self.knobs.shown().show_words;
         let info = stage_info(stage, words);
         match (stage, words) {
             (RecoveryStage::CollectReport, ShowWords::OneString) => {
@@ -87,15 +87,15 @@ impl UnsafeRecovery {
     }
 
     fn trigger_line(&self, error: &RecoveryError) -> String {
-        let text = error_text(error, self.knobs.show_words);
-        match self.knobs.show_words {
+        let text = error_text(error, self.knobs.shown().show_words);
+        match self.knobs.shown().show_words {
             ShowWords::OneString => text,
             ShowWords::Details | ShowWords::Capitals => format!("triggered by error: {text}"),
         }
     }
 
     fn collect_lines(&self) -> Vec<String> {
-        let stores = match self.knobs.show_words {
+        let stores = match self.knobs.shown().show_words {
             ShowWords::OneString => None,
             ShowWords::Details | ShowWords::Capitals => Some(self.failed_stores_line()),
         };
@@ -108,7 +108,7 @@ impl UnsafeRecovery {
     }
 
     fn failed_stores_line(&self) -> String {
-        let failed = match self.knobs.show_words {
+        let failed = match self.knobs.shown().show_words {
             ShowWords::OneString | ShowWords::Details => "failed",
             ShowWords::Capitals => "Failed",
         };

@@ -1,7 +1,7 @@
 //! What the reports of all alive stores say together: the newest version of each region, arranged
 //! by range, and the members that no store reported.
 
-use crate::base::sorted::{SortedMap, SortedSet};
+use crate::base::sorted::{Order, SortedMap, SortedSet};
 use std::cmp::Reverse;
 use std::ops::Bound;
 
@@ -11,7 +11,7 @@ use crate::base::region::{Key, Peer, Region};
 use crate::proto::message::{PeerReport, StoreReport};
 
 /// One peer's report and the store it came from.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Reported<'a> {
     pub(super) store: StoreId,
     pub(super) report: &'a PeerReport,
@@ -55,7 +55,7 @@ impl<'a> Survey<'a> {
             .map(|item| (item.region().id, orphans_of(item.region(), &peers, lost)))
             .filter(|(_, orphans)| !orphans.is_empty());
         let orphans = SortedMap::from_iter(orphans);
-        newest.sort_by_key(|item| Reverse(item.region().epoch));
+        newest.order_by_key(|item| Reverse(item.region().epoch));
         let mut tree = NewestTree::default();
         newest.into_iter().for_each(|item| tree.insert(item));
         Survey { peers, newest: tree, orphans }

@@ -1,6 +1,7 @@
 //! One connection task and its queue. TiKV: `raft_client.rs:{start, maybe_backoff, Queue}`.
 
 use crate::base::ids::{EventId, Millis, RegionId, SECOND, StoreId};
+use crate::base::reading::KnobReader;
 use crate::base::release::{Connections, Reconnect};
 use crate::proto::message::GetStoreError;
 use crate::world::event_queue::ConnectionTimer;
@@ -119,12 +120,13 @@ impl Connection {
 
     /// How long the task sleeps before its next pass: not at all before the first, nor if the last
     /// one took longer than the sleep would. TiKV: `raft_client.rs:maybe_backoff`.
-    pub(super) fn pause(&mut self, now: Millis, reconnect: Reconnect) -> Option<u64> {
-        let pause = match reconnect {
+    pub(super) fn pause(&mut self, now: Millis, knobs: &KnobReader) -> Option<u64> {
+        let last_wake = self.last_wake?;
+        let pause = knobs.decide(|reconnect| match reconnect {
             Reconnect::Growing => BACKOFF_STEP_MS * self.passes.min(MAX_STEPS),
             Reconnect::FiveSeconds => BACKOFF_MS,
-        };
-        if pause < now.since(self.last_wake?) {
+        });
+        if pause < now.since(last_wake) {
             self.passes = 0;
             return None;
         }

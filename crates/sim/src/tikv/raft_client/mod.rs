@@ -19,7 +19,7 @@ pub use metrics::{ClientMetrics, FailureType, ResolveCounts};
 pub use resolver::{Entry, REFRESH_MS, Resolution, ResolverCache};
 
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, RegionId, SECOND, StoreId};
-use crate::base::release::{NotFound, TombstoneAnswer};
+use crate::base::release::{NotFound, RaftQueue, TombstoneAnswer};
 use crate::proto::event::{EventKind, ResolveVerdict, Subject};
 use crate::proto::message::GetStoreError;
 use crate::world::context::Context;
@@ -133,13 +133,15 @@ impl RaftClient {
         if self.is_paused(target) {
             return out.push(undelivered(&envelope));
         }
-        let connections = ConnectionId::number(ctx.knobs.connections, ctx.cores);
+        let connections = ctx.knobs.decide(|it| ConnectionId::number(it, ctx.cores));
         let id = ConnectionId::of(envelope.region, target, connections);
         match self.connections.get_mut(&id) {
             Some(Connection { phase: Phase::Established { .. }, .. }) => {
                 transmit(self.store, envelope, ctx, out);
             }
-            Some(connection) if connection.queued() < ctx.knobs.raft_queue.capacity() => {
+            Some(connection)
+                if ctx.knobs.decide(|it: RaftQueue| connection.queued() < it.capacity()) =>
+            {
                 connection.queue.push(envelope);
             }
             Some(_) => {
@@ -172,7 +174,7 @@ impl RaftClient {
     /// TiKV: `raft_client.rs:start`.
     fn next_pass(&mut self, id: ConnectionId, ctx: &mut Context) {
         let connection = self.connection(id);
-        match connection.pause(ctx.now, ctx.knobs.reconnect) {
+        match connection.pause(ctx.now, &ctx.knobs) {
             Some(pause) => {
                 connection.phase = Phase::BackingOff { until: ctx.now.after(pause) };
                 self.arm(id, pause, ctx);
@@ -236,7 +238,7 @@ impl RaftClient {
         // Up to 6.1.6 PD answered for an unknown store with a gRPC error, which TiKV's PD client
         // takes for a lost PD leader: it asks ten times. All other lookups of this store wait
         // meanwhile.
-        if let Some(attempt) = self.worker.again(error, ctx.knobs.unknown_store_reply) {
+        if let Some(attempt) = self.worker.again(error, &ctx.knobs) {
             let error = error.expect("what PD has answered is not asked again");
             let (store, target) = (self.store, asker.target);
             let record = ctx.events.latest(Subject::Record(target));
@@ -273,7 +275,7 @@ impl RaftClient {
         out: &mut Vec<ClientEvent>,
     ) {
         let (store, target) = (self.store, id.target);
-        self.metrics.count_failed(error, ctx.knobs.tombstone);
+        self.metrics.count_failed(error, ctx.knobs.shown().tombstone);
         let verdict = self.verdict(target, error, ctx);
         let connection = self.connection(id);
         connection.failures += 1;
@@ -293,7 +295,7 @@ impl RaftClient {
             self.blacklist.insert(target);
             return;
         }
-        if error == GetStoreError::NotFound && ctx.knobs.not_found == NotFound::Refresh {
+        if error == GetStoreError::NotFound && ctx.knobs.is(NotFound::Refresh) {
             out.push(ClientEvent::StoreUnknown { target, cause });
         }
         // The loop looks neither at the queue nor at the regions' members. It goes on every 5 s,
@@ -315,13 +317,13 @@ impl RaftClient {
     /// requests that the knobs' variants name.
     fn verdict(&mut self, target: StoreId, error: GetStoreError, ctx: &Context) -> ResolveVerdict {
         match error {
-            GetStoreError::Tombstone => match ctx.knobs.tombstone {
+            GetStoreError::Tombstone => ctx.knobs.decide(|answer| match answer {
                 TombstoneAnswer::Retry => ResolveVerdict::RetryLoud,
                 TombstoneAnswer::RemovedText | TombstoneAnswer::Typed => {
                     ResolveVerdict::Blacklisted
                 }
-            },
-            GetStoreError::NotFound => match ctx.knobs.not_found {
+            }),
+            GetStoreError::NotFound => match ctx.knobs.read() {
                 NotFound::Retry => ResolveVerdict::RetryLoud,
                 NotFound::Blacklist => ResolveVerdict::Blacklisted,
                 NotFound::RetryAndWarn | NotFound::Refresh => self.warn(target, ctx.now),

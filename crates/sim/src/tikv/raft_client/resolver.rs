@@ -8,6 +8,7 @@ use crate::base::sorted::SortedMap;
 use std::collections::VecDeque;
 
 use crate::base::ids::{Millis, SECOND, StoreId};
+use crate::base::reading::KnobReader;
 use crate::base::release::UnknownStoreReply;
 use crate::proto::message::GetStoreError;
 use crate::world::event_queue::ConnectionTimer;
@@ -113,10 +114,10 @@ impl Worker {
     pub(super) fn again(
         &mut self,
         error: Option<GetStoreError>,
-        reply: UnknownStoreReply,
+        knobs: &KnobReader,
     ) -> Option<u64> {
         let fails_in_grpc = match error {
-            Some(GetStoreError::NotFound) => reply == UnknownStoreReply::GrpcError,
+            Some(GetStoreError::NotFound) => knobs.is(UnknownStoreReply::GrpcError),
             // One that is unreachable has been tried for `PD_PATIENCE_MS` already.
             Some(GetStoreError::Unreachable | GetStoreError::Tombstone) | None => false,
         };
@@ -166,7 +167,10 @@ mod tests {
         assert_eq!(worker.next(), Some(asker(2)));
         worker.ask(asker(2));
         assert_eq!(worker.next(), None);
-        assert_eq!(worker.again(None, UnknownStoreReply::Header), None);
+        assert_eq!(
+            worker.again(None, &KnobReader::new(crate::base::release::Release::V6_1_7.knobs())),
+            None
+        );
         assert_eq!(worker.next(), Some(asker(3)));
     }
 
@@ -175,10 +179,15 @@ mod tests {
         let mut worker = Worker::default();
         let unknown = Some(GetStoreError::NotFound);
         worker.ask(asker(4));
-        assert_eq!(worker.again(unknown, UnknownStoreReply::Header), None);
+        assert_eq!(
+            worker.again(unknown, &KnobReader::new(crate::base::release::Release::V6_1_7.knobs())),
+            None
+        );
         worker.ask(asker(4));
-        let tries: Vec<u64> =
-            std::iter::from_fn(|| worker.again(unknown, UnknownStoreReply::GrpcError)).collect();
+        let tries: Vec<u64> = std::iter::from_fn(|| {
+            worker.again(unknown, &KnobReader::new(crate::base::release::Release::V6_1_6.knobs()))
+        })
+        .collect();
         assert_eq!(tries, (1..10).collect::<Vec<u64>>());
         assert!(!worker.is_asking(asker(4)));
     }

@@ -10,7 +10,7 @@ const ME: StoreId = StoreId(1);
 const GONE: StoreId = StoreId(4);
 
 fn context(knobs: Knobs) -> Context {
-    Context::new(knobs, &Setup::default(), 1)
+    Context::new(crate::base::reading::KnobReader::new(knobs), &Setup::default(), 1)
 }
 
 fn message(region: u64, to: StoreId) -> Box<Envelope> {

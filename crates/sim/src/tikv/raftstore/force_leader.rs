@@ -13,6 +13,7 @@ use super::peer::{ELECTION_TICKS, Outbox, PeerFsm};
 use crate::base::ids::{EventId, MINUTE, Millis, PeerId, StoreId};
 use crate::base::region::PeerRole;
 use crate::base::release::ForcedCommit;
+use crate::base::sorted::Order;
 use crate::proto::event::{EventKind, ForceLeaderRefusal, Subject, VoteFault};
 use crate::world::context::Context;
 
@@ -184,7 +185,7 @@ impl PeerFsm {
             .collect();
         let mut votes: Vec<(PeerId, bool)> =
             raft.prs().votes().iter().map(|(id, granted)| (PeerId(*id), *granted)).collect();
-        votes.sort();
+        votes.order();
         // A vote from a store declared failed means that it is alive. The peer itself may be a
         // learner.
         let fault = |(id, granted): &(PeerId, bool)| match (expected.contains(id), *granted) {
@@ -258,18 +259,18 @@ impl PeerFsm {
     fn force_commit(&mut self, ctx: &Context) {
         let Some(state) = &self.force_leader else { return };
         let raft = &self.node.raft;
-        let counts = |role| match ctx.knobs.forced_commit {
-            ForcedCommit::AllPeers => true,
-            ForcedCommit::VotersOnly => role != PeerRole::Learner,
-        };
-        let replicated = self
-            .region()
-            .peers
-            .iter()
-            .filter(|peer| counts(peer.role) && !state.failed.contains(&peer.store))
-            .filter_map(|peer| raft.prs().get(peer.id.0))
-            .map(|progress| progress.matched)
-            .fold(raft.raft_log.persisted, u64::min);
+        let replicated = ctx.knobs.decide(|forced_commit| {
+            let counts = |role| match forced_commit {
+                ForcedCommit::AllPeers => true,
+                ForcedCommit::VotersOnly => role != PeerRole::Learner,
+            };
+            let peers = self.region().peers.iter();
+            peers
+                .filter(|peer| counts(peer.role) && !state.failed.contains(&peer.store))
+                .filter_map(|peer| raft.prs().get(peer.id.0))
+                .map(|progress| progress.matched)
+                .fold(raft.raft_log.persisted, u64::min)
+        });
         // As in Raft, a leader commits only entries of its own term, and all before them (Raft
         // §5.4.2).
         let in_this_term = raft.raft_log.term(replicated).is_ok_and(|term| raft.term <= term);

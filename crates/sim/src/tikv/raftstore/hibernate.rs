@@ -124,14 +124,14 @@ impl PeerFsm {
     /// where the others are down. TiKV: `hibernate_state.rs:maybe_hibernate`.
     fn suffice(&self, ctx: &Context, holds: impl Fn(PeerId) -> bool) -> bool {
         let members = || self.region().peers.iter().map(|peer| peer.id);
-        match ctx.knobs.down_members {
-            DownMembers::KeepAwake => members().all(holds),
+        ctx.knobs.decide(|down_members| match down_members {
+            DownMembers::KeepAwake => members().all(&holds),
             DownMembers::LeftOut => {
                 let those = members().filter(|peer| holds(*peer)).map(|peer| peer.0).collect();
                 members().all(|peer| holds(peer) || self.down.contains(&peer))
                     && self.node.raft.prs().has_quorum(&those)
             }
-        }
+        })
     }
 
     /// Asks the members that have not agreed yet. TiKV: `quorum_agree_to_hibernate`.

@@ -440,9 +440,6 @@ impl PeerFsm {
     /// behind the log does not count, and a new one, which has nothing, keeps them all
     /// (tikv#18872). The member gets the next one, which has the same end if clients go on writing.
     fn cancel_outdated_snapshots(&mut self, ctx: &mut Context) {
-        if ctx.knobs.snapshot_cancel == SnapshotCancel::WhenLogIsCut {
-            return;
-        }
         let truncated = self.first_index() - 1;
         let members = self.node.raft.prs().iter();
         let counts = |matched: &u64| *matched == 0 || truncated <= *matched;
@@ -452,7 +449,7 @@ impl PeerFsm {
         for peer in &region.peers {
             let progress = self.node.raft.prs().get(peer.id.0);
             let making = progress.map_or(0, |progress| progress.pending_snapshot);
-            if making == 0 || reached <= making + 1 {
+            if making == 0 || reached <= making + 1 || ctx.knobs.is(SnapshotCancel::WhenLogIsCut) {
                 continue;
             }
             ctx.queue.cancel_snapshot(region.id, peer.id);

@@ -10,6 +10,7 @@ use super::proposal::Proposal;
 use super::storage::conf_state;
 use crate::base::ids::{PeerId, RegionId, StoreId, TableId};
 use crate::base::region::Region;
+use crate::base::sorted::Order;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RaftRole {
@@ -158,7 +159,7 @@ impl PeerFsm {
             &mut raft.learners,
             &mut raft.learners_next,
         ] {
-            ids.sort();
+            ids.order();
         }
         conf_state(self.region()) == ConfState { auto_leave: false, ..raft }
     }
@@ -216,7 +217,7 @@ impl PeerFsm {
                 paused: progress.is_paused(),
             })
             .collect();
-        all.sort_by_key(|progress| progress.peer);
+        all.order_by_key(|progress| progress.peer);
         all
     }
 }

@@ -300,22 +300,22 @@ impl PeerFsm {
         let members = self.region().clone();
         for member in members.peers.iter().filter(|m| failed.iter().any(|peer| peer.id == m.id)) {
             let member = *member;
-            match (member.role, ctx.knobs.learners_on_demotion) {
-                (PeerRole::Voter, _) => {
+            match member.role {
+                PeerRole::Voter => {
                     changes
                         .push(PeerChange::AddLearner(Peer { role: PeerRole::Learner, ..member }));
                 }
-                (PeerRole::Learner, LearnersOnDemotion::Remove) => {
+                PeerRole::Learner if ctx.knobs.is(LearnersOnDemotion::Remove) => {
                     changes.push(PeerChange::Remove(member));
                 }
                 // Up to 8.5.4 TiKV passes over a learner on a failed store. It stays a member for
                 // ever, and its TiFlash replica is never replaced: tikv#18440.
-                (PeerRole::Learner, LearnersOnDemotion::Keep) => {
+                PeerRole::Learner => {
                     let lost = ctx.events.latest(Subject::Process(member.store));
                     let causes = plan.into_iter().chain(lost);
                     ctx.emit(EventKind::LearnerSkipped { region, peer: member }, causes);
                 }
-                (PeerRole::IncomingVoter | PeerRole::DemotingVoter, _) => {}
+                PeerRole::IncomingVoter | PeerRole::DemotingVoter => {}
             }
         }
         // A learner can be force leader, where no voter is left. The region needs a voter to go on.
@@ -347,7 +347,7 @@ impl PeerFsm {
         // itself has left a joint state that is to be ended.
         if *after_exit {
             let failed = failed.clone();
-            self.work = match ctx.knobs.residual_joint {
+            self.work = match ctx.knobs.read() {
                 ResidualJoint::NeverReports => Some(Work::Stuck),
                 ResidualJoint::Reports => None,
             };

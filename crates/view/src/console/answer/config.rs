@@ -1,13 +1,12 @@
 //! PD's configuration as pd-ctl prints it. Only the settings that the simulation has are listed.
 
-use std::collections::BTreeSet;
-
 use commands::{ConfigQuery, bundle_json, rule_json};
 use serde_json::{Value, json};
 use sim::Cluster;
 use sim::placement::{Rule, RuleBundle, RuleGroup};
 use sim::release::{AnswerWords, PdCommands};
 use sim::setting::{ONE, SchedulerKind};
+use sim::sorted::SortedSet;
 
 use super::pd::{group_json, replication_json};
 use super::pretty;
@@ -32,7 +31,7 @@ pub(super) fn answer(cluster: &Cluster, query: &ConfigQuery) -> Result<String, S
             json!({"id": pd.cluster_id(), "max_peer_count": cluster.setup().max_replicas})
         }
         ConfigQuery::Labels => {
-            let all: BTreeSet<_> = pd.stores().values().flat_map(labels).collect();
+            let all: SortedSet<_> = pd.stores().values().flat_map(labels).collect();
             list_or_null(all.iter().map(|(key, value)| json!({"key": key, "value": value})))
         }
         ConfigQuery::EvictLeader => evict_leader(cluster)?,

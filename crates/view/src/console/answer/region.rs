@@ -10,6 +10,7 @@ use sim::pd::region_check::RegionCheck;
 use sim::pd::region_tree::RegionInfo;
 use sim::region::{Key, Peer, PeerRole};
 use sim::release::AnswerWords;
+use sim::sorted::Order;
 use sim::{Cluster, Refusal, RegionId, StoreId};
 
 /// `pd-ctl region`: every region in PD's cache.
@@ -34,7 +35,7 @@ pub fn regions_by_key(cluster: &Cluster) -> String {
 
 fn in_order(cluster: &Cluster) -> Vec<&RegionInfo> {
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    regions.sort_by(|a, b| a.region.start.cmp(&b.region.start));
+    regions.order_by(|a, b| a.region.start.cmp(&b.region.start));
     regions
 }
 
@@ -60,7 +61,7 @@ pub fn top_regions(cluster: &Cluster, top: Top, count: u64) -> String {
         Top::Version => info.epoch().version,
     };
     let mut regions: Vec<&RegionInfo> = cluster.pd().regions().collect();
-    regions.sort_by_key(|info| Reverse(much(info)));
+    regions.order_by_key(|info| Reverse(much(info)));
     list(cluster, regions.into_iter().take(usize::try_from(count).unwrap_or(usize::MAX)))
 }
 

@@ -2,7 +2,7 @@
 //! TiDB: `pkg/executor/infoschema_reader.go`, `pkg/executor/show.go`.
 
 use serde_json::json;
-use sim::sorted::SortedSet;
+use sim::sorted::{Order, SortedSet};
 use std::cmp::Ordering;
 
 use commands::{Comparison, Select};
@@ -63,7 +63,7 @@ pub fn select(cluster: &Cluster, select: &Select) -> Result<String, String> {
     }
     if let Some((column, is_descending)) = select.order {
         let is_number = columns[column].1;
-        rows.sort_by(|a, b| {
+        rows.order_by(|a, b| {
             let found = compare(&a[column], &b[column], is_number);
             if is_descending { found.reverse() } else { found }
         });

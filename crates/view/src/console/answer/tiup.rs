@@ -1,6 +1,7 @@
 //! What TiUP prints: the table of `display`, and the main lines of its other commands.
 
 use commands::words::List;
+use sim::sorted::Order;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
 use sim::{Cluster, PdMemberId, Refusal};
@@ -47,7 +48,7 @@ pub(super) fn display(cluster: &Cluster, selected: &Nodes) -> String {
         rows.push([TIDB_ID, "tidb", host, "4000/10080", "Up", "-", "/tidb/1"].map(str::to_owned));
     }
     let mut nodes = cluster.tiup_nodes(selected);
-    nodes.sort_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
+    nodes.order_by_key(|node| (Role::of(node.engine), host_and_port(&node.address)));
     rows.extend(nodes.iter().map(|node| row(cluster, node)));
     let mut text = draw(&rows);
     let is_tombstone = |node: &StoreMeta| {

@@ -1,6 +1,6 @@
 //! A log in which lines that repeat are folded into one entry.
 
-use sim::sorted::SortedMap;
+use sim::sorted::{Order, SortedMap};
 
 use sim::event::ResolveVerdict;
 use sim::message::GetStoreError;
@@ -123,9 +123,9 @@ impl FoldedLog {
                 found.push(group);
             }
         }
-        found.sort_by_key(|group| std::cmp::Reverse(group.last));
+        found.order_by_key(|group| std::cmp::Reverse(group.last));
         found.truncate(limit);
-        found.sort_by_key(|group| group.first);
+        found.order_by_key(|group| group.first);
         found
     }
 }

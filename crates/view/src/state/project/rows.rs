@@ -1,6 +1,6 @@
 //! The matrix: lanes, rows and the cells where they cross.
 
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{Order, SortedMap, SortedSet};
 use std::rc::Rc;
 
 use sim::disk::DiskSpace;
@@ -50,7 +50,7 @@ fn lanes(cluster: &Cluster) -> Vec<Lane> {
             zones.push(lane.zone.clone());
         }
     }
-    lanes.sort_by_key(|lane| {
+    lanes.order_by_key(|lane| {
         let zone = zones.iter().position(|zone| *zone == lane.zone);
         (zone, lane.engine, lane.store)
     });
@@ -189,7 +189,7 @@ impl Cache {
     /// By table, then by key; each row with its place in its table.
     fn sort(&mut self) -> Rc<[Rc<RegionRow>]> {
         let mut order: Vec<&mut Kept> = self.rows.values_mut().collect();
-        order.sort_by(|a, b| {
+        order.order_by(|a, b| {
             (a.row.hue, &a.start, a.row.region).cmp(&(b.row.hue, &b.start, b.row.region))
         });
         let mut last: Option<Rc<RegionRow>> = None;

@@ -106,7 +106,7 @@ fn create(newest: &[Given], all: &[Given], paranoid: bool) -> Result<usize, Stri
         survey: &survey,
         lost: &lost,
         stores: &stores,
-        knobs: Release::Master.knobs(),
+        knobs: &crate::base::reading::KnobReader::new(Release::Master.knobs()),
         paranoid,
         draft: Draft::default(),
     };

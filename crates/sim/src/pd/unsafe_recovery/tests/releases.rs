@@ -2,11 +2,13 @@
 //! the controller does.
 
 use super::*;
-use crate::base::release::{LeaderChoice, PlanResend, RecoveryAbort, ShowWords, TiflashReports};
+use crate::base::release::{
+    Knobs, LeaderChoice, PlanResend, RecoveryAbort, ShowWords, TiflashReports,
+};
 
 fn pd_with(knobs: Knobs, tikv: &[u64], tiflash: &[u64]) -> TestPd {
     let mut pd = TestPd::new(Release::V8_5_8, tikv, tiflash);
-    pd.recovery = UnsafeRecovery::new(knobs);
+    pd.recovery = UnsafeRecovery::new(crate::base::reading::KnobReader::new(knobs));
     pd
 }
 

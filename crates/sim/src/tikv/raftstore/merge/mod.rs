@@ -198,10 +198,10 @@ impl PeerFsm {
             let me = self.id();
             self.merging.want_rollback.insert(me);
             let forced = self.force_leader.is_some();
-            let may_propose = match ctx.knobs.forced_proposals {
+            let may_propose = ctx.knobs.decide(|proposals| match proposals {
                 ForcedProposals::MembershipOnly => !forced && self.quorum_wants_rollback(),
                 ForcedProposals::RollbackMergeToo => forced || self.quorum_wants_rollback(),
-            };
+            });
             if may_propose && !self.awaits_new_epoch() {
                 let epoch = self.region().epoch;
                 let entry = Proposal::RollbackMerge(RollbackMerge { epoch, commit });

@@ -1,0 +1,107 @@
+//! How a cluster reads its knobs, and which other knobs would have led to the same run.
+//!
+//! Most runs meet few of the behaviors in which releases differ. So a cluster never takes a knob's
+//! value and leaves: it says what it decides by it, and the other values are tried on that decision
+//! too. Those that have agreed every time stay in [`AlikeKnobs`], and a comparison of releases need
+//! not play them. Ask as late and as narrowly as possible, since each disagreement costs it a play.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU8, Ordering};
+
+use crate::base::release::{Behavior, Knob, Knobs};
+
+/// A set of one knob's values, with a bit for each.
+type Values = u8;
+
+/// The knobs of a cluster. Its parts have clones, which share what has been read.
+#[derive(Clone, Debug)]
+pub struct KnobReader {
+    knobs: Knobs,
+    /// By knob, the values that would have decided something differently.
+    differing: Arc<[AtomicU8]>,
+}
+
+/// All knobs with which a run would have gone the same way, but for words on the screen.
+#[derive(Clone, Debug)]
+pub struct AlikeKnobs {
+    differing: Vec<Values>,
+}
+
+impl AlikeKnobs {
+    pub fn contains(&self, knobs: &Knobs) -> bool {
+        let mut all = Knob::ALL.iter().zip(&self.differing);
+        all.all(|(knob, differing)| differing & (1 << knob.get(knobs)) == 0)
+    }
+}
+
+impl KnobReader {
+    pub fn new(knobs: Knobs) -> KnobReader {
+        KnobReader { knobs, differing: Knob::ALL.iter().map(|_| AtomicU8::new(0)).collect() }
+    }
+
+    /// Decides by the cluster's value of a behavior. `decision` must change nothing, because it
+    /// is also called with the other values.
+    pub fn decide<B: Behavior, R: PartialEq>(&self, decision: impl Fn(B) -> R) -> R {
+        const { assert!(B::ALL.len() <= Values::BITS as usize) };
+        let own = B::KNOB.get(&self.knobs);
+        let decided = decision(B::ALL[own]);
+        let differing = &self.differing[B::KNOB as usize];
+        let known = differing.load(Ordering::Relaxed);
+        for (at, other) in B::ALL.iter().enumerate() {
+            if at != own && known & (1 << at) == 0 && decision(*other) != decided {
+                differing.fetch_or(1 << at, Ordering::Relaxed);
+            }
+        }
+        decided
+    }
+
+    pub(crate) fn is<B: Behavior>(&self, value: B) -> bool {
+        self.decide(|own: B| own == value)
+    }
+
+    /// The value itself, at a place where each value does something else.
+    pub(crate) fn read<B: Behavior>(&self) -> B {
+        self.decide(|own| own)
+    }
+
+    /// The knobs, for what is only shown: the course of a run must not depend on them.
+    pub(crate) fn shown(&self) -> Knobs {
+        self.knobs
+    }
+
+    pub fn alike(&self) -> AlikeKnobs {
+        let differing = self.differing.iter().map(|values| values.load(Ordering::Relaxed));
+        AlikeKnobs { differing: differing.collect() }
+    }
+}
+
+/// The record of the reads is no part of a cluster's state.
+impl PartialEq for KnobReader {
+    fn eq(&self, other: &KnobReader) -> bool {
+        self.knobs == other.knobs
+    }
+}
+
+impl Eq for KnobReader {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::release::{RaftQueue, Release};
+
+    #[test]
+    fn a_value_differs_once_it_would_have_decided_otherwise() {
+        let reader = KnobReader::new(Release::V8_5_2.knobs());
+        let alike = || {
+            let releases = [Release::V5_0_0Rc, Release::V7_5_4, Release::V8_5_8];
+            releases.map(|release| reader.alike().contains(&release.knobs()))
+        };
+        let has_room = |queued| reader.clone().decide(|it: RaftQueue| queued < it.capacity());
+        assert!(has_room(10));
+        assert_eq!(alike(), [true, true, true]);
+        assert!(has_room(5_000));
+        assert_eq!(alike(), [false, true, true]);
+        assert!(has_room(9_000) && has_room(10));
+        assert_eq!(alike(), [false, false, true]);
+    }
+}

@@ -1,0 +1,39 @@
+//! Fetches the Chinese texts and the scenarios, through `public/start.js`.
+
+use std::cell::Cell;
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use super::{rest::Busy, when_settled};
+use crate::model::library::unpack;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A promise that resolves once [`provide`] has been called.
+    #[wasm_bindgen(js_name = loadLibrary)]
+    fn load_library() -> js_sys::Object;
+}
+
+thread_local! {
+    static IS_THERE: Cell<bool> = const { Cell::new(false) };
+}
+
+pub(crate) fn is_there() -> bool {
+    IS_THERE.get()
+}
+
+/// Keeps the content of `library.txt` for the life of the page or the worker.
+pub(crate) fn provide(packed: String) {
+    if !IS_THERE.replace(true) {
+        unpack(packed.leak());
+    }
+}
+
+/// Calls back with whether the library is there now. The page is not at rest until then.
+pub(crate) fn fetch(callback: impl FnOnce(bool) + 'static) {
+    let busy = Busy::begin();
+    when_settled(&load_library(), move |_| {
+        callback(is_there());
+        drop(busy);
+    });
+}

@@ -1,0 +1,98 @@
+//! The part of the app that is fetched: the Chinese texts, and the scenarios beyond the tour.
+//!
+//! Only a first visit of the English front page starts without it; `public/start.js` decides that.
+//! A message that may need it then waits until it has arrived.
+
+use scenario::library;
+use view::Lang;
+
+use super::graph::GraphMsg;
+use super::{BranchMsg, Effect, Model, Msg, Notice, OverlayMsg, Preference, ScreenMsg, Update};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LibraryMsg {
+    Fetch,
+    Arrived,
+    Failed,
+}
+
+/// Hands the content of `library.txt` to the crates that it belongs to. Each of its files is a form
+/// feed, the file's name on a line, and its content.
+pub(crate) fn unpack(packed: &'static str) {
+    let (mut chinese, mut scenarios) = (String::new(), Vec::new());
+    for (name, content) in packed.split('\u{c}').filter_map(|file| file.split_once('\n')) {
+        if let Some(name) = name.strip_suffix(".scn") {
+            scenarios.push((name, content));
+        } else if name.ends_with(".ftl") {
+            chinese.push_str(content);
+        }
+    }
+    text::provide_chinese(chinese.leak());
+    library::provide(scenarios);
+}
+
+impl Msg {
+    /// Whether it may need the library. The tour and free play in English do not.
+    pub(super) fn needs_library(&self) -> bool {
+        match self {
+            Msg::Prefer(Preference::Lang(lang)) => *lang != Lang::En,
+            Msg::Prefer(preference) => matches!(preference, Preference::View(_)),
+            Msg::Branch(msg) => !matches!(msg, BranchMsg::Undo | BranchMsg::Redo),
+            Msg::Overlays(msg) => matches!(msg, OverlayMsg::Palette(_)),
+            Msg::Screen(msg) => {
+                matches!(msg, ScreenMsg::ToggleLab | ScreenMsg::OpenInLab | ScreenMsg::MakeLesson)
+            }
+            Msg::Graph(msg) => *msg == GraphMsg::FocusFilter,
+            Msg::Sheet(sheet) => sheet.is_some(),
+            Msg::Open(_)
+            | Msg::Address(_)
+            | Msg::Share(_)
+            | Msg::Build(_)
+            | Msg::Hunt(_)
+            | Msg::Classroom(_) => true,
+            Msg::Frame(_)
+            | Msg::TogglePlay
+            | Msg::SetSpeed(_)
+            | Msg::ToggleSkip
+            | Msg::Seek(_)
+            | Msg::Step(_)
+            | Msg::PlayAll
+            | Msg::Restart
+            | Msg::Exercise(_)
+            | Msg::SetRelease(..)
+            | Msg::SetKnob(..)
+            | Msg::World(_)
+            | Msg::Bookmark(_)
+            | Msg::Unit(_)
+            | Msg::Console(_)
+            | Msg::CarryOut(_)
+            | Msg::Select(_)
+            | Msg::Hover(_)
+            | Msg::Side(_)
+            | Msg::View(_)
+            | Msg::Tour(_)
+            | Msg::Strip(_)
+            | Msg::Saving(_)
+            | Msg::Guide(_)
+            | Msg::Library(_)
+            | Msg::CloseNotice => false,
+        }
+    }
+}
+
+impl Model {
+    pub(super) fn use_library(&mut self, msg: LibraryMsg) -> Update {
+        let mut effects = Vec::new();
+        self.notice.take_if(|notice| *notice == Notice::LibraryMissing);
+        match msg {
+            LibraryMsg::Fetch => effects.push(Effect::FetchLibrary),
+            LibraryMsg::Arrived => {
+                self.incidents = library::titles().chain(library::clusters()).collect();
+                let waiting = self.awaiting_library.take().unwrap_or_default();
+                effects.extend(waiting.into_iter().map(Effect::Then));
+            }
+            LibraryMsg::Failed => self.notice = Some(Notice::LibraryMissing),
+        }
+        Update { redraw: true, effects }
+    }
+}

@@ -1,0 +1,63 @@
+//! The work that the page leaves out while it only runs, while it starts, and during a scrub.
+
+use super::tour::{click, front_page};
+use super::*;
+use crate::model::graph::GraphMsg;
+use crate::model::library::LibraryMsg;
+
+#[test]
+fn the_running_front_page_needs_no_frames() {
+    let mut model = front_page();
+    let (mut redraws, mut glides, mut flights) = (0, 0, 0);
+    for _ in 0..120 {
+        let ms = model.doze_ms().expect("the browser plays all that moves");
+        send(&mut model, Msg::Frame(ms));
+        while model.work() {}
+        redraws += usize::from(model.end_frame().redraw);
+        let shown = model.draw_scene(ms, true);
+        glides += usize::from(shown.tracks.is_some());
+        flights += shown.messages.iter().filter(|message| message.leg.is_some()).count();
+    }
+    assert!((10..15).contains(&redraws), "{redraws} redraws in ten seconds");
+    assert!(0 < glides && 0 < flights, "{glides} glides, {flights} flights");
+
+    send(&mut model, Msg::TogglePlay);
+    let paused = model.draw_scene(0.0, true).messages;
+    assert!(!paused.is_empty() && paused.iter().all(|message| message.leg.is_none()));
+}
+
+#[test]
+fn events_and_controls_follow_a_scrub_when_the_hand_rests() {
+    let mut model = front_page();
+    click(&mut model);
+    send(&mut model, ScreenMsg::ToggleLab.into());
+    let (events, now) = (model.side_texts.items.len(), model.draw_scene(0.0, false).drawing);
+
+    send(&mut model, Msg::Seek(Seek::Place(0)));
+    let scrubbed = model.draw_scene(0.0, false).drawing;
+    assert!(scrubbed.items != now.items && scrubbed.controls == now.controls);
+    assert!(model.side_texts.items.len() == events && !model.is_at_rest());
+
+    while !model.is_at_rest() {
+        frame(&mut model);
+    }
+    assert!(model.draw_scene(0.0, false).drawing.controls != now.controls);
+    assert!(model.side_texts.items.len() < events);
+}
+
+#[test]
+fn each_way_into_the_lab_waits_for_the_library_and_survives_a_failed_download() {
+    let table = Msg::Prefer(Preference::View(ViewForm::Table));
+    for way in [ScreenMsg::ToggleLab.into(), Msg::Graph(GraphMsg::FocusFilter), table] {
+        let mut model = front_page();
+        model.awaiting_library = Some(Vec::new());
+        // An impatient second click must not close the lab again.
+        for _ in 0..2 {
+            assert_eq!(model.update(way.clone()).effects, [Effect::FetchLibrary], "{way:?}");
+        }
+        send(&mut model, Msg::Library(LibraryMsg::Failed));
+        assert_eq!((model.mode, &model.notice), (Mode::Playground, &Some(Notice::LibraryMissing)));
+        send(&mut model, Msg::Library(LibraryMsg::Arrived));
+        assert_eq!((model.mode, &model.notice), (Mode::Lab, &None), "{way:?}");
+    }
+}
