@@ -55,7 +55,8 @@ const loadLibrary = async () => page.provideLibrary(await fetchLibrary());
 const isFirstVisit = () => {
   const isPlain = dataset.mode === "playground" && document.documentElement.lang === "en";
   try {
-    const keys = [...Object.keys(localStorage), ...Object.keys(sessionStorage)];
+    // theme.js stores the language at a first visit, too.
+    const keys = [...Object.keys(localStorage), ...Object.keys(sessionStorage)].filter((key) => key !== "regionscope.lang");
     return isPlain && !location.search && !location.hash && !keys.some((key) => key.startsWith("regionscope"));
   } catch {
     return false;
