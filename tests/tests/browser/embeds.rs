@@ -97,24 +97,29 @@ fn journey_embed_waits_for_a_touch_limits_actions_pauses_and_stores_nothing() ->
     })?;
     ensure!(browser.count("iframe")? == 1, "a link in a sentence became a frame");
 
-    // The clock advances only in animation frames, so it stands once the page asks for none.
-    let count_frames =
-        "const { requestAnimationFrame: ask, cancelAnimationFrame: cancel } = window;
-        window.asked = new Set();
-        window.cancelAnimationFrame = id => (asked.delete(id), cancel(id));
-        window.requestAnimationFrame = callback => {
-            const id = ask(now => (asked.delete(id), callback(now)));
-            return asked.add(id), id;
-        };";
-    let asks_for_frames = |asks: bool| {
-        browser.wait_until(format!("a page that asks for frames: {asks}"), || {
+    // The clock advances only in animation frames and after the short timers of a page that dozes,
+    // so it stands once the page waits for neither.
+    let count_wakes = "window.asked = new Set();
+        const count = (ask, cancel) => {
+            const { [ask]: begin, [cancel]: end } = window;
+            window[cancel] = id => (asked.delete(ask + id), end(id));
+            window[ask] = (work, ms = 0) => {
+                const id = begin(now => (asked.delete(ask + id), work(now)), ms);
+                if (ms < 100) asked.add(ask + id);
+                return id;
+            };
+        };
+        count('requestAnimationFrame', 'cancelAnimationFrame');
+        count('setTimeout', 'clearTimeout');";
+    let asks_to_wake = |asks: bool| {
+        browser.wait_until(format!("a page that asks to be woken: {asks}"), || {
             Ok(browser.within("iframe", || browser.execute("return asked.size > 0", &[]))? == asks)
         })
     };
-    browser.within("iframe", || browser.execute(count_frames, &[]))?;
-    asks_for_frames(true)?;
+    browser.within("iframe", || browser.execute(count_wakes, &[]))?;
+    asks_to_wake(true)?;
     browser.execute("scrollTo(0, 3000)", &[])?;
-    asks_for_frames(false).context("time passes out of sight")?;
+    asks_to_wake(false).context("time passes out of sight")?;
     let now = || browser.within("iframe", || elapsed(&browser));
     let paused = now()?;
     browser.execute("scrollTo(0, 0)", &[])?;
