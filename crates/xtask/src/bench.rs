@@ -1,13 +1,15 @@
 //! `cargo xtask bench`: the budgets beside what this machine measures.
 //!
 //! The example `bench` of `sim-checks` measures the simulation, `plan_bench` of `diagnosis` the
-//! plan, and `serve_bench` of `site` the server, all in release. They print `ROW<tab>MEASURED` for
-//! each `row` below that they know.
+//! plan, and the test `page_bench` the page. They print `ROW<tab>MEASURED` for each `row` below
+//! that they know.
 
 use std::collections::BTreeMap;
-use std::process::{Command, Stdio};
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::process::{Child, Command, Stdio};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::{
     browser_tests, browsers,
@@ -15,6 +17,7 @@ use crate::{
     lighthouse,
     page::{self, Build},
     quiet, sizes,
+    stopwatch::Stopwatch,
     workspace::Workspace,
 };
 
@@ -78,20 +81,52 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     lighthouse::run(workspace)
 }
 
-/// The rows of the examples. They are built in one call, which compiles each crate once.
+/// The rows of the examples and of the program. One call builds them, and so each crate once.
 fn native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
-    let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench"), ("site", "serve_bench")];
+    let examples = [("sim-checks", "bench"), ("diagnosis", "plan_bench")];
     let mut cargo = workspace.cargo(&["build", "--release", "--features", "sweep"]);
+    cargo.args(["--package", "regionscope", "--bin", "regionscope"]);
+    // The page's build has left this, so the program's build script need not make another.
+    cargo.env("REGIONSCOPE_BUNDLE", workspace.target().join("bundle"));
     for (package, example) in examples {
         cargo.args(["--package", &format!("regionscope-{package}"), "--example", example]);
     }
     quiet::run(&mut cargo, "compiling the benches")?;
-    let mut measured = BTreeMap::new();
+    let mut measured = BTreeMap::from([("serve".to_owned(), serve(workspace)?)]);
     for (_, example) in examples {
         let program = workspace.target().join("release/examples").join(example);
         measured.extend(rows(&mut workspace.command(program))?);
     }
     Ok(measured)
+}
+
+/// The time from starting `regionscope serve` until the last byte of its front page.
+fn serve(workspace: &Workspace) -> Result<String> {
+    let mut command = workspace.command(workspace.target().join("release/regionscope"));
+    command.args(["serve", "--port", "0"]).stdout(Stdio::piped());
+    let watch = Stopwatch::start();
+    let mut program = command.spawn().context("cannot start the program")?;
+    let answered = fetch_front_page(&mut program);
+    let taken = watch.elapsed();
+    program.kill()?;
+    program.wait()?;
+    answered?;
+    Ok(format!("{:.2} s", taken.as_secs_f64()))
+}
+
+fn fetch_front_page(program: &mut Child) -> Result<()> {
+    // The pipe stays open, because the program ends if it cannot print its further lines.
+    let output = program.stdout.as_mut().context("the program has no output")?;
+    let mut line = String::new();
+    BufReader::new(output).read_line(&mut line)?;
+    let (_, address) = line.split_once("http://").context("`serve` has named no address")?;
+    let host = address.trim_end().trim_end_matches('/');
+    let mut stream = TcpStream::connect(host)?;
+    write!(stream, "GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n")?;
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer)?;
+    ensure!(answer.starts_with("HTTP/1.1 200"), "`serve` has no front page");
+    Ok(())
 }
 
 /// What the test `page_bench` measures in a browser, by row.
@@ -104,7 +139,7 @@ fn in_the_page(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
 /// The lines `ROW<tab>MEASURED` that a measuring program prints.
 fn rows(program: &mut Command) -> Result<BTreeMap<String, String>> {
     let output = program.stderr(Stdio::inherit()).output().context("cannot start a bench")?;
-    anyhow::ensure!(output.status.success(), "a bench failed");
+    ensure!(output.status.success(), "a bench failed");
     let text = String::from_utf8_lossy(&output.stdout);
     let rows = text.lines().filter_map(|line| line.split_once('\t'));
     Ok(rows.map(|(row, measured)| (row.to_string(), measured.to_string())).collect())
