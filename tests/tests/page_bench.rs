@@ -134,9 +134,15 @@ fn frames(browser: &Browser, layer: &str) -> Result<String> {
             });
         });
         // A page that dozes works in timers. Each gets a frame, so that its paint is counted.
-        const later = window.setTimeout.bind(window);
-        window.setTimeout = (callback, ms) =>
-            later(ms > 0 ? () => requestAnimationFrame(callback) : callback, ms);
+        // The page may clear a timer that waits for its frame, and then frees the callback.
+        const later = window.setTimeout.bind(window), clear = window.clearTimeout.bind(window);
+        const cleared = new Set();
+        window.clearTimeout = id => { cleared.add(id); clear(id); };
+        window.setTimeout = (callback, ms) => {
+            const work = () => { if (!cleared.has(id)) callback(); };
+            const id = later(ms > 0 ? () => requestAnimationFrame(work) : callback, ms);
+            return id;
+        };
         return new Promise(done => later(() => {
             [window.requestAnimationFrame, window.setTimeout] = [ask, later];
             changes.disconnect();
