@@ -4,6 +4,7 @@
 //! WebAssembly has only the tour and the clusters built in, which the front page begins with. It
 //! gets the other files through [`provide`].
 
+use std::cell::RefCell;
 use std::sync::OnceLock;
 
 use commands::{Request, Wait};
@@ -120,7 +121,16 @@ pub fn load_variant(id: &str, variant: u32) -> Option<Scenario> {
 
 /// Whether a scenario is the one of its id in the library: then the id says it all.
 pub fn has(scenario: &Scenario) -> bool {
-    load_variant(&scenario.id, scenario.variant).as_ref() == Some(scenario)
+    thread_local! {
+        // The page asks whenever it saves its run, and parsing a scenario takes most of a frame.
+        static LAST: RefCell<Option<Scenario>> = const { RefCell::new(None) };
+    }
+    LAST.with_borrow_mut(|last| {
+        if last.as_ref() != Some(scenario) {
+            *last = load_variant(&scenario.id, scenario.variant);
+        }
+        last.as_ref() == Some(scenario)
+    })
 }
 
 /// The id and title of every incident, in the order in which they are listed.
