@@ -18,7 +18,7 @@ const TIMING: &str = "const painted = () => new Promise(done => {
     const percentile = (times, share) =>
         times.sort((a, b) => a - b)[Math.floor(times.length * share)];";
 
-/// The layers of the picture, whose changes make a frame count.
+/// The layers of the picture. A frame counts if something moves in the one that is watched.
 const MESSAGES_FLY: &str = ".p-messages";
 const SHAPES_MOVE: &str = ".p-shapes";
 
@@ -113,15 +113,17 @@ fn wasm(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// Watches ten seconds of a running page. The work of a frame lasts from the page's callback until
-/// the frame is painted, and counts only if the frame changes this layer of the picture.
+/// Watches ten seconds of a running page. The work of a frame lasts from its first callback until
+/// it is painted, and counts if this layer of the picture moves in it, by the page or the browser.
 fn frames(browser: &Browser, layer: &str) -> Result<String> {
     let script = "const work = [], begun = performance.now();
         const clock = () => document.querySelector('[data-testid=elapsed]').dataset.ms;
         const ask = window.requestAnimationFrame.bind(window), before = clock();
-        let frames = 0, last, hasChanged;
+        let frames = 0, last, hasChanged, isOver;
         const changes = new MutationObserver(() => { hasChanged = true; });
         changes.observe(layer, { subtree: true, childList: true, attributes: true });
+        const isAnimated = () => layer.getAnimations({ subtree: true }).some(it =>
+            it.playState === 'running' && it.effect.getComputedTiming().progress !== null);
         window.requestAnimationFrame = callback => ask(now => {
             const start = performance.now();
             callback(now);
@@ -129,10 +131,13 @@ fn frames(browser: &Browser, layer: &str) -> Result<String> {
             [frames, last] = [frames + 1, now];
             painted().then(() => {
                 const ms = performance.now() - start;
-                if (hasChanged) work.push(ms);
+                if (hasChanged || isAnimated()) work.push(ms);
                 hasChanged = false;
             });
         });
+        // A frame that only the browser plays has no callback of the page, so this asks for all.
+        const watch = () => { if (!isOver) requestAnimationFrame(watch); };
+        watch();
         // A page that dozes works in timers. Each gets a frame, so that its paint is counted.
         // The page may clear a timer that waits for its frame, and then frees the callback.
         const later = window.setTimeout.bind(window), clear = window.clearTimeout.bind(window);
@@ -144,14 +149,15 @@ fn frames(browser: &Browser, layer: &str) -> Result<String> {
             return id;
         };
         return new Promise(done => later(() => {
-            [window.requestAnimationFrame, window.setTimeout] = [ask, later];
+            [window.requestAnimationFrame, window.setTimeout, isOver] = [ask, later, true];
             changes.disconnect();
             const ms = performance.now() - begun;
-            done([percentile(work, 0.95), frames * 1000 / ms, (clock() - before) / ms]);
+            const [rate, speed] = [frames * 1000 / ms, (clock() - before) / ms];
+            done([percentile(work, 0.95), Math.max(...work), rate, speed]);
         }, 10000));";
     let script = format!("const layer = document.querySelector('.screen {layer}'); {script}");
-    let [work, rate, speed] = measure(browser, &script).context("nothing moves")?;
-    Ok(format!("{work:.1} ms, {rate:.0} frames of its own a second, at {speed:.1} x real time"))
+    let [p95, slowest, rate, speed] = measure(browser, &script).context("nothing moves")?;
+    Ok(format!("{p95:.1} ms (slowest {slowest:.0}), {rate:.0} fps, at {speed:.1} x real time"))
 }
 
 /// The time from the release of the mouse button until its effect is painted, in two running
