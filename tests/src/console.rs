@@ -1,8 +1,8 @@
 //! Types lines into a run and reads the answers, as at the console.
 
 use scenario::{LineFilter, Request, Run, Target, parse};
+use tool_output::Answer;
 use view::Lang;
-use view::console::Answer;
 
 /// What is answered to a line.
 pub fn type_line(run: &mut Run, line: &str) -> String {

@@ -7,8 +7,8 @@ use sim::raftstore::PeerFsm;
 use sim::region::Region;
 use sim::tidb::Table;
 use sim::{Cluster, RegionId, StoreId};
-use view::console::answer;
-use view::console::log::{self, LogFile};
+use tool_output::answer;
+use tool_output::log::{self, LogFile};
 
 /// Answers `print …`.
 ///

@@ -7,7 +7,7 @@ use diagnosis::cure::commands::PlannedCommand;
 use diagnosis::cure::waits::Until;
 use scenario::{Outcome, Run};
 use sim::Cluster;
-use view::console::log::{self, LogFile};
+use tool_output::log::{self, LogFile};
 
 use crate::console::type_line;
 

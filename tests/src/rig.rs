@@ -3,7 +3,7 @@
 
 use scenario::{Request, parse};
 use sim::{Cluster, Command, EventKind, Knobs, Refusal, StoreId};
-use view::console::log::{self, LogFile, LogLine};
+use tool_output::log::{self, LogFile, LogLine};
 
 use crate::script;
 

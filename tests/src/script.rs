@@ -21,7 +21,7 @@ use scenario::{Outcome, Request, Run, Scenario, Target, library, parse};
 use sim::ids::{MINUTE, SECOND};
 use sim::release::Knob;
 use sim::{Command, Knobs, Millis, Release};
-use view::console::{Answer, Status};
+use tool_output::{Answer, Status};
 
 use crate::console::last_answer;
 use crate::facts::{facts, terse};

@@ -7,7 +7,7 @@ use serde_json::Value;
 use tests::project::{cargo, metadata};
 
 /// Our crates and which of ours each may know. What is absent here is the architecture.
-const MAY_KNOW: [(&str, &[&str]); 21] = [
+const MAY_KNOW: [(&str, &[&str]); 23] = [
     ("server", &[]),
     ("wasm", &["diagnosis-page", "jq", "scenario", "sim", "sim-checks", "web"]),
     ("jq", &[]),
@@ -16,14 +16,13 @@ const MAY_KNOW: [(&str, &[&str]); 21] = [
     ("sim", &[]),
     ("commands", &["sim", "text"]),
     ("scenario", &["commands", "sim", "text"]),
-    ("view", &["commands", "diagnosis", "sim", "text"]),
+    ("tool-output", &["commands", "diagnosis", "sim", "text"]),
+    ("view", &["commands", "diagnosis", "sim", "text", "tool-output"]),
+    ("real-cluster", &["cluster-files", "diagnosis", "scenario", "sim", "text"]),
     ("course", &["commands", "scenario", "sim", "text", "view"]),
-    (
-        "explore",
-        &["cluster-files", "commands", "diagnosis", "scenario", "seeds", "sim", "text", "view"],
-    ),
-    ("site", &["explore", "figure", "scenario", "sim", "text", "view"]),
-    ("figure", &["explore", "scenario", "sim", "text", "view"]),
+    ("explore", &["commands", "scenario", "seeds", "sim", "text", "view"]),
+    ("site", &["explore", "figure", "scenario", "sim", "text", "tool-output", "view"]),
+    ("figure", &["scenario", "sim", "text", "tool-output", "view"]),
     ("cluster-files", &["sim", "text"]),
     ("diagnosis", &["cluster-files", "commands", "seeds", "sim", "text"]),
     ("sim-checks", &["explore", "scenario", "seeds", "sim"]),
@@ -41,12 +40,17 @@ const MAY_KNOW: [(&str, &[&str]); 21] = [
             "server",
             "sim",
             "sim-checks",
+            "real-cluster",
             "site",
+            "tool-output",
             "view",
         ],
     ),
-    ("diagnosis-page", &["explore", "figure", "cluster-files", "diagnosis", "sim", "text", "view"]),
-    ("web", &["course", "explore", "figure", "scenario", "sim", "text", "view"]),
+    (
+        "diagnosis-page",
+        &["real-cluster", "figure", "cluster-files", "diagnosis", "sim", "text", "view"],
+    ),
+    ("web", &["course", "explore", "figure", "scenario", "sim", "text", "tool-output", "view"]),
     ("xtask", &["server"]),
     (
         "tests",
@@ -64,7 +68,9 @@ const MAY_KNOW: [(&str, &[&str]); 21] = [
             "server",
             "sim",
             "sim-checks",
+            "real-cluster",
             "site",
+            "tool-output",
             "view",
         ],
     ),

@@ -3,7 +3,7 @@
 use sim::Release;
 use sim::ids::{MINUTE, SECOND};
 use tests::rig::{ONE_REGION, Rig};
-use view::console::log;
+use tool_output::log;
 
 /// The cluster 5 s after its start, with clients that write.
 fn written() -> Rig {

@@ -4,8 +4,8 @@ use sim::ids::{HOUR, MINUTE, SECOND};
 use sim::monitor::AlertRule;
 use sim::{Millis, Release};
 use tests::rig::{ONE_REGION, Rig};
+use tool_output::answer;
 use view::Lang;
-use view::console::answer;
 use view::monitoring::{Chart, Dashboard, Window};
 
 const SIX_REGIONS: &str = "store 1,2,3 tikv\ntable test.t regions 6\n";

@@ -7,7 +7,7 @@ use cluster_files::{Reader, RecoveryStage, Snapshot};
 use diagnosis::{Options, Plan, Report};
 use diagnosis_page::Planner;
 use diagnosis_page::page::Page;
-use explore::real_cluster::{self, CureId};
+use real_cluster::CureId;
 use scenario::{Outcome, Run, Saved};
 use sim::health::{Code, Diagnosis};
 use sim::region::{Key, Region};

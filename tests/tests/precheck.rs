@@ -9,7 +9,7 @@ use sim::ids::{MINUTE, SECOND};
 use sim::store::StoreStatus;
 use sim::{EventKind, Millis, PeerId, RegionId, Release, StoreId, TableId};
 use tests::named_stores;
-use view::console::answer::AdviceText;
+use tool_output::answer::AdviceText;
 
 const TABLE: RegionId = RegionId(20);
 

@@ -34,12 +34,14 @@ const BANNED: [(&str, &str, &[&str]); 9] = [
 const ONE_SORT: &str = "each standard sort adds kilobytes to the page; use sim::sorted::Order";
 
 /// The folders that are part of the lab's module and have no sort in a hot loop.
-const DOWNLOADED: [&str; 7] = [
+const DOWNLOADED: [&str; 9] = [
     "crates/commands/src",
     "crates/course/src",
     "crates/diagnosis/src",
     "crates/explore/src",
     "crates/figure/src",
+    "crates/real-cluster/src",
+    "crates/tool-output/src",
     "crates/view/src",
     "web/src",
 ];
@@ -81,7 +83,7 @@ const LAYERS: [(&str, &[&str]); 8] = [
 ];
 
 /// The folders whose runs must be the same everywhere.
-const SIMULATED: [&str; 3] = ["crates/sim", "crates/scenario", "crates/view"];
+const SIMULATED: [&str; 4] = ["crates/sim", "crates/scenario", "crates/tool-output", "crates/view"];
 
 #[test]
 fn lines_are_at_most_100_characters() -> Result<()> {

@@ -82,7 +82,7 @@ pub(crate) use sheet::Sheet;
 use side_texts::SideTexts;
 use tour::{Tour, TourMsg};
 use viewing::{ViewMsg, Viewing};
-pub(crate) use worlds::{MOST_WORLDS, WorldMsg};
+pub(crate) use worlds::WorldMsg;
 
 /// The most that is simulated ahead to find the next event, in milliseconds.
 const NEXT_EVENT_LIMIT_MS: u64 = 3_600_000;

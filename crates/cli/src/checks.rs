@@ -8,7 +8,7 @@ use scenario::{Bound, Claim, Condition, Issued, LineCheck, Measure, Origin, Requ
 use scenario::{FIRST_ELECTIONS, holds, measured, revision};
 use serde::Serialize;
 use sim::Cluster;
-use view::console::log;
+use tool_output::log;
 use view::guide::{self, Verdict};
 use view::{Lang, Projector};
 

@@ -5,8 +5,8 @@ use std::io::Write;
 use anyhow::{Result, anyhow};
 use clap::Args;
 use sim::{Cluster, Millis, Release};
+use tool_output::answer::Precheck;
 use view::Lang;
-use view::console::answer::Precheck;
 
 use crate::Ending;
 use crate::progress::Progress;

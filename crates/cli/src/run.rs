@@ -8,8 +8,8 @@ use clap::{Args, ValueEnum};
 use scenario::{Origin, Run, is_unknown_release};
 use serde::Serialize;
 use sim::{Millis, Release, StoreId};
+use tool_output::log::{self, LogFile, LogLine};
 use view::Lang;
-use view::console::log::{self, LogFile, LogLine};
 use view::export::summary::WorldSummary;
 
 use crate::report::{self, Expected};
@@ -108,7 +108,7 @@ pub(crate) fn run(options: &Options) -> Result<Ending> {
             writeln!(out, "\n{BAD}Failed{BAD:#}\n  {}", failures.join("\n  "))?;
         }
         if options.metrics {
-            let text = view::console::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
+            let text = tool_output::metrics::text(&run.worlds()[0].cluster, None, Lang::En);
             writeln!(out, "\n{}", text.unwrap_or_default())?;
         }
     }

@@ -154,7 +154,7 @@ fn real_cluster(files: &[PathBuf]) -> Result<(Scenario, Option<Vec<Command>>)> {
     let (snapshot, unread) = input::read(Reader::default(), files, None)?;
     ensure!(unread.is_empty(), "cannot read {}", unread.join("\n"));
     let report = Report::of(&snapshot, &diagnosis::Options::default());
-    let (setup, commands) = explore::real_cluster::start(&report).context(
+    let (setup, commands) = real_cluster::start(&report).context(
         "a search needs a scenario, or all stores and all Regions of a cluster without keyspaces. \
          `regionscope diagnose` says what these files lack",
     )?;

@@ -6,8 +6,8 @@ use std::sync::mpsc::{self, Receiver};
 use scenario::{Issued, LineFilter, Origin, Outcome, Request, Run, Scenario, Wait, World};
 use serde::Serialize;
 use sim::{Cluster, Millis};
+use tool_output::{Answer, Status};
 use view::Lang;
-use view::console::{Answer, Status};
 use view::why::refused::{full_width, right};
 use view::words::clock::Elapsed;
 

@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 use cluster_files::{Reader, Snapshot};
 use diagnosis::report::lines::{self, Line};
 use diagnosis::{Options, Report};
-use explore::real_cluster;
 use page::Page;
 use sim::StoreId;
 use text::Lang;

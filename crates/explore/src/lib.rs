@@ -4,15 +4,12 @@
 //! Both reduce a run to its [`Outcome`], tell a difference from luck by other seeds, and find the
 //! deciding behavior by switching behaviors. The random sweep of `sim-checks` shares the generator
 //! of runs ([`script`]) and the way to shorten them ([`shrink`]).
-//!
-//! [`real_cluster`] brings the cluster of a diagnosis into the simulation.
 
 mod comparison;
 mod deciding;
 mod host;
 mod outcome;
 mod plays;
-pub mod real_cluster;
 mod reduce;
 pub mod script;
 mod search;

@@ -16,7 +16,7 @@ pub mod screen;
 pub mod slides;
 pub mod staging;
 pub mod story;
-pub mod strip;
+pub mod release_chart;
 pub mod terms;
 mod typed;
 

@@ -4,7 +4,7 @@ use scenario::{Request, Run, Scenario, library, parse};
 use sim::event::LogFile;
 use sim::{Cluster, Release, StoreId};
 use text::Lang;
-use view::console::{answer, log};
+use tool_output::{answer, log};
 use yew::{Html, html};
 
 use crate::pages::Place;

@@ -4,7 +4,7 @@ mod ending;
 mod steps;
 
 use explore::Comparison;
-use figure::strip::{Choice, Strip};
+use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::Saved;
 use sim::Release;
 use yew::{Html, html};
@@ -67,17 +67,16 @@ fn every_release(story: &Story, comparison: &Comparison, place: Place<'_>) -> Ht
         Some(place.lab_at(&saved.query()?))
     };
     let addresses = Release::ALL.into_iter().filter_map(|it| Some((it, address(it)?)));
-    let strip = Strip {
-        shown: &story.releases,
-        choice: Choice::Link(addresses.collect()),
+    let chart = ReleaseChart {
+        on_click: ReleaseClick::Link(addresses.collect()),
         root: place.has_library.then_some(place.root),
         lang,
     };
-    let questions = comparison.questions(&story.scenario);
+    let questions = comparison.question_views(&story.scenario, &story.releases, lang);
     html! {
         <section id="releases">
             <h2>{ lang.text("releases-of-story") }</h2>
-            { strip.html(&questions, "") }
+            { chart.html(&questions, "") }
         </section>
     }
 }

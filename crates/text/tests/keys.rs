@@ -98,8 +98,8 @@ fn keys_of_codes() -> Vec<String> {
 /// Where text stands that is no sentence of ours.
 const NOT_OURS: [&str; 42] = [
     // What the real tools print and log.
-    "view/src/console/answer/",
-    "view/src/console/log",
+    "tool-output/src/answer/",
+    "tool-output/src/log",
     "commands/src/error.rs",
     "commands/src/pd.rs",
     "commands/src/pd_config.rs",
@@ -157,6 +157,8 @@ fn no_sentence_stands_in_the_code_of_the_page() {
         "crates/scenario",
         "crates/course",
         "crates/explore",
+        "crates/real-cluster",
+        "crates/tool-output",
         "crates/view",
         "crates/figure",
         "crates/site",

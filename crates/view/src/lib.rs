@@ -4,18 +4,18 @@
 //! [`Projector`] turns a cluster into a [`ClusterView`], part by part shared with the one before.
 //! [`Timeline`] keeps those views. Everything that is said on the screen, in English and 简体中文,
 //! comes from the crate `text`; the log and the answers of the real
-//! tools are in the tools' own format, from [`console`].
+//! tools are in the tools' own format, from [`tool_output`].
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "presentation picks a few variants of many")]
 
 pub mod export;
 pub mod control;
-pub mod console;
 pub mod words;
 pub mod state;
 pub mod guide;
 pub mod inspect;
 pub mod monitoring;
+pub mod releases;
 pub mod scene;
 pub mod picture;
 pub mod why;

@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 
 use scenario::{Run, parse};
 use tempfile::TempDir;
-use view::console::Status;
+use tool_output::Status;
 
 use crate::console::{last_answer, type_line};
 use crate::operator::cluster;

@@ -8,8 +8,8 @@ use scenario::{Request, Run, Target, parse};
 use sim::health::Scope;
 use sim::prng::Prng;
 use sim::{Cluster, EventId, Millis, Release};
-use view::console::log::FoldedLog;
-use view::console::{Answer, Status};
+use tool_output::log::FoldedLog;
+use tool_output::{Answer, Status};
 use view::control::actions;
 use view::export::summary::WorldSummary;
 use view::export::{itf::itf, mermaid::mermaid, shiviz::shiviz};
@@ -118,7 +118,7 @@ impl Session {
         let (events, names) = (cluster.events(), Names::of_cluster(cluster));
         for event in &events[self.described..] {
             describe(event, &names, lang);
-            view::console::log::lines(event, &cluster.knobs());
+            tool_output::log::lines(event, &cluster.knobs());
         }
         self.described = events.len();
         self.log.read(events, &cluster.knobs());

@@ -1,7 +1,7 @@
 //! The ending of the tour: the three causes with their cures, and the release to install.
 
 use figure::header::{Section, folder};
-use figure::strip::{Choice, Strip};
+use figure::release_chart::{ReleaseChart, ReleaseClick};
 use scenario::Scenario;
 use text::text;
 use yew::{Callback, Html, classes, html};
@@ -47,15 +47,15 @@ pub(crate) fn ending(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let first_act = &tour.parts()[0];
     let choose = send.reform(|release| StripMsg::ChooseForFirstAct(release).into());
-    let (shown, choice) = (&first_act.releases, Choice::Button(choose));
-    let strip = Strip { shown, choice, root: super::strip::library_root(model), lang };
-    let questions = model.strip.first_act().questions(first_act);
+    let on_click = ReleaseClick::Button(choose);
+    let chart = ReleaseChart { on_click, root: super::strip::library_root(model), lang };
+    let questions = model.strip.first_act().question_views(first_act, &first_act.releases, lang);
     html! {
         <section class="tour-ending" id={ENDING} tabindex="-1" aria-labelledby="ending-title">
             <h2 id="ending-title">{ title }</h2>
             <p>{ sentence }</p>
             <ol>{ for tour.acts().enumerate().map(card) }</ol>
-            { strip.html(&questions, lang.text("releases-of-first-cause")) }
+            { chart.html(&questions, lang.text("releases-of-first-cause")) }
             <div class="tour-links">
                 { hunt_button(model, if next.is_none() { "primary" } else { "" }, send) }
                 <button type="button" data-testid="without-slow-link"

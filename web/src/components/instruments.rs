@@ -1,5 +1,6 @@
 //! The panel beside the clusters: the exercise, the answer to *Why?*, and the lab's instruments.
 
+use scenario::MOST_WORLDS;
 use std::rc::Rc;
 
 use scenario::Text;
@@ -20,7 +21,7 @@ use super::why::why;
 use super::world::name;
 use crate::effects;
 use crate::model::inspect::SideMsg;
-use crate::model::{MOST_WORLDS, Mode, Model, Msg, Preference, ViewForm, WorldMsg};
+use crate::model::{Mode, Model, Msg, Preference, ViewForm, WorldMsg};
 
 /// Whether the page has the panel. An answer to *Why?* alone lies over the page instead.
 pub(crate) fn has_panel(model: &Model) -> bool {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use tool_output::log::Level;
 use view::Lang;
-use view::console::log::Level;
 use yew::{Callback, Component, Context, Html, Properties, classes, html};
 
 use super::sends;

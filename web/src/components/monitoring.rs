@@ -1,7 +1,8 @@
 //! The firing alerts and four charts of each cluster, for the lab, lessons and drills.
 
+use tool_output::alerts::{AlertGroup, Alerts};
 use view::Lang;
-use view::monitoring::{AlertGroup, Alerts, Chart, HEIGHT, Line, WIDTH, Window};
+use view::monitoring::{Chart, HEIGHT, Line, WIDTH, Window};
 use yew::{Component, Context, Html, Properties, classes, html};
 
 use super::with_code;

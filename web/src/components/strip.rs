@@ -1,6 +1,6 @@
 //! The section with the visitor's run in every release.
 
-use figure::strip::{Choice, Strip};
+use figure::release_chart::{ReleaseChart, ReleaseClick};
 use sim::{Knobs, Release};
 use yew::{Callback, Html, html};
 
@@ -31,9 +31,11 @@ pub(crate) fn strip(model: &Model, send: &Callback<Msg>) -> Html {
                 named.unwrap_or_else(|| Release::like(knobs))
             };
             let shown = Vec::from_iter(session.knobs().iter().map(release));
-            let choice = Choice::Button(send.reform(|release| StripMsg::Choose(release).into()));
-            let strip = Strip { shown: &shown, choice, root: library_root(model), lang };
-            ("releases-hint", strip.html(&comparison.questions(session.run().scenario()), ""))
+            let choose = send.reform(|release| StripMsg::Choose(release).into());
+            let on_click = ReleaseClick::Button(choose);
+            let chart = ReleaseChart { on_click, root: library_root(model), lang };
+            let questions = comparison.question_views(session.run().scenario(), &shown, lang);
+            ("releases-hint", chart.html(&questions, ""))
         }
         Work::Failed => ("explore-failed", Html::default()),
     };

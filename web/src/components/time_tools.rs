@@ -1,7 +1,7 @@
 //! The lab's further controls of time: Redo, steps, speeds, bookmarks, branches and marks.
 
+use tool_output::WallClock;
 use view::Lang;
-use view::words::clock::WallClock;
 use yew::{Callback, Event, Html, classes, html};
 
 use super::time_marks::TimeMarks;

@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use text::text;
+use tool_output::answer::advice_text;
 use view::Lang;
-use view::console::answer::advice_text;
 use view::why::{Cause, Path};
 use view::words::clock::Elapsed;
 use view::words::narration::Importance;

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use scenario::{Issued, Outcome, Query, Request, Run, World};
 use sim::health::Scope;
 use sim::{Cluster, Millis};
+use tool_output::answer::{AdviceText, Advisor, advice_text};
 use view::Lang;
-use view::console::answer::{AdviceText, Advisor, advice_text};
 use view::why;
 use view::why::refused::unhealthy;
 

@@ -10,7 +10,7 @@ use scenario::{
 };
 use sim::event::OperatorName;
 use sim::{Event, Knobs, Millis, RegionId, Release};
-use view::console::log::FoldedLog;
+use tool_output::log::FoldedLog;
 use view::state::cluster_view::{RegionRow, differing_rows};
 use view::state::timeline::{Frame, Mark, MarkKind, Stretch};
 use view::words::narration::{Failure, Importance, significance};

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use sim::sorted::Order;
 use sim::{Event, EventId, EventKind, Millis, StoreId};
+use tool_output::log::{self, Level, Repeats};
 use view::Lang;
-use view::console::log::{self, Level, Repeats};
 use view::why::Question;
 use view::words::narration::{Importance, Names, describe, describe_fixed};
 use view::words::phrases;

@@ -1,14 +1,12 @@
 //! The worlds: their releases and knobs, one more, or one fewer. Each time the run is replayed.
 
+use scenario::MOST_WORLDS;
 use scenario::{Record, RunInput, Target};
 use sim::Release;
 use view::words::knob::{Knob, release_of};
 
 use super::session::OnReady;
 use super::{Model, Notice, Session, Update, WorldKnobs};
-
-/// So many worlds can be held beside each other in one look.
-pub(crate) const MOST_WORLDS: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WorldMsg {

@@ -3,8 +3,8 @@
 use diagnosis::findings::{Cure, Finding};
 use diagnosis::report::Unchecked;
 use diagnosis::words::meaning;
-use explore::real_cluster::CureId;
 use figure::terms;
+use real_cluster::CureId;
 use sim::health::Severity;
 use text::{Lang, text};
 use yew::{Html, html};

@@ -3,7 +3,7 @@
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::report::sheet::{self, Entry, Section, advice};
-use explore::real_cluster::CureId;
+use real_cluster::CureId;
 use yew::{Html, html};
 
 use super::steps::{block, note};

@@ -2,8 +2,8 @@
 
 use diagnosis::cure::commands::{PlannedCommand, Tool};
 use diagnosis::findings::Cure;
-use explore::real_cluster::{self, CureId};
 use figure::terms;
+use real_cluster::CureId;
 use text::{Lang, text};
 use yew::{Html, classes, html};
 

@@ -11,12 +11,13 @@ mod topology;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use text::{Lang, list, text};
+
 use crate::words::{issue_words, name};
 use sim::health::{Code, Facts, HealthIssue, RegionFacts, Scope, Space, TableFacts};
 use sim::sorted::Order;
 use sim::store::Engine;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, list, text};
 
 pub use self::intent::Intent;
 use self::intent::{Action, Selection};

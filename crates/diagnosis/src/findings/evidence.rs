@@ -1,5 +1,7 @@
 //! The lines of the files that a finding rests on, in words.
 
+use text::{Lang, list, roughly, text};
+
 use crate::words::issue_words;
 use sim::StoreId;
 use sim::disk::GIB;
@@ -8,7 +10,6 @@ use sim::health::{Code, HealthIssue, Observation};
 use sim::sorted::SortedSet;
 use sim::store::{Engine, StoreStatus};
 use sim::tidb::PROGRESS_FULL;
-use text::{Lang, list, roughly, text};
 
 use super::{Context, members, settings};
 use crate::Progress;

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use text::{list, text};
+
 use crate::words::obstacle;
 use sim::StoreId;
 use sim::event::RecoveryStage;
@@ -9,7 +11,6 @@ use sim::health::recovery::Obstacle;
 use sim::health::{Code, Facts, InPd, Observation, Record};
 use sim::release::PdCommands;
 use sim::store::{Engine, StoreStatus};
-use text::{list, text};
 
 use super::{Context, Cure, Explanation, Prognosis, bugs, lost};
 use crate::cure::commands::{NamedTable, PlannedCommand, offers};

@@ -1,10 +1,11 @@
 //! What to know before the planned recovery: its obstacles, and what makes it worse.
 
+use text::{Lang, list, text};
+
 use crate::words::obstacle;
 use sim::health::recovery::Obstacle;
 use sim::store::StoreStatus;
 use sim::{RegionId, StoreId, TableId};
-use text::{Lang, list, text};
 
 use crate::Plan;
 use crate::findings::bugs;

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use text::Lang;
+
 use crate::words::meaning;
 use serde_json::{Value, json};
 use sim::{RegionId, StoreId};
-use text::Lang;
 
 use super::motion::Pace;
 use crate::Report;

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
+use text::{Lang, list, roughly, text};
+
 use crate::words::meaning;
 use sim::health::{Code, Health, Severity};
-use text::{Lang, list, roughly, text};
 use unicode_width::UnicodeWidthStr;
 
 use crate::Report;

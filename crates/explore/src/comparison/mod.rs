@@ -1,6 +1,7 @@
 //! One run in every release: the releases in groups that end alike, and what lies between them.
 
 mod question;
+mod question_views;
 mod rows;
 mod words;
 mod written;

@@ -3,7 +3,7 @@
 
 use sim::sorted::Order;
 use text::text;
-use view::console::log::Level;
+use tool_output::log::Level;
 use view::picture::{Band, CacheState, Grid, Layout, Lookup, LookupLine, Span, Target};
 use view::scene::Subject;
 

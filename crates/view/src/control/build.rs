@@ -235,7 +235,7 @@ impl Field {
 mod tests {
     use super::*;
     use crate::Projector;
-    use crate::console::answer::test_clusters;
+    use tool_output::test_clusters;
 
     #[test]
     fn every_form_makes_a_command_of_what_it_begins_with() {

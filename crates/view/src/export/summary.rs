@@ -7,11 +7,11 @@ use serde::Serialize;
 use sim::pd::region_check::RegionCheck;
 use sim::tidb::Table;
 use sim::{Cluster, Release};
+use tool_output::WallClock;
+use tool_output::log;
 
 use crate::Lang;
-use crate::console::log;
 use crate::state::affected::AffectedTable;
-use crate::words::clock::WallClock;
 use crate::words::knob::{self, Knob};
 use crate::words::phrases;
 
@@ -64,7 +64,7 @@ pub struct PdSummary {
     pub gives_timestamps: bool,
 }
 
-/// What one store's process counts; see [`crate::console::metrics`].
+/// What one store's process counts; see [`tool_output::metrics`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ResolveSummary {
     /// Addresses found.

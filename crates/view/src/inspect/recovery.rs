@@ -5,13 +5,14 @@ use sim::Cluster;
 use sim::event::RecoveryStage;
 use sim::message::RecoveryPlan;
 use sim::pd::unsafe_recovery::StoreProgress;
+use tool_output::WallClock;
+use tool_output::answer;
 
 use super::{Block, Tone, list, plain, toned};
 use crate::Lang;
-use crate::console::answer;
 use crate::state::entity::EntityRef;
 use crate::why::Question;
-use crate::words::clock::{Elapsed, WallClock};
+use crate::words::clock::Elapsed;
 use crate::words::phrases;
 
 pub(super) fn blocks(cluster: &Cluster, lang: Lang) -> Vec<Block> {

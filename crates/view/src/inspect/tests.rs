@@ -1,9 +1,9 @@
 //! What the inspectors say of small clusters.
 
 use sim::{RegionId, StoreId};
+use tool_output::test_clusters;
 
 use super::*;
-use crate::console::answer::test_clusters;
 
 fn focus() -> Focus {
     Focus { region: Some(RegionId(20)), store: Some(StoreId(4)), table: Some(TableId(45)) }

@@ -6,8 +6,9 @@ use std::fmt::Write as _;
 use sim::monitor::Reading;
 use sim::sorted::Order;
 use text::text;
+use tool_output::alerts::with_unit;
 
-use super::{Window, with_unit};
+use super::Window;
 use crate::Lang;
 
 /// The width of a chart's drawing.

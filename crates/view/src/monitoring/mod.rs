@@ -1,6 +1,5 @@
 //! An operator's first instruments: the alerts that fire, and four charts of Grafana.
 
-mod alerts;
 mod chart;
 
 use std::sync::Arc;
@@ -10,10 +9,10 @@ use sim::monitor::{Abnormal, Reading, Sample, Timing};
 use sim::pd::region_check::RegionCheck;
 use sim::sorted::SortedSet;
 use sim::{Cluster, Millis, StoreId};
+use tool_output::WallClock;
+use tool_output::alerts::Alerts;
 
 use crate::Lang;
-use crate::words::clock::WallClock;
-pub use alerts::{AlertGroup, Alerts};
 pub use chart::{Chart, HEIGHT, Line, WIDTH};
 use chart::{Panel, Series};
 
@@ -164,19 +163,5 @@ impl Window {
             all.push(self.series(String::new(), |_| Some(0)));
         }
         all.into_iter().map(Series::hiding_zero).collect()
-    }
-}
-
-/// A value with its unit, as in `1.21 s`.
-fn with_unit(reading: Reading) -> String {
-    match reading {
-        Reading::Failed => String::new(),
-        Reading::Count(count) => count.to_string(),
-        Reading::Percent(percent) => format!("{percent}%"),
-        Reading::Duration(ms @ 0..1_000) => format!("{ms} ms"),
-        Reading::Duration(ms) => {
-            let exact = format!("{}.{:03}", ms / 1_000, ms % 1_000);
-            format!("{} s", exact.trim_end_matches('0').trim_end_matches('.'))
-        }
     }
 }

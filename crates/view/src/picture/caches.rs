@@ -7,11 +7,11 @@ use sim::ids::SECOND;
 use sim::message::GetStoreError;
 use sim::sorted::Order;
 use sim::store::StoreStatus;
+use tool_output::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 
 use super::Column;
 use super::columns::running;
 use crate::ClusterView;
-use crate::console::log::{LOOKUP_ERROR, LOOKUP_WARNING, Level};
 use crate::scene::{Layer, Scene, Subject};
 use crate::state::cluster_view::{AskState, FailedResolves, Link, ResolverLine, Standing};
 

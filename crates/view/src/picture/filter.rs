@@ -4,9 +4,9 @@
 //! narrow, and a `-` before a word leaves out what it finds.
 
 use sim::StoreId;
+use text::text;
 
 use crate::state::marks::State;
-use text::text;
 
 use crate::Lang;
 use crate::state::cluster_view::{Lane, RegionRow, Shape};

@@ -16,8 +16,8 @@ use std::rc::Rc;
 use sim::event::{RecoveryStage, ResolveVerdict};
 use sim::health::Diagnosis;
 use sim::{Cluster, Event, EventKind, Millis, RegionId, StoreId, TableId};
+use tool_output::log;
 
-use crate::console::log;
 use crate::state::affected::AffectedTable;
 use crate::state::cluster_view::{ClusterView, Headline, Matrix, RegionRow, TableRow};
 use crate::state::findings::{self, Findings};

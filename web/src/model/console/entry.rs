@@ -1,9 +1,9 @@
 //! A line with its answer, as the console shows it.
 
 use scenario::{LineFilter, Outcome, Query, Request, Run, help_first};
+use tool_output::answer::without_pd;
+use tool_output::{Answer, Status};
 use view::Lang;
-use view::console::answer::without_pd;
-use view::console::{Answer, Status};
 use view::why::Question;
 use view::why::refused::{Instead, full_width, question, right};
 

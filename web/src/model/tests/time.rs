@@ -197,7 +197,7 @@ fn one_goes_to_commands_failures_and_bookmarks() {
 fn up_to_four_worlds_replay_the_same_inputs_and_one_can_be_left_out() {
     let mut model = with_an_action();
     let two = prints(&model);
-    for worlds in 3..=MOST_WORLDS {
+    for worlds in 3..=scenario::MOST_WORLDS {
         send(&mut model, Msg::World(WorldMsg::Copy(1)));
         replay(&mut model);
         assert_eq!(model.frame.worlds.len(), worlds);

@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 use sim::command::MachineCommand;
 use sim::raftstore::PeerOnDisk;
 use sim::{Cluster, EventKind, Refusal, RegionId};
+use text::Lang;
 
 use super::pretty;
 use super::refused;
-use crate::Lang;
 
 /// The answers of `tombstone` and `recreate-region`. TiKV: `cmd/tikv-ctl/src/executor.rs`.
 pub(super) fn accepted(cluster: &Cluster, command: &MachineCommand) -> Option<String> {

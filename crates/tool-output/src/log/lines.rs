@@ -10,7 +10,7 @@ use sim::store::StoreStatus;
 use sim::{Command, Event, EventKind as E, Knobs, PeerId, StoreId, TableId};
 
 use super::{Fields, Level, LogFile, LogLine, Printer, connections};
-use crate::console::answer::stage_json;
+use crate::answer::stage_json;
 
 /// The lines that an event leaves in the logs: mostly one, two where the real program prints two,
 /// none where it prints none.

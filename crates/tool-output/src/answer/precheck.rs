@@ -6,10 +6,9 @@ use serde::Serialize;
 use sim::health::recovery::{Obstacle, Recovery};
 use sim::health::{HealthIssue, Scope};
 use sim::{Cluster, Refusal};
-use text::text;
+use text::{Lang, text};
 
 use super::advice::{self, AdviceText};
-use crate::Lang;
 
 /// How much happens in a copy of the cluster between two words of progress.
 const SLICE_ITEMS: usize = 10_000;
@@ -138,7 +137,7 @@ fn kind(issue: &HealthIssue) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::console::answer::test_clusters;
+    use crate::test_clusters;
 
     #[test]
     fn precheck_says_that_a_table_is_healthy() {

@@ -5,12 +5,11 @@ use sim::sorted::Order;
 use sim::store::{Engine, StoreMeta, StoreStatus};
 use sim::tiup::{Nodes, Role, TIDB_ID, TiupAction, host_and_port, node_id};
 use sim::{Cluster, PdMemberId, Refusal};
-use text::text;
+use text::{Lang, text};
 
 use super::members::deploy_dir;
 use super::refused;
 use super::store::status_address;
-use crate::Lang;
 
 /// The answer to the command that has just begun.
 pub(super) fn accepted(cluster: &Cluster, lang: Lang) -> Result<String, Refusal> {

@@ -13,12 +13,12 @@ use sim::store::StoreState;
 use sim::tidb::Table;
 use sim::tidb::infoschema::{Column, InfoTable};
 use sim::{Cluster, Event, EventKind, Millis, Refusal, TableCommand, TableId};
+use text::Lang;
 
 use super::pd::without_pd;
 use super::precheck::precheck;
 use super::store::{Figures, bytes, labels, scores};
-use crate::Lang;
-use crate::words::clock::WallClock;
+use crate::WallClock;
 
 type SqlRow = Vec<String>;
 
@@ -469,7 +469,7 @@ mod tests {
     use sim::{Command, PdCommand};
 
     use super::*;
-    use crate::console::answer::test_clusters;
+    use crate::test_clusters;
 
     #[test]
     fn keys_are_read_as_tidb_reads_them() {
@@ -503,7 +503,7 @@ mod tests {
         let cluster = test_clusters::learner_lost();
         let printed = |line: &str| match commands::parse(line) {
             Ok(commands::Request::Query(query)) => {
-                crate::console::answer::query(&cluster, &query, Lang::En).expect("PD is there")
+                crate::answer::query(&cluster, &query, Lang::En).expect("PD is there")
             }
             other => panic!("{line}: {other:?}"),
         };

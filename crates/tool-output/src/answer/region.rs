@@ -145,7 +145,7 @@ mod tests {
     use sim::TableId;
 
     use super::*;
-    use crate::console::answer::test_clusters;
+    use crate::test_clusters;
 
     #[test]
     fn a_region_names_members_leader_and_what_its_leader_misses() {

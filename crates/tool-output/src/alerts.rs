@@ -3,11 +3,9 @@
 use std::fmt::Write as _;
 
 use sim::monitor::{Alert, AlertRule, Reading};
-use text::text;
+use text::{Lang, text};
 
-use super::with_unit;
-use crate::Lang;
-use crate::words::clock::WallClock;
+use crate::WallClock;
 
 const MOST_NODES: usize = 6;
 
@@ -107,4 +105,18 @@ fn meaning(rule: AlertRule, lang: Lang) -> &'static str {
         AlertRule::QueryDuration => "alert-query-duration",
         AlertRule::Backoffs => "alert-backoffs",
     })
+}
+
+/// A value with its unit, as in `1.21 s`.
+pub fn with_unit(reading: Reading) -> String {
+    match reading {
+        Reading::Failed => String::new(),
+        Reading::Count(count) => count.to_string(),
+        Reading::Percent(percent) => format!("{percent}%"),
+        Reading::Duration(ms @ 0..1_000) => format!("{ms} ms"),
+        Reading::Duration(ms) => {
+            let exact = format!("{}.{:03}", ms / 1_000, ms % 1_000);
+            format!("{} s", exact.trim_end_matches('0').trim_end_matches('.'))
+        }
+    }
 }

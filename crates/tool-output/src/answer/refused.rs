@@ -8,9 +8,7 @@ use sim::host::HostFault;
 use sim::refusal::{PdFault, StartFault};
 use sim::tiup::TiupFault;
 use sim::{Cluster, Refusal};
-use text::text;
-
-use crate::Lang;
+use text::{Lang, text};
 
 /// A refusal as the real tool would word it.
 pub fn refused(cluster: &Cluster, refusal: &Refusal, lang: Lang) -> String {

@@ -2,9 +2,9 @@
 
 use commands::{Outcome, Request};
 use sim::{Cluster, Refusal};
+use text::Lang;
 
 use super::answer;
-use crate::Lang;
 
 /// The text that a tool prints for a command or a query.
 #[derive(Clone, Debug, PartialEq, Eq)]

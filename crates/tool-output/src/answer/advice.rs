@@ -3,9 +3,8 @@
 use diagnosis::simulated::Advice;
 use serde::Serialize;
 use sim::ids::MINUTE;
+use text::Lang;
 use text::{roughly, text};
-
-use crate::Lang;
 
 /// Advice as an operator reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -18,19 +18,16 @@ mod store;
 mod tikv_ctl;
 mod tiup;
 
-#[cfg(test)]
-pub(crate) mod test_clusters;
-
 use commands::{LineFilter, Query};
 use sim::command::MachineCommand;
 use sim::host::HostAction;
 use sim::release::AnswerWords;
 use sim::setting::LabelChange;
 use sim::{Cluster, Command, Event, EventId, EventKind, PdCommand, Refusal, Scheduler, StoreId};
+use text::Lang;
 
-use crate::Lang;
-use crate::console::metrics as store_metrics;
-use crate::monitoring::Alerts;
+use crate::alerts::Alerts;
+use crate::metrics as store_metrics;
 
 pub use advice::{AdviceText, text as advice_text};
 pub use diagnosis::simulated::Advisor;

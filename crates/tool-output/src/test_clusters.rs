@@ -1,4 +1,4 @@
-//! Small clusters whose answers are recorded.
+//! Small clusters for tests. They are public because the tests of `view` use them, too.
 
 use sim::sorted::{SortedMap, SortedSet};
 
@@ -13,7 +13,7 @@ use sim::{
 
 /// Three TiKV stores and TiFlash store 4; region 20 holds the rows of table `test.t`, which has a
 /// learner on 4. Fifteen seconds old.
-pub(crate) fn healthy() -> Cluster {
+pub fn healthy() -> Cluster {
     let setup = Setup {
         stores: (1..=4).map(store).collect(),
         regions: vec![region(10, false), region(20, true)],
@@ -33,7 +33,7 @@ pub(crate) fn healthy() -> Cluster {
 }
 
 /// The same, twelve minutes after TiFlash store 4 stopped.
-pub(crate) fn learner_lost() -> Cluster {
+pub fn learner_lost() -> Cluster {
     let mut cluster = healthy();
     apply(&mut cluster, Command::StopStores(vec![StoreId(4)]));
     cluster.advance(Millis(15 * SECOND + 12 * MINUTE));
@@ -41,7 +41,7 @@ pub(crate) fn learner_lost() -> Cluster {
 }
 
 /// The same, after store 4 was given up.
-pub(crate) fn tombstones() -> Cluster {
+pub fn tombstones() -> Cluster {
     let mut cluster = learner_lost();
     apply(
         &mut cluster,
@@ -56,7 +56,7 @@ pub(crate) fn tombstones() -> Cluster {
 }
 
 /// The healthy cluster, in which somebody wants the learner gone.
-pub(crate) fn removal_asked() -> Cluster {
+pub fn removal_asked() -> Cluster {
     let mut cluster = healthy();
     let (region, store) = (RegionId(20), StoreId(4));
     apply(&mut cluster, Command::from(AddOperator::RemovePeer { region, store }));
@@ -64,8 +64,9 @@ pub(crate) fn removal_asked() -> Cluster {
 }
 
 /// Compares an answer with the recorded one; with `UPDATE_EXPECT` set it is recorded anew.
-pub(super) fn compare(name: &str, answer: &str) {
-    let path = format!("{}/src/console/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
+#[cfg(test)]
+pub(crate) fn compare(name: &str, answer: &str) {
+    let path = format!("{}/src/answer/golden/{name}", env!("CARGO_MANIFEST_DIR"));
     expect_test::expect_file![path].assert_eq(&format!("{answer}\n"));
 }
 

@@ -17,7 +17,7 @@ use sim::{Cluster, EventKind, Millis, Refusal, StoreId};
 
 use super::config::ratio;
 use super::pretty;
-use crate::words::clock::WallClock;
+use crate::WallClock;
 
 /// `pd-ctl store [--state=…]`: the stores in these states; Up and Offline if none is given.
 pub fn stores(cluster: &Cluster, states: &[StoreState]) -> String {
@@ -347,7 +347,7 @@ pub(super) fn remove_tombstone(cluster: &Cluster) -> Result<String, sim::Refusal
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::console::answer::test_clusters;
+    use crate::test_clusters;
 
     #[test]
     fn sizes_have_four_digits_that_count() {

@@ -2,8 +2,7 @@
 
 use sim::Cluster;
 use sim::fault::Fault;
-
-use crate::Lang;
+use text::Lang;
 
 /// `faults`: a line each.
 pub fn faults(cluster: &Cluster, lang: Lang) -> String {

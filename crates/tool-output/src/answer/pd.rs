@@ -14,7 +14,7 @@ use sim::store::StoreStatus;
 use sim::{Cluster, EventKind, Refusal, RegionId};
 
 use super::pretty;
-use crate::words::clock::WallClock;
+use crate::WallClock;
 
 const SHOWN: [&str; 3] = OperatorKind::SHOWN;
 
@@ -248,7 +248,7 @@ fn store_metric(status: StoreStatus) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::console::answer::test_clusters;
+    use crate::test_clusters;
 
     #[test]
     fn rules_are_shown_all_or_by_group() {

@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 
 use sim::raftstore::Store;
 use sim::{Cluster, Refusal, StoreId};
+use text::Lang;
 
-use crate::Lang;
-use crate::console::answer::refused;
+use crate::answer::refused;
 
 /// The counters of one store, or of every store that runs.
 ///

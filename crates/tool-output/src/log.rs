@@ -17,7 +17,7 @@ pub use folded::{FoldedLog, Repeats};
 pub use lines::lines;
 pub use sim::event::LogFile;
 
-use crate::words::clock::WallClock;
+use crate::WallClock;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {

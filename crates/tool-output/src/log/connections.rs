@@ -123,7 +123,7 @@ mod tests {
     use sim::{Millis, RegionId, Release};
 
     use super::*;
-    use crate::console::log::lines;
+    use crate::log::lines;
 
     fn failed(verdict: ResolveVerdict, error: GetStoreError) -> Event {
         let kind = EventKind::ResolveFailed {
@@ -195,10 +195,7 @@ mod tests {
         for (release, verdict) in Release::ALL.into_iter().zip(verdicts.into_iter().cycle()) {
             let event = failed(verdict, GetStoreError::NotFound);
             let knobs = release.knobs();
-            assert_eq!(
-                crate::console::log::count(&event, &knobs),
-                lines(&event, &knobs).len() as u64
-            );
+            assert_eq!(crate::log::count(&event, &knobs), lines(&event, &knobs).len() as u64);
         }
     }
 

@@ -1,0 +1,76 @@
+//! Converts a comparison into the plain data that pages render.
+
+use scenario::Scenario;
+use sim::Release;
+use text::Lang;
+use view::releases::{AnswerKind, AnswerView, BarView, ChangeView, QuestionView, RowView};
+
+use super::{Answer, Boundary, Comparison, Question, Row};
+
+impl Comparison {
+    /// All questions about a run of `scenario`, the main one first. `shown` are the releases on the
+    /// screen: each gets a row, and the summaries are about the first.
+    pub fn question_views(
+        &self,
+        scenario: &Scenario,
+        shown: &[Release],
+        lang: Lang,
+    ) -> Vec<QuestionView> {
+        let questions = self.questions(scenario);
+        let mut views: Vec<QuestionView> =
+            questions.iter().map(|question| question_view(question, shown, lang)).collect();
+
+        // Under another question, "Fixed in" could name the very release that has the story's bug.
+        for view in views.iter_mut().skip(1) {
+            for row in &mut view.rows {
+                row.fix = None;
+            }
+        }
+        views
+    }
+}
+
+fn question_view(question: &Question<'_>, shown: &[Release], lang: Lang) -> QuestionView {
+    let rows = question.rows(shown).into_iter().map(|row| row_view(row, lang));
+    let groups = question.by_answer().into_iter();
+    let groups = groups.map(|(answer, releases)| (answer_view(answer, lang), releases));
+    let boundaries = question.deciding().into_iter();
+    QuestionView {
+        text: question.text(lang),
+        summary: question.summary(shown[0], lang),
+        revert_incident: question.taken_back().map(|(_release, incident)| incident),
+        common_harm: question.common(lang),
+        rows: rows.collect(),
+        releases_by_answer: groups.collect(),
+        changes: boundaries.map(|boundary| change_view(question, boundary, lang)).collect(),
+        advises_upgrade: question.advised(shown[0]).is_some(),
+    }
+}
+
+fn row_view(row: Row, lang: Lang) -> RowView {
+    let bars = row.bars.iter().map(|bar| BarView {
+        answer: answer_view(bar.answer, lang),
+        span: bar.span(lang),
+        newest: bar.last,
+    });
+    RowView { name: lang.list(&row.names), bars: bars.collect(), fix: row.fix }
+}
+
+fn answer_view(answer: Answer, lang: Lang) -> AnswerView {
+    let kind = match answer {
+        Answer::Yes => AnswerKind::Yes,
+        Answer::YesBut(_) | Answer::TakenBack | Answer::Sometimes => AnswerKind::Mixed,
+        Answer::No | Answer::NoAnd(_) => AnswerKind::No,
+        Answer::NotPlayable => AnswerKind::NotPlayable,
+    };
+    AnswerView { kind, symbol: answer.sign(), text: answer.text(lang) }
+}
+
+fn change_view(question: &Question<'_>, boundary: &Boundary, lang: Lang) -> ChangeView {
+    ChangeView {
+        title: boundary.title(),
+        effects: question.describe_change(boundary, lang),
+        behaviors_heading: boundary.behaviors.heading(lang),
+        behaviors: boundary.behaviors.changes(boundary.from, boundary.to, lang),
+    }
+}
